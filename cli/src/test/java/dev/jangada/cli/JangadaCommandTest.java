@@ -25,7 +25,7 @@ class JangadaCommandTest {
                 "run wordcount a --output b --reducers 0        | at least 1",
                 "run wordcount a --output b --reducers few      | 'few'",
                 "run wordcount a --output b --arg x             | KEY=VALUE",
-                "run wordcount a --output b --arg x=1           | does not know the argument",
+                "run wordcount a --output b --arg x=1           | unknown job argument",
                 "run wordcount a --output b --class X           | add --jar FILE",
                 "run wordcount a --output b --detach            | --detach requires a cluster",
                 "run wordcount a --output b --timeout 3x        | not a duration",

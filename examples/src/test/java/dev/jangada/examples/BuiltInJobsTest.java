@@ -75,7 +75,7 @@ class BuiltInJobsTest {
         assertRefused(new PageRank(), Map.of("rounds", "0"), "must be a whole number from 1");
         assertRefused(new Crawl(), Map.of("delay", "-1"), "must be a number from 0.0 on");
         assertRefused(new KMeans(), Map.of("rounds", "0"), "must be a whole number from 1");
-        assertRefused(new WordCount(), Map.of("pattern", "x"), "does not know the argument 'pattern'");
+        assertRefused(new WordCount(), Map.of("pattern", "x"), "unknown job argument 'pattern'");
     }
 
     @Test

@@ -47,8 +47,8 @@ final class PartitionCheck extends RecordCursor {
             if (now != partition) {
                 throw new JobContractException("the partitioner gives partition " + now + " for key "
                         + KeyText.of(spec.keyType(), bytes, keyOffset, keyLength) + ", and gave " + partition
-                        + " in the map task: it must follow from what the key holds, not from the hashCode() of an array or an"
-                        + " enum, from chance or from what it was asked before");
+                        + " in the map task: the partition must depend only on the content of the key, not on"
++ " the hashCode() of an array or an enum, on random numbers or on earlier calls");
             }
         }
         return true;

@@ -136,7 +136,7 @@ class BuiltInReductionsTest {
                 .isThrownBy(() ->
                         new LocalJob(job, more, work).splitBytes(splitBytes).run())
                 .withMessageContaining(
-                        "leaves the range of a long, from -9223372036854775808 to 9223372036854775807: add smaller numbers");
+                        "overflows a long, whose range is -9223372036854775808 to 9223372036854775807: add smaller numbers");
         assertThat(more.parts()).isEmpty();
     }
 
@@ -184,6 +184,6 @@ class BuiltInReductionsTest {
                         .average()
                         .writeText(),
                 "needs values of type LONG or DOUBLE, not STRING");
-        assertRefused(job -> read(job).combine((key, values, out) -> {}).first().writeText(), "combines by itself");
+        assertRefused(job -> read(job).combine((key, values, out) -> {}).first().writeText(), "has a built-in combiner");
     }
 }

@@ -42,8 +42,8 @@ class ForeignThreadTest {
         assertThatExceptionOfType(JobContractException.class)
                 .isThrownBy(() -> run(definition))
                 .withMessageContaining(who)
-                .withMessageContaining("in a thread of its own")
-                .withMessageContaining("emit it in the thread that called the function");
+                .withMessageContaining("from another thread")
+                .withMessageContaining("emit them in the thread that called the function");
         assertThat(storage.parts()).isEmpty();
     }
 
@@ -153,7 +153,7 @@ class ForeignThreadTest {
         assertThatExceptionOfType(JobContractException.class)
                 .isThrownBy(() ->
                         new LocalJob(keepsTheFirst, storage, work).splitBytes(1).run())
-                .withMessageContaining("in an earlier call or attempt")
+                .withMessageContaining("from an earlier call or attempt")
                 .withMessageContaining("static");
         assertThat(storage.parts()).isEmpty();
     }
@@ -173,6 +173,6 @@ class ForeignThreadTest {
                         })
                         .writeText()))
                 .withMessageContaining("key 'b'")
-                .withMessageContaining("only while the function is called");
+                .withMessageContaining("only during the call that receives them");
     }
 }

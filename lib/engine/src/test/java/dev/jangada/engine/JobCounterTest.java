@@ -78,7 +78,7 @@ class JobCounterTest {
                                             .join())
                                     .writeText();
                         },
-                        "in a thread of its own");
+                        "from another thread");
     }
 
     /** The calling thread may happen to do all the work of a parallel stream, and then the count is exact. */
@@ -96,7 +96,7 @@ class JobCounterTest {
         try {
             assertThat(both().counters(program).user("seen")).isEqualTo(2_000_000);
         } catch (JobContractException e) {
-            assertThat(e).hasMessageContaining("in a thread of its own");
+            assertThat(e).hasMessageContaining("from another thread");
         }
     }
 
@@ -112,7 +112,7 @@ class JobCounterTest {
                                     .join())
                             .writeText();
                 }))
-                .withMessageContaining("in a thread of its own");
+                .withMessageContaining("from another thread");
     }
 
     @Test

@@ -62,7 +62,7 @@ class KeyContractTest {
                         .sum()
                         .writeText()))
                 .withMessageContaining("the partitioner gives partition")
-                .withMessageContaining("it must follow from what the key holds, not from the hashCode() of an array");
+                .withMessageContaining("the partition must depend only on the content of the key, not on the hashCode() of an array");
         int[] turn = {0};
         assertThatExceptionOfType(JobContractException.class)
                 .isThrownBy(() -> run(job -> job.readText()
@@ -131,7 +131,7 @@ class KeyContractTest {
                         .partitionBy((name, partitions) -> 0)
                         .reduce(STRING, LONG, (name, ones, out) -> out.emit(name.text(), 1))
                         .writeText()))
-                .withMessageContaining("failed for key 'ann': it equals the key before it")
-                .withMessageContaining("a type must encode equal values alike");
+                .withMessageContaining("failed for key 'ann': the key equals the previous key")
+                .withMessageContaining("equal keys must encode to the same bytes");
     }
 }

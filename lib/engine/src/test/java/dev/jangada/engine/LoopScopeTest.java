@@ -31,7 +31,7 @@ import org.junit.jupiter.params.provider.EnumSource;
  * rejected.
  */
 class LoopScopeTest {
-    private static final String NOT_THERE = "a shared value is not there yet, or not any more";
+    private static final String NOT_THERE = "the broadcast variable is not available here";
 
     @TempDir
     private Path work;
@@ -169,7 +169,7 @@ class LoopScopeTest {
     @Test
     void localRunSaysThatAConditionKeepsState() {
         assertThatThrownBy(() -> run(ProgramRunner.LOCAL_RUN, LoopScopeTest::halveUntilSettled))
-                .hasMessageContainingAll("keeps state", "after round 4", "LoopBorderTest.java:");
+                .hasMessageContainingAll("keeps state", "after iteration 4", "LoopBorderTest.java:");
     }
 
     @ParameterizedTest

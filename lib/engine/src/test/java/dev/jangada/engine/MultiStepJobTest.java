@@ -72,7 +72,7 @@ class MultiStepJobTest {
             all.readText().map(line -> large.get().size()).writeText();
         };
 
-        assertThatThrownBy(() -> run(job, 1)).hasMessageContainingAll("more than 64 MiB", "join the data sets instead");
+        assertThatThrownBy(() -> run(job, 1)).hasMessageContainingAll("more than 64 MiB", "use a join instead");
     }
 
     @Test
@@ -83,7 +83,7 @@ class MultiStepJobTest {
                 .writeText();
 
         assertThatThrownBy(() -> run(job, 1))
-                .hasMessageContaining("a join needs keys of one type, but these are STRING");
+                .hasMessageContaining("both sides of a join need the same key type, but the left side has STRING");
     }
 
     @Test
@@ -92,7 +92,7 @@ class MultiStepJobTest {
 
         assertThatThrownBy(
                         LocalRun.of(job -> job.generate(calls.incrementAndGet()).writeText())::run)
-                .hasMessageContaining("described another job");
+                .hasMessageContaining("built a different job");
     }
 
     private static DataSet<Hits> hits(JobBuilder job) {
@@ -186,7 +186,7 @@ class MultiStepJobTest {
             leaked.add(hits.map(Hits::count).fold(0L, Long::sum));
             hits.writeText();
         };
-        assertThatThrownBy(() -> run(early, reducers)).hasStackTraceContaining("a shared value is not there yet");
+        assertThatThrownBy(() -> run(early, reducers)).hasStackTraceContaining("the broadcast variable is not available here");
     }
 
     @ParameterizedTest

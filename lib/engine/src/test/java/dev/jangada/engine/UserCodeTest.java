@@ -354,7 +354,7 @@ class UserCodeTest {
                         })
                         .writeRaw()))
                 .as("also when user code swallows it")
-                .withMessageContaining("counter 'c100' is one too many");
+                .withMessageContaining("counter 'c100' exceeds the limit");
         assertThatExceptionOfType(JobContractException.class)
                 .isThrownBy(() -> run(job -> job.generate(1)
                         .flatMap(LONG, (n, out) -> out.context().count("x".repeat(101), 1))
@@ -419,7 +419,7 @@ class UserCodeTest {
                         .memory(1)
                         .cancellation(removeDirectory)
                         .run())
-                .withMessageContaining("the worker's disk failed a task");
+                .withMessageContaining("I/O error on the worker's disk");
     }
 
     private static void delete(Path directory) {

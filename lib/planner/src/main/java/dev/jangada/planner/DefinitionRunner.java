@@ -67,6 +67,6 @@ final class DefinitionRunner {
         String unknown = "'" + String.join("', '", arguments.unknown()) + "'";
         String takes =
                 arguments.known().isEmpty() ? "takes none" : "takes '" + String.join("', '", arguments.known()) + "'";
-        return "the job does not know the argument " + unknown + ": it " + takes;
+        return "unknown job argument " + unknown + ": the job " + takes;
     }
 }

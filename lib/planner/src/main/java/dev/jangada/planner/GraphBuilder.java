@@ -89,12 +89,12 @@ final class GraphBuilder implements JobBuilder {
         }
         if (sinks.isEmpty()) {
             throw new JobDefinitionException(
-                    "the job has no end: finish it with writeText(), another write method or discard()");
+                    "the job has no output: call writeText(), another write method or discard()");
         }
         if (!unused.isEmpty()) {
             throw new JobDefinitionException(
-                    "the job makes a data set that it doesn't use: filter, map and all others leave"
-                            + " theirs as it is and return a new one; go on with that, or leave out what made it");
+                    "the job creates a data set that it never uses: operators such as filter and"
++ " map return a new data set, so use the result or remove the call");
         }
         JobGraph graph = new JobGraph(
                 nodes, sinks, List.copyOf(outputNames), values, new JobTraits(deterministic, inMemory, saveTarget));
@@ -231,8 +231,8 @@ final class GraphBuilder implements JobBuilder {
     private <T> DataSet<T> read(SourceKind kind, LazyType type, String... inputs) {
         for (String name : inputs) {
             if (!INPUT_NAME.matcher(name).matches()) {
-                throw new JobDefinitionException("'" + name + "' can't be the name of an input, which is a word such as"
-                        + " 'users': the place is given when the job is run, as in users=PATH");
+                throw new JobDefinitionException("'" + name + "' is not a valid input name: use a word such as 'users', and"
++ " give the path when you run the job, as in users=PATH");
             }
         }
         reads = true;
@@ -243,7 +243,7 @@ final class GraphBuilder implements JobBuilder {
     void beginLoop() {
         if (isInLoop()) {
             throw new JobDefinitionException(
-                    "a loop stands in the body of another one, which can't be: make one loop of both, or two jobs");
+                    "nested loops are not supported: combine the two loops, or split the job in two");
         }
         loop = nodes.all().size();
     }
@@ -286,9 +286,9 @@ final class GraphBuilder implements JobBuilder {
     void use(Object dataSet) {
         int madeIn = loops.getOrDefault(dataSet, loop);
         if (madeIn != loop) {
-            throw new JobDefinitionException(CallSite.current() + " uses a data set of the body of "
-                    + nodes.callSite(nodes.all().get(madeIn)) + " after that loop has ended: only what the body returns"
-                    + " leaves the loop, so return it, or write it in the body with writeText(name)");
+            throw new JobDefinitionException(CallSite.current() + " uses a data set from the body of "
+                    + nodes.callSite(nodes.all().get(madeIn)) + " after that loop has ended: return the data set from the"
++ " body, or write it in the body with writeText(name)");
         }
         unused.remove(dataSet);
     }
@@ -297,7 +297,7 @@ final class GraphBuilder implements JobBuilder {
     void save(Node pairs, ElementTypes types, SaveTarget target) {
         if (isInLoop()) {
             throw new JobDefinitionException(
-                    "a data set is saved when the job ends, not in each round: save what rounds(...) returns");
+                    "a data set cannot be saved in the body of a loop: save the result of iterate(...)");
         }
         saveTarget = Optional.of(target);
         addSink(SinkNode.of(pairs, Optional.of(types), OutputSpec.DATA_SET));
@@ -307,20 +307,22 @@ final class GraphBuilder implements JobBuilder {
     void addSink(SinkNode end) {
         if (saveTarget.isPresent() && !sinks.isEmpty()) {
             throw new JobDefinitionException(
-                    "a job that saves a data set has no other output, since the two could not appear at once: make two jobs of it");
+                    "a job that saves a data set cannot have another output, because the"
++ " two cannot be published atomically: split the job in two");
         }
         boolean isAlone =
                 end.naming().isEmpty() || (isInLoop() && end.output().destination() != Destination.NAMED_OUTPUTS);
         if (!sinks.isEmpty() && (isAlone || sinks.get(0).naming().isEmpty())) {
             throw new JobDefinitionException(
-                    "a job has one output, or several with names: call one write method or discard(), once, or"
-                            + " writeText(name) for each");
+                    "a job has either one output or several named outputs: call one write"
++ " method or discard() once, or call writeText(name) for each output");
         }
         if (isInLoop() && isAlone) {
             throw new JobDefinitionException(
                     end.output().destination() == Destination.NONE
-                            ? "discard() cannot be called in the body of a loop: call it on the result of rounds(...)"
-                            : "each round would write the same output: give it a name with writeText(name)");
+                            ? "discard() cannot be called in the body of a loop:"
++ " call it on the result of iterate(...)"
+                            : "an output in the body of a loop needs a name: use writeText(name)");
         }
         // What was made before the round is written by each round, too.
         sinks.add(isInLoop() && nodes.number(end.input()) <= loop ? end.of(nodes.copy(end.input())) : end);
@@ -342,7 +344,7 @@ final class GraphBuilder implements JobBuilder {
         });
         if (!outputNames.add(name)) {
             throw new JobDefinitionException("two data sets are written to the output '" + name
-                    + "': give them names of their own, or write a union");
+                    + "': give them different names, or write their union");
         }
         return NamedOutputRecord.by(element -> name);
     }

@@ -24,7 +24,7 @@ final class IterationBuilder implements Iteration {
 
     IterationBuilder(GraphBuilder job, Node start, int maxIterations) {
         if (maxIterations < 1) {
-            throw new JobDefinitionException("rounds(" + maxIterations + ", ...): a loop has at least one round");
+            throw new JobDefinitionException("iterate(" + maxIterations + ", ...): a loop needs at least one iteration");
         }
         this.job = job;
         this.maxIterations = maxIterations;
@@ -44,7 +44,7 @@ final class IterationBuilder implements Iteration {
         } catch (RuntimeException e) {
             throw e;
         } catch (Exception e) {
-            throw Throwables.inDefinition("the body of rounds(...) failed", e);
+            throw Throwables.inDefinition("the body of iterate(...) failed", e);
         }
     }
 
@@ -52,16 +52,16 @@ final class IterationBuilder implements Iteration {
     void requireSame(LazyType begin, LazyType end) {
         if (!begin.type().name().equals(end.type().name())) {
             throw new JobDefinitionException(
-                    "a loop begins with " + begin.type().name() + " and a round of it makes "
-                            + end.type().name() + ": let both be the same");
+                    "the input of the loop has type " + begin.type().name() + ", but its body returns "
+                            + end.type().name() + ": both must have the same type");
         }
     }
 
     Node end(Node last) {
         if (job.nodes().number(last) <= job.nodes().number(input)) {
             throw new JobDefinitionException(
-                    "a round makes nothing of what it begins with, so each would be the same: return"
-                            + " from the body of rounds(...) what it has made");
+                    "the body of iterate(...) returns its input or an earlier"
++ " data set: return a data set that the body computes");
         }
         job.endLoop();
         return new Node.Loop(input, last, maxIterations, conditions);
@@ -76,15 +76,15 @@ final class IterationBuilder implements Iteration {
     public <T> void until(Broadcast<T> value, FilterFunction<? super T> enough) {
         if (!(value instanceof BroadcastValue<?> known)) {
             throw new JobDefinitionException(
-                    "until(...) takes a counter of the job, or what toList, toMap or fold return");
+                    "until(...) takes a counter of the job, or the result of toList, toMap or fold");
         }
         if (job.loop() != number.loop()) {
             throw new JobDefinitionException(
-                    CallSite.current() + " is called after its loop has ended: call it in the body of rounds(...)");
+                    CallSite.current() + " is called after its loop has ended: call it in the body of iterate(...)");
         }
         if (!known.isVisibleIn(job.loop())) {
-            throw new JobDefinitionException(CallSite.current() + " is given a value from the body of an earlier loop,"
-                    + " which is not there any more: compute it from what that loop returns");
+            throw new JobDefinitionException(CallSite.current() + " is given a value from the body of an earlier loop, which is no"
++ " longer available: compute it from the result of that loop");
         }
         conditions.add(new Node.StopCondition(Erasure.erase(value), Erasure.erase(enough)));
     }

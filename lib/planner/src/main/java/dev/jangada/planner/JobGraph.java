@@ -237,8 +237,8 @@ public final class JobGraph {
     public void checkFingerprint(int before) {
         if (before != 0 && before != fingerprint) {
             throw new JobDefinitionException(
-                    "the define method described another job when it was called again: it is called"
-                            + " for each task, so it must depend on its arguments alone, and not on time, chance or files");
+                    "the define method built a different job when it was called again: it runs for each"
++ " task, so it must depend only on its arguments, not on time, random numbers or files");
         }
     }
 
@@ -342,7 +342,7 @@ public final class JobGraph {
             return shouldStop(loop);
         } catch (Throwable e) {
             throw Throwables.inDefinition(
-                    "the condition that ends the loop failed after round " + (cursor.iteration() + 1), e);
+                    "the stop condition of the loop failed after iteration " + (cursor.iteration() + 1), e);
         }
     }
 
@@ -386,7 +386,7 @@ public final class JobGraph {
     }
 
     private String result(Node node, PlanCursor cursor) {
-        return Objects.requireNonNull(producingStep(node, cursor), () -> "no step has made node " + nodes.number(node));
+        return Objects.requireNonNull(producingStep(node, cursor), () -> "no step has produced node " + nodes.number(node));
     }
 
     /** The id of the step that has made a node; null if none has. */

@@ -228,7 +228,7 @@ final class PairDataSet<K, V> implements KeyedDataSet<K, V> {
     private void requireLongValues(String name, String taken) {
         if ((Object) valueType.type() != Type.LONG) {
             throw new JobDefinitionException(name + "() needs values of type " + taken + ", not "
-                    + valueType.type().name() + ": use reduce(...) for others");
+                    + valueType.type().name() + ": use reduce(...) for other types");
         }
     }
 
@@ -438,7 +438,7 @@ final class PairDataSet<K, V> implements KeyedDataSet<K, V> {
                 .toList();
         return new EncodedKeyMap<>(keys.name(), keys::encode, entries, key -> {
             throw new JobDefinitionException(
-                    "toMap() has two values for the key " + Encoding.quote(keys, key) + ": reduce them to one before");
+                    "toMap() has two values for the key " + Encoding.quote(keys, key) + ": reduce them to one value first");
         });
     }
 

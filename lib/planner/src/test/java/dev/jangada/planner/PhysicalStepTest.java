@@ -67,7 +67,7 @@ class PhysicalStepTest {
         JobGraph second = JobGraph.of(varying, Arguments.none());
         assertThatExceptionOfType(JobDefinitionException.class)
                 .isThrownBy(() -> second.checkFingerprint(first))
-                .withMessageContaining("must depend on its arguments alone");
+                .withMessageContaining("must depend only on its arguments");
     }
 
     @Test
@@ -101,8 +101,8 @@ class PhysicalStepTest {
     @Test
     void incompleteDefinitionsAreRefused() {
         assertRefused(job -> {}, "reads nothing");
-        assertRefused(JobBuilder::readText, "has no end");
-        assertRefused(job -> texts(job).sorted(), "has no end");
+        assertRefused(JobBuilder::readText, "has no output");
+        assertRefused(job -> texts(job).sorted(), "has no output");
         assertRefused(job -> job.readDocuments().writeText(), "documents cannot be written");
         assertRefused(job -> job.generate(0).discard(), "1 to 1000000 tasks");
         assertRefused(job -> job.readFixed(0).writeRaw(), "length of a record");
@@ -115,14 +115,14 @@ class PhysicalStepTest {
                     job.readText("forgotten");
                     job.readText().writeText();
                 },
-                "makes a data set that it doesn't use");
+                "creates a data set that it never uses");
         assertRefused(
                 job -> {
                     DataSet<Utf8> lines = job.readText();
                     lines.filter(line -> true);
                     lines.writeText();
                 },
-                "makes a data set that it doesn't use");
+                "creates a data set that it never uses");
         assertRefused(
                 job -> {
                     DataSet<Utf8> lines = job.readText();
@@ -133,7 +133,7 @@ class PhysicalStepTest {
         assertRefused(job -> texts(job).sum().writeText(), "sum() needs numbers, or records of numbers, not TEXT");
         assertRefused(job -> texts(job).totalOrder().partitionBy((key, n) -> 0), "one partitioning");
         assertRefused(job -> texts(job).combine((k, v, o) -> {}).combine((k, v, o) -> {}), "one combiner");
-        assertRefused(job -> texts(job).combine((k, v, o) -> {}).count(), "leave combine(...) out");
+        assertRefused(job -> texts(job).combine((k, v, o) -> {}).count(), "remove combine(...)");
         assertRefused(job -> texts(job).combine((k, v, o) -> {}).writeText(), "call reduce(...) after it");
     }
 
@@ -180,28 +180,28 @@ class PhysicalStepTest {
 
     @Test
     void orderIndependentOperatorsRejectSortedBy() {
-        assertRefused(job -> texts(job).sortedBy(text -> text).count(), "count() does not depend on an order");
-        assertRefused(job -> texts(job).sortedBy(text -> text).top(3), "leave sortedBy(...) out");
-        assertRefused(job -> texts(job).sortedBy(text -> text).sortedBy(Utf8::length), "values have one order");
+        assertRefused(job -> texts(job).sortedBy(text -> text).count(), "count() does not depend on the order of values");
+        assertRefused(job -> texts(job).sortedBy(text -> text).top(3), "remove sortedBy(...)");
+        assertRefused(job -> texts(job).sortedBy(text -> text).sortedBy(Utf8::length), "values can have only one order");
         assertRefused(
-                job -> texts(job).sortedBy(text -> text).join(texts(job), (a, b) -> a), "a join groups by itself");
+                job -> texts(job).sortedBy(text -> text).join(texts(job), (a, b) -> a), "a join does its own grouping");
     }
 
     @Test
     void invalidLoopsAreRejected() {
-        assertRefused(job -> job.readText().iterate(0, (lines, round) -> lines), "at least one round");
-        assertRefused(job -> job.readText().iterate(9, (lines, round) -> lines), "each would be the same");
+        assertRefused(job -> job.readText().iterate(0, (lines, round) -> lines), "at least one iteration");
+        assertRefused(job -> job.readText().iterate(9, (lines, round) -> lines), "returns its input or an earlier data set");
         assertRefused(
                 job -> job.readText()
                         .iterate(9, (lines, round) -> lines.iterate(9, (all, inner) -> all.filter(line -> true))),
-                "a loop stands in the body of another one");
+                "nested loops are not supported");
         assertRefused(
                 job -> {
                     Broadcast<Long> lines = job.readText().map(line -> 1L).fold(0L, Long::sum);
                     job.readText().filter(line -> lines.get() > line.length()).writeText();
                     lines.get();
                 },
-                "ask for it in a function");
+                "read it inside a function");
     }
 
     /** A missing type in a later step is reported before the first step starts. */
@@ -260,7 +260,7 @@ class PhysicalStepTest {
         assertRefused(
                 job -> texts(job)
                         .join(job.readText().map(other, TEXT, (line, out) -> out.emit(line, line)), (a, b) -> a),
-                "these are TEXT and those of the other data set FOLDED");
+                "the left side has TEXT and the right side has FOLDED");
     }
 
     @Test
@@ -280,7 +280,7 @@ class PhysicalStepTest {
         };
         assertThatExceptionOfType(JobDefinitionException.class)
                 .isThrownBy(() -> PhysicalStep.of(definition, Arguments.of(Map.of("patern", "y"))))
-                .withMessage("the job does not know the argument 'patern': it takes 'pattern'");
+                .withMessage("unknown job argument 'patern': the job takes 'pattern'");
     }
 
     @Test

@@ -26,7 +26,8 @@ final class GroupValues implements Values<Object>, AutoCloseable {
         attempt.checkUse();
         if (isOver) {
             throw new IllegalStateException(
-                    "the values of a key are there only while the function is called with them: keep what you need");
+                    "the values of a key are available only during the call that"
++ " receives them: copy them to a list to use them later");
         }
     }
 
@@ -34,7 +35,8 @@ final class GroupValues implements Values<Object>, AutoCloseable {
     public Iterator<Object> iterator() {
         checkUse();
         if (isIterated) {
-            throw new IllegalStateException("the values of a key can be iterated only once: keep what you need");
+            throw new IllegalStateException("the values of a key can be iterated only once:"
++ " copy them to a list to read them again");
         }
         isIterated = true;
         Iterator<LocalShuffle.EncodedPair> all = pairs.iterator();

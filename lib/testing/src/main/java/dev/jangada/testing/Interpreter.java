@@ -243,11 +243,11 @@ final class Interpreter {
     private boolean shouldStop(Node.Loop loop, int round, LocalTask allIterations) {
         boolean stops = attempt.shouldStop(loop, round);
         if (program.graph().deterministic() && allIterations.shouldStop(loop, round) != stops) {
-            throw new LocalRunException("the condition that ends "
+            throw new LocalRunException("the stop condition of "
                     + program.graph().callSite(loop)
-                    + " keeps state: after round " + round + " its answer depends on whether it was asked before. A job"
-                    + " creates the condition again for each round, so it remembers nothing: compare the old and the new"
-                    + " values in the body, and give until(...) a counter or a fold of the differences");
+                    + " keeps state: after iteration " + round + " its result depends on earlier calls. A cluster creates a new condition"
++ " for each iteration, so compare the old and new values in the body, and"
++ " pass until(...) a counter or a fold of the differences");
         }
         return stops;
     }
@@ -326,8 +326,8 @@ final class Interpreter {
     private static void checkDiffers(Object key, Object before) {
         if (key.equals(before)) {
             throw new IllegalArgumentException(
-                    "it equals the key before it, and is another one by its encoding: a type must encode equal values alike,"
-                            + " and equals() must take keys for equal only if all that is encoded is");
+                    "the key equals the previous key but has a different encoding: equal keys must"
++ " encode to the same bytes, so equals() must compare every encoded field");
         }
     }
 }

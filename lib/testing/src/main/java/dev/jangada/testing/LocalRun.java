@@ -133,10 +133,11 @@ public final class LocalRun {
                     .filter(each -> difference(program, reader, first, each).isPresent())
                     .findFirst()
                     .map(Variation::cause)
-                    .orElse("tasks, combining and order were others, and only together make the difference");
+                    .orElse("the tasks, the combining and the order all differed,"
++ " and no single change explains the difference");
             throw new LocalRunException(
                     "the result depends on how the job is run: "
-                            + difference.get().getMessage() + "; there " + cause,
+                            + difference.get().getMessage() + "; in the second run, " + cause,
                     difference.get().getCause());
         }
         return LocalResult.of(first, program.outputNames());
@@ -152,7 +153,8 @@ public final class LocalRun {
                     || (e.getCause() instanceof StackOverflowError && operations > MANY_OPERATIONS)) {
                 throw new LocalRunException(
                         "the stack overflowed in a chain of up to " + operations
-                                + " operations: repeat the work with rounds(...), or give the test a larger stack with -Xss",
+                                + " operations: repeat the work with iterate(...), or"
++ " give the test a larger stack with -Xss",
                         e);
             }
             throw e;
@@ -172,7 +174,7 @@ public final class LocalRun {
         try {
             second = interpret(program, reader, variation);
         } catch (LocalRunException e) {
-            return Optional.of(new LocalRunException("one run succeeds, and in another one " + e.getMessage(), e));
+            return Optional.of(new LocalRunException("one run succeeds, but in another run " + e.getMessage(), e));
         }
         return program.graph().deterministic()
                 ? RunComparison.difference(first, second, allowsRounding).map(LocalRunException::new)

@@ -157,8 +157,8 @@ final class LocalShuffle {
         if (again != partition) {
             throw new LocalRunException("the partitioner gives partition " + again + " for key " + quoted(key)
                     + ", and gave " + partition
-                    + " before: it must follow from what the key holds, not from the hashCode() of"
-                    + " an array or an enum, from chance or from what it was asked before");
+                    + " before: the partition must depend only on the content of the key, not on the"
++ " hashCode() of an array or an enum, on random numbers or on earlier calls");
         }
         return partition;
     }

@@ -76,7 +76,7 @@ final class LocalTask implements TaskContext {
             return graph.shouldStop(own(loop));
         } catch (Throwable e) {
             throw new LocalRunException(
-                    "the condition that ends the loop failed after round " + round + ": " + Throwables.describe(e), e);
+                    "the stop condition of the loop failed after iteration " + round + ": " + Throwables.describe(e), e);
         }
     }
 
@@ -129,7 +129,7 @@ final class LocalTask implements TaskContext {
         IllegalStateException misuse = Utf8.takeMisuse();
         if (misuse != null) {
             throw new LocalRunException(
-                    "the job's code caught an exception that it must not go on after: " + misuse.getMessage()
+                    "the job's code caught and ignored a fatal exception: " + misuse.getMessage()
                             + usedAt(misuse),
                     misuse);
         }
@@ -202,14 +202,16 @@ final class LocalTask implements TaskContext {
 
     void checkUse() {
         if (Thread.currentThread() != owner) {
-            throw fail("the job's code used an emitter, a counter or the values of a key in a thread of its own ("
+            throw fail("the job's code used an emitter, a counter or the"
++ " values of a key from another thread ("
                     + Thread.currentThread().getName()
-                    + "): let such threads return what they find, wait for them, and emit it in the thread that called the"
-                    + " function");
+                    + "): return the results from that thread, and emit them"
++ " in the thread that called the function");
         } else if (ended) {
             throw new LocalRunException(
-                    "the job's code used an emitter, a counter or values that it was given in an earlier call or attempt: use"
-                            + " those that the function is called with, and keep none of them in a static field");
+                    "the job's code used an emitter, a counter or values from an"
++ " earlier call or attempt: use only the objects passed to the"
++ " current call, and do not store them in a static field");
         }
     }
 
@@ -287,7 +289,7 @@ final class LocalTask implements TaskContext {
         try {
             counters.merge(name, n, Math::addExact);
         } catch (ArithmeticException e) {
-            throw fail("counter '" + name + "' cannot take " + n + " more: it would leave the range of a long");
+            throw fail("counter '" + name + "' cannot take " + n + " more: it would overflow a long");
         }
     }
 }

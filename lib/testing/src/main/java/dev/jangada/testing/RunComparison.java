@@ -73,9 +73,9 @@ final class RunComparison {
         if (onlyFirst.isEmpty() && onlySecond.isEmpty()) {
             return Optional.empty();
         } else if (onlyFirst.isEmpty()) {
-            return Optional.of(shown(onlySecond.get(0)) + " is written in one run and not, or less often, in another");
+            return Optional.of(shown(onlySecond.get(0)) + " is written more often in one run than in another");
         } else if (onlySecond.isEmpty()) {
-            return Optional.of(shown(onlyFirst.get(0)) + " is written in one run and not, or less often, in another");
+            return Optional.of(shown(onlyFirst.get(0)) + " is written more often in one run than in another");
         }
         return Optional.of(shown(onlyFirst.get(0)) + " in one run is " + shown(onlySecond.get(0)) + " in another");
     }

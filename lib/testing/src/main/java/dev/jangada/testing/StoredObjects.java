@@ -20,7 +20,7 @@ record StoredObjects(Map<String, Map<?, ?>> dataSets) {
         Map<?, ?> given = dataSets.get(source.name());
         if (given == null) {
             throw new LocalRunException(
-                    "the job loads the data set '" + source.name() + "': give it with data(name, objects)");
+                    "the job loads the data set '" + source.name() + "': provide it with data(name, objects)");
         }
         Type<Object> keyType = source.types().keyType().orElseThrow();
         SortedMap<Utf8, LocalShuffle.EncodedPair> objects = new TreeMap<>();
@@ -30,7 +30,7 @@ record StoredObjects(Map<String, Map<?, ?>> dataSets) {
         } catch (ClassCastException e) {
             throw new LocalRunException(
                     "the job loads '" + source.name() + "' as " + keyType.name() + " and "
-                            + source.types().valueType().name() + ": give it objects of these",
+                            + source.types().valueType().name() + ": provide objects of these types",
                     e);
         }
         for (Utf8 key : source.keys().orElseGet(TreeSet::new)) {

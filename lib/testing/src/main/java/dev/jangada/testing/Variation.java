@@ -42,19 +42,19 @@ record Variation(boolean tasks, boolean combining, boolean order, boolean buffer
     /** Explains the bug in a job whose result changes with this variation alone. */
     String cause() {
         if (buffers) {
-            return "it reads the array of a view whose record has ended, and the engine uses that again: keep copy(),"
-                    + " toByteArray() or toString()";
+            return "input buffers were overwritten differently, so the job reads the array of an"
++ " expired view: store copy(), toByteArray() or toString() instead";
         } else if (combining) {
-            return "values were combined in other groups before they travelled: what merges or combines them must give the"
-                    + " same whatever it gets together, as a sum does and a mean doesn't";
+            return "values were combined in different groups before the shuffle: a merge or"
++ " combine function must be associative, like a sum and unlike a mean";
         } else if (order) {
-            return "values came in another order, and none is promised after a union or an earlier grouping: sort them with"
-                    + " sortedBy(...), or don't depend on it";
+            return "values came in another order, which is not guaranteed after a union or an earlier"
++ " grouping: sort them with sortedBy(...), or do not depend on their order";
         } else if (tasks) {
-            return "records and keys were spread over other tasks: a function keeps something from one to the next, in a"
-                    + " variable, a field or a collection, which other tasks don't see";
+            return "records and keys were spread over other tasks: a function keeps state between calls"
++ " in a variable, a field or a collection, and other tasks do not see that state";
         }
-        return "nothing was done in another way: it depends on the time, on chance, or on what is kept from run to run, as in a"
-                + " static field; if that is meant, say job.nonDeterministic()";
+        return "the execution was identical, so the result depends on the time, on random numbers"
++ " or on a static field: if that is intended, call job.nonDeterministic()";
     }
 }

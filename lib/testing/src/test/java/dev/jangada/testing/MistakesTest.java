@@ -81,7 +81,7 @@ class MistakesTest {
                         .writeText(),
                 "100\n20\n8",
                 "'all\\t34' in one run is 'all\\t57' in another",
-                "combined in other groups");
+                "combined in different groups");
     }
 
     @Test
@@ -94,7 +94,7 @@ class MistakesTest {
                             .reduce((a, b) -> (a + b) / 2)
                             .writeText(),
                     input,
-                    "combined in other groups");
+                    "combined in different groups");
         }
     }
 
@@ -111,7 +111,7 @@ class MistakesTest {
                 },
                 "a\nb\na",
                 "counter 'new' is 2 in one run and 3 in another",
-                "a function keeps something from one to the next");
+                "a function keeps state between calls");
     }
 
     @Test
@@ -122,13 +122,13 @@ class MistakesTest {
                     job.readText().filter(line -> seen.add(line.toString())).writeText();
                 },
                 "a\nb\na",
-                "'a' is written in one run and not, or less often, in another",
-                "a function keeps something from one to the next");
+                "'a' is written more often in one run than in another",
+                "a function keeps state between calls");
         AtomicLong runs = new AtomicLong();
         assertFails(
                 job -> job.readText().map(line -> runs.incrementAndGet()).writeText(),
                 "a",
-                "nothing was done in another way");
+                "the execution was identical");
     }
 
     @Test
@@ -161,7 +161,7 @@ class MistakesTest {
                             .writeText();
                 },
                 "a\nb",
-                "caught an exception that it must not go on after");
+                "caught and ignored a fatal exception");
     }
 
     @Test
@@ -177,7 +177,7 @@ class MistakesTest {
                             .writeText();
                 },
                 "a\nb",
-                "the engine uses that again");
+                "reads the array of an expired view");
     }
 
     @Test
@@ -192,7 +192,7 @@ class MistakesTest {
                         })
                         .writeText(),
                 "a",
-                "in a thread of its own");
+                "from another thread");
     }
 
     @Test
@@ -216,7 +216,7 @@ class MistakesTest {
 
         assertThatExceptionOfType(LocalRunException.class)
                 .isThrownBy(() -> LocalRun.of(mean).allowRounding().run())
-                .withMessageContaining("combined in other groups");
+                .withMessageContaining("combined in different groups");
     }
 
     @Test

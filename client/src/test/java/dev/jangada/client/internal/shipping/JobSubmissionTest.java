@@ -261,9 +261,9 @@ class JobSubmissionTest {
 
         Job users = Job.of(ReadsUsers.class).output("b");
         assertInvalid(users, Fault.REQUEST, "ReadsUsers reads an input 'users' and was not given it: add users=PATH");
-        assertInvalid(users.input("u.tsv"), Fault.REQUEST, "u.tsv is none of them");
+        assertInvalid(users.input("u.tsv"), Fault.REQUEST, "u.tsv has none of these names");
         assertInvalid(plain.input("users", "u"), Fault.REQUEST, "Copy reads no input 'users'");
-        assertInvalid(Job.builtIn("noop").input("a"), Fault.REQUEST, "noop reads no input: leave out a");
+        assertInvalid(Job.builtIn("noop").input("a"), Fault.REQUEST, "noop reads no input: remove a");
     }
 
     @Test

@@ -118,12 +118,12 @@ public final class KeyRanges {
         int at = 1;
         while (at < bytes.length) {
             if (bytes.length - at < Long.BYTES) {
-                throw new IllegalArgumentException("key ranges end too early");
+                throw new IllegalArgumentException("the key ranges are truncated");
             }
             long length = ByteBuffer.wrap(bytes, at, Long.BYTES).getLong();
             at += Long.BYTES;
             if (length < 0 || length > bytes.length - at) {
-                throw new IllegalArgumentException("key ranges end too early");
+                throw new IllegalArgumentException("the key ranges are truncated");
             }
             bounds.add(Arrays.copyOfRange(bytes, at, at + (int) length));
             at += (int) length;

@@ -82,7 +82,7 @@ public final class SummingCollector implements PairCollector {
 
     @Override
     public void addLong(byte[] key, int keyOffset, int keyLength, long value) {
-        throw new IllegalStateException("sums take numbers as their type encodes them");
+        throw new IllegalStateException("a summing collector accepts only encoded values");
     }
 
     @Override

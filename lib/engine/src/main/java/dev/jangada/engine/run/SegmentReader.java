@@ -127,7 +127,7 @@ public final class SegmentReader extends RecordCursor implements Closeable {
             return false;
         }
         if (sawLast) {
-            throw corrupt("it goes on after its last block");
+            throw corrupt("it has bytes after its last block");
         }
         try {
             readBlock();
@@ -164,7 +164,7 @@ public final class SegmentReader extends RecordCursor implements Closeable {
         }
         boolean isPacked = codec == Block.CODEC_PREFIX && raw > 0 && raw <= Block.TARGET_BYTES;
         if ((!isPacked && (codec != Block.CODEC_NONE || raw != stored)) || records < 1) {
-            throw corrupt("a block is of an unknown form (codec " + codec + ")");
+            throw corrupt("a block has an unknown format (codec " + codec + ")");
         }
         sawLast = (flags & Block.FLAG_LAST) != 0;
         at = isPacked ? decompress(bodyAt, stored, records, raw) : bodyAt;
@@ -179,10 +179,10 @@ public final class SegmentReader extends RecordCursor implements Closeable {
         }
         try {
             if (!BlockCompressor.decompress(bytes, bodyAt, stored, records, decompressed, raw)) {
-                throw corrupt("a packed block has another length than it says");
+                throw corrupt("a compressed block has the wrong length");
             }
         } catch (IndexOutOfBoundsException e) {
-            throw corrupt("a packed block has records that are none");
+            throw corrupt("a compressed block has malformed records");
         }
         bytes = decompressed;
         return 0;

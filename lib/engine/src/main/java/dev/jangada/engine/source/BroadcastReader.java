@@ -60,7 +60,7 @@ public final class BroadcastReader implements StepResults {
         } catch (TaskException e) {
             failure = e;
         }
-        throw new IllegalStateException("a shared value can't be read: " + failure.getMessage(), failure);
+        throw new IllegalStateException("a broadcast variable cannot be read: " + failure.getMessage(), failure);
     }
 
     @Override
@@ -150,8 +150,8 @@ public final class BroadcastReader implements StepResults {
                     all.add(input.record());
                     if (bytes + input.bytesRead() > MAX_BYTES) {
                         throw new JobDefinitionException(
-                                "what functions ask for with toList() or toMap() has more than " + (MAX_BYTES >> 20)
-                                        + " MiB, and every task would hold it: join the data sets instead");
+                                "the broadcast variable from toList() or toMap() has more than " + (MAX_BYTES >> 20)
+                                        + " MiB, and every task would hold it in memory: use a join instead");
                     }
                 }
                 bytes += input.bytesRead();

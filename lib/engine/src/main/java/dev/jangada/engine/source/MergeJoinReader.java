@@ -110,7 +110,8 @@ final class MergeJoinReader extends RecordReader {
         if (!isInOrder || KeyBytes.partition(KeyBytes.hash(key, 0, length), parts) != part) {
             throw new JobContractException(
                     "the key " + KeyText.of(keyType, key, 0, length)
-                            + " was encoded in another way before: a type must encode equal values alike, whenever it is asked");
+                            + " was encoded differently in an earlier step: a type must"
++ " always encode equal values to the same bytes");
         }
         if (previousKey.length < length) {
             previousKey = new byte[Math.max(length, key.length)];

@@ -31,7 +31,7 @@ public interface RecordSource {
         } else if (kind instanceof SourceKind.StoredJoin join) {
             return new StoredSource(List.of(join.probe(), join.build()));
         }
-        throw new IllegalArgumentException("nothing reads " + kind);
+        throw new IllegalArgumentException("no reader exists for " + kind);
     }
 
     /**

@@ -106,7 +106,7 @@ final class StepResultReader extends RecordReader {
     public Optional<String> object() {
         return hasLocation()
                 ? Optional.empty()
-                : Optional.of("record " + offset() + " of what an earlier step has left");
+                : Optional.of("record " + offset() + " of the result of an earlier step");
     }
 
     @Override

@@ -30,7 +30,8 @@ record StoredSource(List<SourceKind.Stored> kinds) implements RecordSource {
                     .filter(each -> each.name().equals(kind.input()))
                     .findFirst()
                     .orElseThrow(() -> new JobDefinitionException("the job loads '" + kind.name()
-                            + "' here, and did not where it was submitted: let define depend on its arguments alone"));
+                            + "' on the worker but did not when it was submitted:"
++ " define must depend only on its arguments"));
             DataSetInput.Found found = DataSetInput.Found.of(input, environment);
             found.snapshot().as(Schemas.of(kind.types()));
             dataSets.add(found);

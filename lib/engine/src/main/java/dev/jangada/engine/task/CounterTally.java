@@ -34,8 +34,8 @@ public final class CounterTally {
         }
         long sum = count[0] + n;
         if (((count[0] ^ sum) & (n ^ sum)) < 0) {
-            throw new IllegalArgumentException("counter '" + name + "' stands at " + count[0] + " and cannot take " + n
-                    + " more: it would leave the range of a long");
+            throw new IllegalArgumentException("counter '" + name + "' is " + count[0] + " and cannot take " + n
+                    + " more: it would overflow a long");
         }
         count[0] = sum;
     }

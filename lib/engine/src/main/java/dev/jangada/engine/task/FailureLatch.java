@@ -45,14 +45,16 @@ public final class FailureLatch implements AutoCloseable {
         FailureLatch current = OF_THREAD.get();
         if (current == null) {
             return record(new JobContractException(
-                    "the job's code used an emitter, a counter or the values of a key in a thread of its own ("
+                    "the job's code used an emitter, a counter or the"
++ " values of a key from another thread ("
                             + thread.getName()
-                            + "): let such threads return what they find, wait for them, and emit it in the thread that"
-                            + " called the function"));
+                            + "): return the results from that thread, and emit them"
++ " in the thread that called the function"));
         }
         return current.record(new JobContractException(
-                "the job's code used an emitter, a counter or values that it was given in an earlier call or attempt: use"
-                        + " those that the function is called with, and keep none of them in a static field"));
+                "the job's code used an emitter, a counter or values from an"
++ " earlier call or attempt: use only the objects passed to the"
++ " current call, and do not store them in a static field"));
     }
 
     /** Keeps a failure, unless there is one already, and returns what to throw at user code. */
@@ -92,7 +94,7 @@ public final class FailureLatch implements AutoCloseable {
         IllegalStateException misuse = Utf8.takeMisuse();
         if (misuse != null) {
             recordFirst(new JobContractException(
-                    "the job's code caught an exception that it must not go on after: " + misuse.getMessage()));
+                    "the job's code caught and ignored a fatal exception: " + misuse.getMessage()));
         }
         close();
         check();
@@ -119,7 +121,7 @@ public final class FailureLatch implements AutoCloseable {
         private static final long serialVersionUID = 1L;
 
         private EngineFailure(Exception cause) {
-            super("the engine could not go on: " + cause.getMessage(), cause);
+            super("the task failed in the engine: " + cause.getMessage(), cause);
         }
     }
 }

@@ -15,8 +15,8 @@ public final class JobContractException extends TaskException {
 
     /** Returns the exception for a sum that overflows. {@code key} describes the key in the message. */
     public static JobContractException sumTooLarge(String key) {
-        return new JobContractException("the sum of " + key + " leaves the range of a long, from " + Long.MIN_VALUE
-                + " to " + Long.MAX_VALUE + ": add smaller numbers, or numbers of another type with reduce(...)");
+        return new JobContractException("the sum of " + key + " overflows a long, whose range is " + Long.MIN_VALUE
+                + " to " + Long.MAX_VALUE + ": add smaller numbers, or use reduce(...) with another type");
     }
 
     @Override

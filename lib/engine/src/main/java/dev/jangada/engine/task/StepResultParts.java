@@ -10,12 +10,12 @@ public interface StepResultParts {
     StepResultParts NONE = new StepResultParts() {
         @Override
         public int count(String step) {
-            throw new IllegalStateException("no step " + step + " has left anything");
+            throw new IllegalStateException("no step " + step + " has a result");
         }
 
         @Override
         public Opened open(List<String> steps, int part) {
-            throw new IllegalStateException("no step of " + steps + " has left anything");
+            throw new IllegalStateException("no step of " + steps + " has a result");
         }
     };
 

@@ -19,7 +19,7 @@ public final class TaskIoException extends TaskException {
     private static String describe(IOException cause) {
         return cause instanceof StorageException
                 ? String.valueOf(cause.getMessage())
-                : "the worker's disk failed a task: " + cause;
+                : "I/O error on the worker's disk: " + cause;
     }
 
     @Override

@@ -16,8 +16,8 @@ public final class KeyContract {
     public static void checkDiffers(Object key, Object previous) {
         if (key.equals(previous)) {
             throw new JobDefinitionException(
-                    "it equals the key before it, and is another one by its encoding: a type must encode"
-                            + " equal values alike, and equals() must take keys for equal only if all that is encoded is");
+                    "the key equals the previous key but has a different encoding: equal keys must"
++ " encode to the same bytes, so equals() must compare every encoded field");
         }
     }
 }

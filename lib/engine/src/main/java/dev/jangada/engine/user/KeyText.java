@@ -15,7 +15,7 @@ public final class KeyText {
         try {
             type.render(bytes, offset, length, sink);
         } catch (RuntimeException e) {
-            return "(which cannot be shown: " + e + ")";
+            return "(cannot be displayed: " + e + ")";
         }
         return PrintableText.quoted(sink.bytes(), 0, sink.length());
     }

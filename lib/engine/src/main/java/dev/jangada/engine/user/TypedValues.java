@@ -79,7 +79,8 @@ public final class TypedValues {
         public Iterator<Object> iterator() {
             checkUse();
             if (iterated) {
-                throw new IllegalStateException("the values of a key can be iterated only once: keep what you need");
+                throw new IllegalStateException("the values of a key can be iterated only once:"
++ " copy them to a list to read them again");
             }
             iterated = true;
             return new Cursor(this);
@@ -89,7 +90,8 @@ public final class TypedValues {
             latch.checkThread();
             if (current != this) {
                 throw new IllegalStateException(
-                        "the values of a key are there only while the function is called with them: keep what you need");
+                        "the values of a key are available only during the call that"
++ " receives them: copy them to a list to use them later");
             }
         }
     }

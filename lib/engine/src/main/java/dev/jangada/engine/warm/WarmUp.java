@@ -63,7 +63,7 @@ public final class WarmUp {
         this.directory = directory;
         this.check = () -> {
             if (!goOn.getAsBoolean()) {
-                throw new TaskCancelledException("there is real work");
+                throw new TaskCancelledException("the warm-up was stopped");
             }
         };
     }

@@ -97,8 +97,9 @@ public abstract sealed class BroadcastValue<T> implements Broadcast<T> {
 
     /** Returns the exception for a function that reads a value outside its scope. */
     public static IllegalStateException notAvailable() {
-        return new IllegalStateException("a shared value is not there yet, or not any more: only functions"
-                + " defined after it, and in the same body of rounds(...), can ask for it");
+        return new IllegalStateException("the broadcast variable is not available here: only functions"
++ " that are defined after it can read it, and a variable from the"
++ " body of iterate(...) exists only in that body");
     }
 
     /** The run-time state from which broadcast values are read. */
@@ -127,7 +128,8 @@ public abstract sealed class BroadcastValue<T> implements Broadcast<T> {
     Context context() {
         if (context == null) {
             throw new IllegalStateException(
-                    "a shared value has none while the job is defined: ask for it in a function");
+                    "a broadcast variable has no value while the job is"
++ " being defined: read it inside a function");
         }
         return context;
     }
@@ -164,8 +166,8 @@ public abstract sealed class BroadcastValue<T> implements Broadcast<T> {
         @Override
         public byte[] create(String name, byte[] content) {
             if (content.length > MAX_BYTES) {
-                throw new JobDefinitionException("the note " + PrintableText.quoted(name) + " has more than "
-                        + (MAX_BYTES >> 20) + " MiB: divide it into several");
+                throw new JobDefinitionException("the write-once entry " + PrintableText.quoted(name) + " has more than "
+                        + (MAX_BYTES >> 20) + " MiB: split it into several entries");
             }
             return context().writeOnceStore().create(name, content);
         }
@@ -205,7 +207,7 @@ public abstract sealed class BroadcastValue<T> implements Broadcast<T> {
                 return context().counterValue(name);
             }
             throw new IllegalStateException("the value of counter '" + name
-                    + "' is not known while functions count: only until(...) may ask for it");
+                    + "' is not available in a function: only a condition of until(...) can read it");
         }
     }
 
@@ -248,7 +250,7 @@ public abstract sealed class BroadcastValue<T> implements Broadcast<T> {
                 } catch (RuntimeException e) {
                     throw e;
                 } catch (Exception e) {
-                    throw Throwables.inDefinition("what is shared can't be made", e);
+                    throw Throwables.inDefinition("the broadcast variable could not be built", e);
                 }
             }
             return value;

@@ -38,7 +38,7 @@ public final class CounterNames {
      */
     public static Optional<String> rejectionReason(String name, int inUse) {
         if (name.isEmpty() || name.length() > MAX_LENGTH) {
-            return Optional.of("the name of a counter has 1 to " + MAX_LENGTH + " characters, not " + name.length()
+            return Optional.of("a counter name must have 1 to " + MAX_LENGTH + " characters, not " + name.length()
                     + ": '" + name.substring(0, Math.min(SHOWN_LENGTH, name.length())) + "...'");
         }
         Utf8.of(name);
@@ -47,7 +47,7 @@ public final class CounterNames {
         }
         return inUse >= MAX_NAMES
                 ? Optional.of(
-                        "counter '" + name + "' is one too many: a job counts under at most " + MAX_NAMES + " names")
+                        "counter '" + name + "' exceeds the limit: a job can have at most " + MAX_NAMES + " names")
                 : Optional.empty();
     }
 }

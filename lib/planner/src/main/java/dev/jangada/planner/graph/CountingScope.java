@@ -56,10 +56,10 @@ public final class CountingScope implements AutoCloseable {
                 throw scope.fail(String.valueOf(e.getMessage()));
             }
         } else if (home != null && !home.closed) {
-            throw home.fail("the job's code used counter '" + name + "' in a thread of its own ("
+            throw home.fail("the job's code used counter '" + name + "' from another thread ("
                     + Thread.currentThread().getName()
-                    + "): let such threads return what they find, wait for them, and count it in the thread that called"
-                    + " the function");
+                    + "): return the results from that thread, and count"
++ " them in the thread that called the function");
         } else {
             throw new IllegalStateException("counter '" + name + "' can be added to only while a function processes"
                     + " records, in the thread that called it, and not in define");

@@ -30,7 +30,7 @@ public record GroupingOptions(
 
     public GroupingOptions partitionedBy(Partitioning other) {
         if (!(partitioning instanceof Partitioning.ByHash)) {
-            throw new JobDefinitionException("a job has one partitioning: call partitionBy or totalOrder, once");
+            throw new JobDefinitionException("a grouping can have only one partitioning: call partitionBy or totalOrder once");
         }
         return new GroupingOptions(other, isOrdered, combiner);
     }
@@ -38,14 +38,15 @@ public record GroupingOptions(
     public GroupingOptions ordered() {
         if (isOrdered) {
             throw new JobDefinitionException(
-                    "values have one order: call sortedBy once; to sort by several things, make a record of them");
+                    "values can have only one order: call sortedBy once, with a"
++ " record as the sort key to sort by several fields");
         }
         return new GroupingOptions(partitioning, true, combiner);
     }
 
     public GroupingOptions combinedBy(CombineFunction<Object, Object> function) {
         if (combiner.isPresent()) {
-            throw new JobDefinitionException("a job has one combiner: call combine once");
+            throw new JobDefinitionException("a grouping can have only one combiner: call combine once");
         }
         return new GroupingOptions(partitioning, isOrdered, Optional.of(function));
     }
@@ -58,7 +59,7 @@ public record GroupingOptions(
 
     public void requireNoCombiner(String method) {
         if (combiner.isPresent()) {
-            throw new JobDefinitionException(method + "() combines by itself: leave combine(...) out");
+            throw new JobDefinitionException(method + "() has a built-in combiner: remove combine(...)");
         }
     }
 
@@ -68,20 +69,21 @@ public record GroupingOptions(
      */
     public void requireNoPendingCombiner() {
         if (combiner.isPresent()) {
-            throw new JobDefinitionException("combine(...) only prepares a reduce: call reduce(...) after it");
+            throw new JobDefinitionException("combine(...) must be followed by a reduction: call reduce(...) after it");
         }
     }
 
     public void requireNoOrder(String method) {
         if (isOrdered) {
-            throw new JobDefinitionException(method + "() does not depend on an order: leave sortedBy(...) out");
+            throw new JobDefinitionException(method + "() does not depend on the order of values: remove sortedBy(...)");
         }
     }
 
     public void requireDefault() {
         if (!equals(DEFAULT)) {
             throw new JobDefinitionException(
-                    "a join groups by itself: leave out partitionBy, totalOrder, sortedBy and combine before it");
+                    "a join does its own grouping: remove partitionBy,"
++ " totalOrder, sortedBy and combine before it");
         }
     }
 

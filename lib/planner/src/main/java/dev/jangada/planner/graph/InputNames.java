@@ -79,7 +79,7 @@ public record InputNames(Set<String> names, boolean readsUnnamed) {
                 throw new JobDefinitionException(unread(job, each));
             } else if (input.path().isBlank()) {
                 throw new JobDefinitionException("the input '" + input.name() + "' of " + job
-                        + " is an empty text: name a place; perhaps a variable is not set");
+                        + " is empty: give a path, and check for an unset shell variable");
             }
             missing.remove(input.name());
             hasOthers |= input.name().isEmpty();
@@ -96,8 +96,8 @@ public record InputNames(Set<String> names, boolean readsUnnamed) {
 
     private String unread(String job, String input) {
         return userVisibleNames().isEmpty()
-                ? job + " reads no input: leave out " + input
-                : job + " reads " + list() + ", and " + input + " is none of them: put its name before it, as in "
+                ? job + " reads no input: remove " + input
+                : job + " reads " + list() + ", and " + input + " has none of these names: put the name before the path, as in "
                         + userVisibleNames().get(0) + "=PATH";
     }
 
@@ -105,7 +105,7 @@ public record InputNames(Set<String> names, boolean readsUnnamed) {
     public void checkRead(String job, String name) {
         if (!names.contains(name)) {
             throw new JobDefinitionException(job + " reads no input '" + name + "': it reads "
-                    + (userVisibleNames().isEmpty() ? "none by a name" : list()));
+                    + (userVisibleNames().isEmpty() ? "no named inputs" : list()));
         }
     }
 

@@ -51,8 +51,8 @@ public final class Join {
         boolean isSame = keys == buildKeys
                 || (keys.getClass() == buildKeys.getClass() && keys.name().equals(buildKeys.name()));
         if (!isSame) {
-            throw new JobDefinitionException("a join needs keys of one type, but these are " + keys.name()
-                    + " and those of the other data set " + buildKeys.name() + ": give both the same");
+            throw new JobDefinitionException("both sides of a join need the same key type, but the left side has " + keys.name()
+                    + " and the right side has " + buildKeys.name() + ": convert the keys of one side");
         }
         Type<Object> sides = Erasure.erase(Type.of(Boolean.class));
         this.spec = new ShuffleSpec(
@@ -196,9 +196,9 @@ public final class Join {
                 bytes += next.bytes() + OVERHEAD;
                 if (bytes > MAX_BUILD_BYTES_PER_KEY) {
                     throw new JobDefinitionException(
-                            "the data set that is joined has more than " + (MAX_BUILD_BYTES_PER_KEY >> 20)
-                                    + " MiB of values for it, which are held in memory: join the other way round, so that the"
-                                    + " values of the other one are held, or leave some out before");
+                            "the right side of the join has more than " + (MAX_BUILD_BYTES_PER_KEY >> 20)
+                                    + " MiB of values for this key, and they must fit in memory: swap"
++ " the two sides of the join, or filter the values first");
                 }
                 build.add(next.value());
             }
@@ -208,7 +208,8 @@ public final class Join {
         @Override
         public Iterator<Object> iterator() {
             if (isIterated) {
-                throw new IllegalStateException("the values of a key can be iterated only once: keep what you need");
+                throw new IllegalStateException("the values of a key can be iterated only once:"
++ " copy them to a list to read them again");
             }
             isIterated = true;
             return new Iterator<>() {

@@ -49,9 +49,9 @@ public final class NodeTable {
                                     .max()
                                     .orElse(0);
             if (chain > MAX_CHAIN) {
-                throw new JobDefinitionException(call + " makes a chain of more than " + MAX_CHAIN
-                        + " operations without a grouping, each on the result of the one before: repeat the work inside one function, or"
-                        + " with rounds(...)");
+                throw new JobDefinitionException(call + " creates a chain of more than " + MAX_CHAIN
+                        + " operations without a grouping: repeat the work"
++ " inside one function, or use iterate(...)");
             }
             entries.put(node, new Entry(inOrder.size(), chain, keyType, valueType, call, new ArrayList<>()));
             inOrder.add(node);
@@ -81,7 +81,7 @@ public final class NodeTable {
     private Entry entry(Node node) {
         Entry entry = entries.get(node);
         if (entry == null) {
-            throw new IllegalArgumentException("a data set of another job is used: define all in one");
+            throw new IllegalArgumentException("the data set belongs to another job: create all data sets in the same call of define");
         }
         return entry;
     }

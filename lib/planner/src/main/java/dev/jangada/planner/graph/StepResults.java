@@ -10,7 +10,7 @@ import java.util.List;
 public interface StepResults {
     /** The instance for a job without earlier steps. */
     StepResults NONE = (step, types) -> {
-        throw new IllegalStateException("step " + step + " has left nothing to read here");
+        throw new IllegalStateException("step " + step + " has no result here");
     };
 
     /**
@@ -23,7 +23,7 @@ public interface StepResults {
 
     /** Returns the write-once store that all tasks share until the job ends. */
     default WriteOnceStore writeOnceStore() {
-        throw new IllegalStateException("the job has no notes here");
+        throw new IllegalStateException("the write-once store is not available here");
     }
 
     /**
@@ -35,7 +35,7 @@ public interface StepResults {
 
     /** Loads the {@link Pair pairs} of a step into a hash table. */
     default BuildTable buildTable(String step, ElementTypes types) {
-        throw new IllegalStateException("step " + step + " has left nothing to hold here");
+        throw new IllegalStateException("step " + step + " has no result to broadcast here");
     }
 
     /** The build side of a broadcast join, held in memory. */

@@ -28,7 +28,8 @@ public final class TableSink {
         if (!end.output().equals(OutputSpec.TEXT) && !end.output().equals(OutputSpec.DATA_SET)) {
             throw new JobDefinitionException(
                     "the job ends with " + end.callSite()
-                            + ", and only one output of pairs or lines can be a data set: write to a directory, or end it with save(name)");
+                            + ", but only a single output of pairs or lines can be stored as a data"
++ " set: write to a directory, or end the job with save(name)");
         }
         Node pairs = end.types().orElseThrow().keyType().isPresent() ? end.input() : byFirstColumn(nodes, end);
         ElementTypes types = nodes.types(pairs);
@@ -67,7 +68,8 @@ public final class TableSink {
             if (!isLine) {
                 throw new JobDefinitionException(
                         PrintableText.quoted(line.toString())
-                                + " would be read as other lines or columns: give the records a key with keyBy, so that they are saved as they are");
+                                + " would be read back as different lines or columns: give the"
++ " records a key with keyBy, so that they are saved unchanged");
             }
             int tab = line.indexOf('\t');
             out.emit(tab < 0 ? line : line.slice(0, tab), line.slice(tab < 0 ? line.length() : tab + 1));

@@ -18,16 +18,17 @@ public final class LinkageAdvice {
             if (isName && (t instanceof NoClassDefFoundError || t instanceof ClassNotFoundException)) {
                 return Optional.of(
                         "the job's jars have no class " + message.replace('/', '.')
-                                + ": pack its library into the job's jar, or add the library's jar (--library FILE, Job.library)");
+                                + ": bundle its library in the job's jar, or add the"
++ " library's jar (--library FILE, Job.library)");
             }
             if (t instanceof IncompatibleClassChangeError) {
-                return Optional.of("the job's jars have another version of this class than the code was compiled with:"
-                        + " leave out the one that is too old");
+                return Optional.of("the job's jars contain a different version of this class than the"
++ " code was compiled with: remove the outdated version");
             }
             if (t instanceof SecurityException && message.contains("sign")) {
                 return Optional.of(
-                        "a jar was packed with the signatures of a library in it: leave META-INF/*.SF, *.RSA and"
-                                + " *.DSA out of the jar");
+                        "a jar contains the signature files of a bundled library:"
++ " exclude META-INF/*.SF, *.RSA and *.DSA from the jar");
             }
         }
         return Optional.empty();

@@ -140,7 +140,7 @@ public record PlanCursor(
         try (DataInputStream in = new DataInputStream(new ByteArrayInputStream(bytes))) {
             byte version = in.readByte();
             if (version != VERSION) {
-                throw new IllegalArgumentException("a position of unknown version " + version);
+                throw new IllegalArgumentException("the plan cursor has unknown version " + version);
             }
             int partitions = in.readInt();
             long inputs = in.readLong();
@@ -162,11 +162,11 @@ public record PlanCursor(
             SortedMap<String, Long> counts = read(in);
             SortedMap<String, Long> versions = in.available() > 0 ? read(in) : new TreeMap<>();
             if (in.read() >= 0) {
-                throw new IllegalArgumentException("a position has bytes behind its end");
+                throw new IllegalArgumentException("the plan cursor has trailing bytes");
             }
             return new PlanCursor(partitions, inputs, versions, shape, next, round, made, written, counts);
         } catch (IOException e) {
-            throw new IllegalArgumentException("a position ends too early", e);
+            throw new IllegalArgumentException("the plan cursor is truncated", e);
         }
     }
 

@@ -201,7 +201,7 @@ public final class StepCompiler {
         } else if (node instanceof Node.Read read) {
             branches.add(branch(read.source(), read.inputNames(), steps, function));
         } else {
-            throw new IllegalStateException("made in a step of its own: " + node.getClass());
+            throw new IllegalStateException("the node needs its own step: " + node.getClass());
         }
     }
 
@@ -216,7 +216,7 @@ public final class StepCompiler {
     /** Which step has left what a node made. */
     private String step(Node node) {
         return Optional.ofNullable(producers.get(resultKey(nodes, node, producers)))
-                .orElseThrow(() -> new IllegalStateException("no step has made node " + nodes.number(node)));
+                .orElseThrow(() -> new IllegalStateException("no step has produced node " + nodes.number(node)));
     }
 
     /** By which number the result of a node is known: a loop begins with what it was given. */

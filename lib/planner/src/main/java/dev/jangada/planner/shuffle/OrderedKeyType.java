@@ -39,7 +39,7 @@ public final class OrderedKeyType implements Type<Object> {
     public int groupLength(byte[] bytes, int offset, int length) {
         int end = EscapedBytes.end(bytes, offset, offset + length);
         if (end < 0) {
-            throw new IllegalArgumentException("the bytes of a key end too early");
+            throw new IllegalArgumentException("the encoded key is truncated");
         }
         return end - offset;
     }

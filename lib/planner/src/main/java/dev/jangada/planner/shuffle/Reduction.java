@@ -43,7 +43,7 @@ public sealed interface Reduction {
                 }
             } catch (ArithmeticException e) {
                 throw new JobDefinitionException(
-                        "its sum leaves the range of a long: add smaller numbers, or numbers of another type", e);
+                        "the sum overflows a long: add smaller numbers, or use another type", e);
             }
             return result;
         }

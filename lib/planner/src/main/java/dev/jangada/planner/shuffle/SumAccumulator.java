@@ -68,7 +68,7 @@ public final class SumAccumulator {
             longSums[component] = Math.addExact(longSums[component], number);
         } catch (ArithmeticException e) {
             throw new JobDefinitionException(
-                    "its sum leaves the range of a long: add smaller numbers, or numbers of another type", e);
+                    "the sum overflows a long: add smaller numbers, or use another type", e);
         }
     }
 

@@ -47,13 +47,13 @@ public final class SumType implements Type<Object> {
                 if (!fractions[i] && !INTEGRAL.contains(component)) {
                     throw new JobDefinitionException(
                             "sum() adds numbers, and component " + components[i].getName() + " of " + type.name()
-                                    + " is none: use reduce(...), or take what is to be added with mapValues");
+                                    + " is not a number: use reduce(...), or select the numbers with mapValues first");
                 }
             }
             return new SumType(type, fractions);
         }
         throw new JobDefinitionException(
-                "sum() needs numbers, or records of numbers, not " + type.name() + ": use reduce(...) for others");
+                "sum() needs numbers, or records of numbers, not " + type.name() + ": use reduce(...) for other types");
     }
 
     /** Returns the type for means of {@link Type#DOUBLE}, which consists of a sum and a count. */

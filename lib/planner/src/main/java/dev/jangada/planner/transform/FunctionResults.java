@@ -15,7 +15,7 @@ public final class FunctionResults {
     public static <T> T requireNonNull(String function, @Nullable T result) {
         if (result == null) {
             throw new IllegalArgumentException("the " + function
-                    + " function returned null: return a value, or leave the record out with filter before it");
+                    + " function returned null: return a value, or remove the record with filter first");
         }
         return result;
     }

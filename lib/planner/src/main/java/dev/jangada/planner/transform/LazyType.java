@@ -46,7 +46,7 @@ public final class LazyType {
             try {
                 return Type.of(values);
             } catch (JobDefinitionException e) {
-                throw new JobDefinitionException(line + " makes what is grouped or written, but " + e.getMessage(), e);
+                throw new JobDefinitionException(line + " creates records that are grouped or written, but " + e.getMessage(), e);
             }
         });
     }

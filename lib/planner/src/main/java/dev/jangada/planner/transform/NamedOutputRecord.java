@@ -17,7 +17,7 @@ public record NamedOutputRecord(String output, Object element) {
     public NamedOutputRecord {
         if (output == null) {
             throw new IllegalArgumentException(
-                    "a function returned null for the name of an output: leave the record out with filter instead");
+                    "a function returned null for the name of an output: use filter to drop a record");
         }
     }
 

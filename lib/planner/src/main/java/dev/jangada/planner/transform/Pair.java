@@ -35,7 +35,8 @@ public record Pair(Object key, Object value) {
     public Pair {
         if (key == null || value == null) {
             throw new IllegalArgumentException("a function returned null for a " + (key == null ? "key" : "value")
-                    + ": leave the record out with filter or flatMap, or make an Optional in a record of it");
+                    + ": use filter or flatMap to drop the record, or use"
++ " a record with an Optional component");
         }
     }
 }

@@ -32,7 +32,8 @@ public record TaggedValue(Utf8 tag, Object value) {
             Object result = order.map(((Pair) pair).value());
             if (result == null) {
                 throw new IllegalArgumentException(
-                        "the order function returned null: leave the record out with filter, or give it an order");
+                        "the order function returned null: return a sort key,"
++ " or remove the record with filter first");
             }
             return Encoding.encode(type, result);
         };

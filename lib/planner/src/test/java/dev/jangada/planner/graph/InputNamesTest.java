@@ -49,17 +49,17 @@ class InputNamesTest {
         assertRefused(BOTH, "top reads an input 'users' and was not given it: add users=PATH", "u");
         assertRefused(
                 NAMED,
-                "top reads 'users', 'visits', 'old-visits', and usrs=u is none of them: put its name before it, as in"
+                "top reads 'users', 'visits', 'old-visits', and usrs=u has none of these names: put the name before the path, as in"
                         + " users=PATH",
                 "usrs=u");
         assertRefused(
                 NAMED,
-                "the input 'users' of top is an empty text: name a place; perhaps a variable is not set",
+                "the input 'users' of top is empty: give a path, and check for an unset shell variable",
                 "users=");
-        assertRefused(job -> job.generate(1).discard(), "top reads no input: leave out u", "u");
+        assertRefused(job -> job.generate(1).discard(), "top reads no input: remove u", "u");
         assertThatExceptionOfType(JobDefinitionException.class)
                 .isThrownBy(() -> names(PLAIN).checkRead("top", "users"))
-                .withMessage("top reads no input 'users': it reads none by a name");
+                .withMessage("top reads no input 'users': it reads no named inputs");
         assertThatExceptionOfType(JobDefinitionException.class)
                 .isThrownBy(() -> names(job -> job.readText("/data/users").writeText()))
                 .withMessageContaining("'/data/users' can't be the name of an input")

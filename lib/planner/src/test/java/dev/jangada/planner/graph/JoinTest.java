@@ -42,7 +42,7 @@ class JoinTest {
         join(63);
         assertThatExceptionOfType(JobDefinitionException.class)
                 .isThrownBy(() -> join(64))
-                .withMessageContaining("has more than 64 MiB of values for it")
-                .withMessageContaining("join the other way round");
+                .withMessageContaining("has more than 64 MiB of values for this key")
+                .withMessageContaining("swap the two sides of the join");
     }
 }

@@ -19,7 +19,7 @@ class LinkageAdviceTest {
 
     @Test
     void namesTheCauseOfAnotherVersion() {
-        assertThat(on(new NoSuchMethodError("'void com.example.Csv.parse()'"))).contains("another version");
+        assertThat(on(new NoSuchMethodError("'void com.example.Csv.parse()'"))).contains("a different version");
     }
 
     @Test

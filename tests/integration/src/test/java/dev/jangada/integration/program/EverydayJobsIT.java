@@ -312,7 +312,7 @@ class EverydayJobsIT {
         assertThat(console.run(words(onCluster, NeedsLibrary.class, jar, "abc.txt", output, "--attempts", "1")))
                 .isEqualTo(ExitCode.FAILED);
         assertThat(console.err())
-                .contains("the job's jars have no class org.example.jobs.Library: pack its library into the job's jar");
+                .contains("the job's jars have no class org.example.jobs.Library: bundle its library in the job's jar");
         assertThat(output).doesNotExist();
         Path library = jar(Class.forName("org.example.jobs.Library"), Map.of());
         assertThat(run(onCluster, NeedsLibrary.class, "abc.txt", "--library", library.toString()))
@@ -344,6 +344,6 @@ class EverydayJobsIT {
         Path output = directory.resolve("nothing-signed");
         assertThat(console.run(words(onCluster, StartsProcess.class, jar, "abc.txt", output)))
                 .isEqualTo(ExitCode.FAILED);
-        assertThat(console.err()).contains("leave META-INF/*.SF, *.RSA and *.DSA out of the jar");
+        assertThat(console.err()).contains("exclude META-INF/*.SF, *.RSA and *.DSA from the jar");
     }
 }

@@ -101,7 +101,7 @@ class InputIT {
 
         Path refused = directory.resolve("no-places");
         assertThat(withCountries(refused, visits).err()).contains("reads an input 'users' and was not given it");
-        assertThat(withCountries(refused, visits, users, "usrs=x").err()).contains("usrs=x is none of them");
+        assertThat(withCountries(refused, visits, users, "usrs=x").err()).contains("usrs=x has none of these names");
         assertThat(refused).doesNotExist();
     }
 
