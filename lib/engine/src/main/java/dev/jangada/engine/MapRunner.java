@@ -33,7 +33,7 @@ import dev.jangada.planner.shuffle.Shuffle;
 import java.io.IOException;
 import java.util.Optional;
 
-/** Runs map tasks. */
+/** Runs a map task: reads a split, applies the transforms of its branch, and writes a run file or an output part. */
 public final class MapRunner {
 
     private static final int CHECK_EVERY = 1 << 8;
@@ -56,16 +56,16 @@ public final class MapRunner {
     /**
      * Runs one attempt in the calling thread.
      *
-     * @throws UserCodeException when the job's functions fail
-     * @throws dev.jangada.engine.task.TaskCancelledException when the environment says so, or the thread is interrupted
-     * @throws TaskException when something else makes it impossible to go on
+     * @throws UserCodeException if a user function fails
+     * @throws dev.jangada.engine.task.TaskCancelledException if the attempt is cancelled or the thread is interrupted
+     * @throws TaskException if the attempt fails for another reason
      */
     public static MapResult run(PhysicalStep plan, MapTask task, TaskEnvironment environment) throws TaskException {
         try (FailureLatch latch = new FailureLatch()) {
             MapRunner attempt = new MapRunner(plan, task, environment, latch);
             environment.cancellation().check();
             MapResult result = attempt.tally.counting(plan.graph(), attempt::write);
-            latch.end(); // As late as can be: threads of user code may still emit.
+            latch.end(); // As late as possible, because threads started by user code may still emit.
             return result;
         } catch (IOException e) {
             throw IoFailures.of(e);
@@ -93,7 +93,7 @@ public final class MapRunner {
         }
     }
 
-    /** What later steps read. */
+    /** Writes an intermediate result for later steps. */
     private MapResult writeResult() throws IOException, TaskException {
         try (RecordReader reader = open();
                 StepResultWriter output = StepResultWriter.start(plan, environment, tally)) {
@@ -168,9 +168,9 @@ public final class MapRunner {
                 throw UserCodeException.atRecord("the map function failed at", records, location, e);
             }
             if (latch.isSet()) {
-                latch.check(); // User code caught what stopped it.
+                latch.check(); // User code caught the engine's exception.
             }
-            environment.cancellation().check(); // for each record, since its function may take long
+            environment.cancellation().check(); // After every record, because a user function may be slow.
             if ((++records & (CHECK_EVERY - 1)) == 0) {
                 environment.progress().progress(Math.min(1, (double) reader.bytesRead() / total));
             }

@@ -30,9 +30,9 @@ final class PartitionCheck extends RecordCursor {
     }
 
     /** Wraps a cursor in the check if the shuffle has a user partitioner and several partitions. */
-    static RecordCursor of(RecordCursor source, ShuffleSpec stage, ReduceTask task) {
-        return stage.partitioning() instanceof Partitioning.ByFunction && task.partitions() > 1
-                ? new PartitionCheck(source, stage, task)
+    static RecordCursor of(RecordCursor source, ShuffleSpec spec, ReduceTask task) {
+        return spec.partitioning() instanceof Partitioning.ByFunction && task.partitions() > 1
+                ? new PartitionCheck(source, spec, task)
                 : source;
     }
 

@@ -45,7 +45,7 @@ import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
 
-/** Runs reduce tasks. */
+/** Runs a reduce task: fetches and merges the segments of a partition, reduces each group, and writes the results. */
 public final class ReduceRunner {
 
     private static final int CHECK_MASK = (1 << 10) - 1;
@@ -67,11 +67,11 @@ public final class ReduceRunner {
     /**
      * Runs one attempt in the calling thread.
      *
-     * @throws UserCodeException when the job's functions fail
-     * @throws dev.jangada.engine.task.SegmentUnavailableException when a map's output cannot be had
-     * @throws dev.jangada.engine.task.CorruptSegmentException when it is damaged
-     * @throws TaskCancelledException when the environment says so, or the thread is interrupted
-     * @throws TaskException when something else makes it impossible to go on
+     * @throws UserCodeException if a user function fails
+     * @throws dev.jangada.engine.task.SegmentUnavailableException if a map output cannot be fetched
+     * @throws dev.jangada.engine.task.CorruptSegmentException if a map output is corrupt
+     * @throws TaskCancelledException if the attempt is cancelled or the thread is interrupted
+     * @throws TaskException if the attempt fails for another reason
      */
     public static ReduceResult run(
             PhysicalStep plan, ReduceTask task, SegmentSource segments, TaskEnvironment environment)
@@ -109,7 +109,7 @@ public final class ReduceRunner {
         }
     }
 
-    /** What later steps read. */
+    /** Writes an intermediate result for later steps. */
     private ReduceResult writeResult(RecordCursor sorted) throws IOException, TaskException {
         try (StepResultWriter output = StepResultWriter.start(plan, environment, tally);
                 FailureLatch latch = new FailureLatch()) {
@@ -209,7 +209,7 @@ public final class ReduceRunner {
         GroupCursor groups = new GroupCursor(sorted, spec.secondarySort());
         TypedValues values = new TypedValues(groups, spec.valueType(), latch, environment.cancellation());
         Type.Decoder<Object> keys = TypedValues.copyingDecoder(spec.keyType());
-        Object before = groups; // which equals no key
+        Object before = groups; // A sentinel that equals no key.
         long count = 0;
         SkipMode skipMode = pipeline.restrict(environment.skipMode());
         boolean maySkip = skipMode.isOn();
@@ -237,7 +237,7 @@ public final class ReduceRunner {
             latch.check();
             hotKeys.end();
             count++;
-            environment.cancellation().check(); // for each group, since its function may take long
+            environment.cancellation().check(); // After every group, because a user function may be slow.
             if ((count & CHECK_MASK) == 0) {
                 check(groups);
             }
@@ -290,7 +290,7 @@ public final class ReduceRunner {
         environment.progress().progress(0.5 + 0.5 * share);
     }
 
-    /** Writes what the reduce function emits. */
+    /** Writes the encoded pairs of the reduce function to the output part. */
     private final class PartConsumer implements PairEmitter.PairConsumer {
         private final RecordRenderer renderer;
         private final PartOutput output;

@@ -64,7 +64,7 @@ class LoopScopeTest {
     private static void assertRefused(JobDefinition program, String reason) {
         assertThatThrownBy(() -> JobGraph.of(program, Arguments.none()))
                 .isInstanceOf(JobDefinitionException.class)
-                .hasMessageContainingAll("LoopBorderTest.java:", reason);
+                .hasMessageContainingAll("LoopScopeTest.java:", reason);
     }
 
     @Test
@@ -169,7 +169,7 @@ class LoopScopeTest {
     @Test
     void localRunSaysThatAConditionKeepsState() {
         assertThatThrownBy(() -> run(ProgramRunner.LOCAL_RUN, LoopScopeTest::halveUntilSettled))
-                .hasMessageContainingAll("keeps state", "after iteration 4", "LoopBorderTest.java:");
+                .hasMessageContainingAll("keeps state", "after iteration 4", "LoopScopeTest.java:");
     }
 
     @ParameterizedTest

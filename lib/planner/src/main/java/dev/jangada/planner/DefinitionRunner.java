@@ -5,7 +5,7 @@ import dev.jangada.api.JobDefinition;
 import dev.jangada.api.error.JobDefinitionException;
 import dev.jangada.planner.transform.Throwables;
 
-/** Runs the definitions of jobs, and says in one sentence why one can't be run. */
+/** Calls the {@code define} method of a job and reports its failures as {@link JobDefinitionException}. */
 final class DefinitionRunner {
     private DefinitionRunner() {}
 

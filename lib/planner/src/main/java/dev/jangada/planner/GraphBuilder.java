@@ -52,24 +52,26 @@ import java.util.TreeSet;
 import java.util.regex.Pattern;
 
 /**
- * Collects what a definition says. The data sets that user code is given know what they are made of, and tell this object when
- * they are used: a forgotten one is a mistake.
+ * The {@link JobBuilder} that is passed to {@code define}. It records the nodes, sinks and broadcast values of the job.
+ *
+ * <p>It also tracks the use of each data set, because a data set that is never used is almost always a bug in the job.
+ * Owned by the thread that calls {@code define}.
  */
 final class GraphBuilder implements JobBuilder {
-    /** What masters take for one job. */
+    /** Maximum number of tasks that the masters accept for one job. */
     private static final int MAX_TASKS = 1_000_000;
 
     private static final Pattern INPUT_NAME = Pattern.compile("[A-Za-z][A-Za-z0-9_-]*");
 
     private final Arguments arguments;
-    /** Data sets that nothing follows yet. */
+    /** Data sets that no operator or sink has used yet. */
     private final Set<Object> unused = Collections.newSetFromMap(new IdentityHashMap<>());
 
     private final NodeTable nodes = new NodeTable();
     private final List<BroadcastValue<?>> values = new ArrayList<>();
-    /** The loop whose body is being defined: the number of its {@link Node.IterationInput}. */
+    /** The id of the loop whose body is being defined, which is the number of its {@link Node.IterationInput}. */
     private int loop = BroadcastValue.NO_LOOP;
-    /** The loop in whose body each data set was made, for those that were made in one. */
+    /** Maps each data set that was created in a loop body to the id of that loop. */
     private final IdentityHashMap<Object, Integer> loops = new IdentityHashMap<>();
 
     private boolean reads;
@@ -184,7 +186,7 @@ final class GraphBuilder implements JobBuilder {
     }
 
     @Override
-    @SuppressWarnings("unchecked") // an array of R..., which only tells its class
+    @SuppressWarnings("unchecked") // The R... array only carries the class of R.
     public <R> DataSet<R> of(List<R> records, R... type) {
         List<Object> all = erase(List.copyOf(records));
         Transform each = new Transform.FlatMap((number, out) -> all.forEach(out::emit));
@@ -204,14 +206,14 @@ final class GraphBuilder implements JobBuilder {
         for (BroadcastValue<?> value : values) {
             if (value instanceof BroadcastValue.JobCounter counter
                     && counter.name().equals(name)) {
-                return counter; // Two would count twice.
+                return counter; // A second object with this name would count twice.
             }
         }
         long inUse = values.stream()
                 .filter(BroadcastValue.JobCounter.class::isInstance)
                 .count();
-        CounterNames.rejectionReason(name, (int) inUse).ifPresent(refusal -> {
-            throw new JobDefinitionException(refusal);
+        CounterNames.rejectionReason(name, (int) inUse).ifPresent(reason -> {
+            throw new JobDefinitionException(reason);
         });
         return addBroadcastValue(new BroadcastValue.JobCounter(name, nodes.all().size()));
     }
@@ -239,7 +241,7 @@ final class GraphBuilder implements JobBuilder {
         return register(new RecordDataSet<>(this, new Node.Read(kind, List.of(inputs)), type));
     }
 
-    /** Begins the body of a loop. The next node has to be the input of its rounds. */
+    /** Begins a loop body. The next node that is added must be the loop's {@link Node.IterationInput}. */
     void beginLoop() {
         if (isInLoop()) {
             throw new JobDefinitionException(
@@ -252,7 +254,7 @@ final class GraphBuilder implements JobBuilder {
         loop = BroadcastValue.NO_LOOP;
     }
 
-    /** Returns the loop whose body is being defined, as {@link BroadcastValue#loop} names it. */
+    /** Returns the id of the loop whose body is being defined, or {@link BroadcastValue#NO_LOOP}. */
     int loop() {
         return loop;
     }
@@ -261,19 +263,18 @@ final class GraphBuilder implements JobBuilder {
         return loop != BroadcastValue.NO_LOOP;
     }
 
-    /** What the nodes of the job are. */
     NodeTable nodes() {
         return nodes;
     }
 
-    /** Notes a value that functions can ask for. */
+    /** Registers a broadcast value in the current loop, if there is one. */
     <V extends BroadcastValue<?>> V addBroadcastValue(V value) {
         value.definedIn(loop);
         values.add(value);
         return value;
     }
 
-    /** Notes a data set that has to be used. */
+    /** Registers a new data set. The definition must use it before it returns. */
     <S> S register(S dataSet) {
         unused.add(dataSet);
         if (isInLoop()) {
@@ -282,18 +283,18 @@ final class GraphBuilder implements JobBuilder {
         return dataSet;
     }
 
-    /** Notes that a data set is used. */
+    /** Marks a data set as used. Rejects a data set from the body of a loop that has ended. */
     void use(Object dataSet) {
-        int madeIn = loops.getOrDefault(dataSet, loop);
-        if (madeIn != loop) {
+        int definingLoop = loops.getOrDefault(dataSet, loop);
+        if (definingLoop != loop) {
             throw new JobDefinitionException(CallSite.current() + " uses a data set from the body of "
-                    + nodes.callSite(nodes.all().get(madeIn)) + " after that loop has ended: return the data set from the"
+                    + nodes.callSite(nodes.all().get(definingLoop)) + " after that loop has ended: return the data set from the"
 + " body, or write it in the body with writeText(name)");
         }
         unused.remove(dataSet);
     }
 
-    /** Makes pairs that have been used for it a named data set. */
+    /** Adds a sink that saves pairs as a named data set. The caller has already marked the pairs as used. */
     void save(Node pairs, ElementTypes types, SaveTarget target) {
         if (isInLoop()) {
             throw new JobDefinitionException(
@@ -303,44 +304,44 @@ final class GraphBuilder implements JobBuilder {
         addSink(SinkNode.of(pairs, Optional.of(types), OutputSpec.DATA_SET));
     }
 
-    /** Writes a data set that has been used for it. */
-    void addSink(SinkNode end) {
+    /** Adds a sink. The caller has already marked its input as used. */
+    void addSink(SinkNode sink) {
         if (saveTarget.isPresent() && !sinks.isEmpty()) {
             throw new JobDefinitionException(
                     "a job that saves a data set cannot have another output, because the"
 + " two cannot be published atomically: split the job in two");
         }
-        boolean isAlone =
-                end.naming().isEmpty() || (isInLoop() && end.output().destination() != Destination.NAMED_OUTPUTS);
-        if (!sinks.isEmpty() && (isAlone || sinks.get(0).naming().isEmpty())) {
+        boolean isUnnamed =
+                sink.naming().isEmpty() || (isInLoop() && sink.output().destination() != Destination.NAMED_OUTPUTS);
+        if (!sinks.isEmpty() && (isUnnamed || sinks.get(0).naming().isEmpty())) {
             throw new JobDefinitionException(
                     "a job has either one output or several named outputs: call one write"
 + " method or discard() once, or call writeText(name) for each output");
         }
-        if (isInLoop() && isAlone) {
+        if (isInLoop() && isUnnamed) {
             throw new JobDefinitionException(
-                    end.output().destination() == Destination.NONE
+                    sink.output().destination() == Destination.NONE
                             ? "discard() cannot be called in the body of a loop:"
 + " call it on the result of iterate(...)"
                             : "an output in the body of a loop needs a name: use writeText(name)");
         }
-        // What was made before the round is written by each round, too.
-        sinks.add(isInLoop() && nodes.number(end.input()) <= loop ? end.of(nodes.copy(end.input())) : end);
+        // A sink in a loop writes in every iteration, so it needs an input node inside the loop body.
+        sinks.add(isInLoop() && nodes.number(sink.input()) <= loop ? sink.of(nodes.copy(sink.input())) : sink);
     }
 
-    /** Writes a data set that has been used for it to the outputs that a function names. */
+    /** Adds a sink whose output name is computed for each record. The caller has already marked the input as used. */
     void addDynamicSink(Node data, MapFunction<Object, String> name, ElementTypes types) {
-        // Outputs are written by the last step of the job, but a function in a loop has to run in its round.
+        // The last step of the job writes all outputs, but a function in a loop must run during its iteration.
         addSink(
                 isInLoop()
                         ? SinkNode.of(nodes.tagged(data, NamedOutputRecord.tag(name)), NamedOutputRecord.byTag(), types)
                         : SinkNode.of(data, NamedOutputRecord.by(name), types));
     }
 
-    /** Notes the name of an output, which no other data set may have. */
+    /** Reserves an output name and returns the transform that routes records to that output. */
     Transform namedOutput(String name) {
-        OutputNames.errorMessage(name).ifPresent(refusal -> {
-            throw new JobDefinitionException(refusal);
+        OutputNames.errorMessage(name).ifPresent(reason -> {
+            throw new JobDefinitionException(reason);
         });
         if (!outputNames.add(name)) {
             throw new JobDefinitionException("two data sets are written to the output '" + name

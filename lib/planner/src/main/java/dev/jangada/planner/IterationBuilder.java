@@ -73,7 +73,7 @@ final class IterationBuilder implements Iteration {
     }
 
     @Override
-    public <T> void until(Broadcast<T> value, FilterFunction<? super T> enough) {
+    public <T> void until(Broadcast<T> value, FilterFunction<? super T> condition) {
         if (!(value instanceof BroadcastValue<?> known)) {
             throw new JobDefinitionException(
                     "until(...) takes a counter of the job, or the result of toList, toMap or fold");
@@ -86,6 +86,6 @@ final class IterationBuilder implements Iteration {
             throw new JobDefinitionException(CallSite.current() + " is given a value from the body of an earlier loop, which is no"
 + " longer available: compute it from the result of that loop");
         }
-        conditions.add(new Node.StopCondition(Erasure.erase(value), Erasure.erase(enough)));
+        conditions.add(new Node.StopCondition(Erasure.erase(value), Erasure.erase(condition)));
     }
 }

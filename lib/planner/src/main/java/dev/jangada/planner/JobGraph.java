@@ -43,11 +43,15 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Describes a whole job: a graph of data sets, from which the plan of each step is cut. The same definition gives the same graph
- * each time. Owned by one attempt, since the functions in it are the user's.
+ * The validated graph of a job, together with its physical plan. Steps are compiled from it one at a time.
+ *
+ * <p>A graph is never serialized. Each attempt builds its own by calling {@code define}, so a definition must produce
+ * the same graph every time. Not thread-safe: the graph holds user functions and is owned by one attempt.
  */
 public final class JobGraph {
-    /** The most bytes of a data set that each task of a join holds, so that the other one need not be sorted. */
+    /**
+     * Maximum size of the build side of a broadcast join. Every map task of the join loads the build side into memory.
+     */
     public static final long MAX_BROADCAST_JOIN_BYTES = 32L << 20;
 
     private final NodeTable nodes;
@@ -60,7 +64,7 @@ public final class JobGraph {
     private final ResultLifetimes lifetimes;
     private final int fingerprint;
     private int unconvergedLoops;
-    /** What functions look at while they run. */
+    /** The results of earlier steps, as set by {@link #bind}. Broadcast joins read their build side from here. */
     private StepResults results = StepResults.NONE;
 
     JobGraph(
@@ -87,87 +91,90 @@ public final class JobGraph {
     }
 
     /**
-     * Runs a definition and checks what it describes.
+     * Calls a job definition and validates the graph that it builds.
      *
-     * @throws JobDefinitionException when it is incomplete, contradictory, given an argument that it does not know, or fails
+     * @throws JobDefinitionException if the definition is incomplete or invalid, is given an unknown argument, or
+     *     throws
      */
     public static JobGraph of(JobDefinition definition, Arguments arguments) {
         return DefinitionRunner.run(definition, arguments);
     }
 
     /**
-     * Makes an instance of a definition class, with clear errors, and runs it. Meanwhile the thread's context class loader is
-     * that of the class: by it {@code ServiceLoader} and many libraries look for what is in the job's jars.
+     * Instantiates a definition class and builds its graph. During the call, the thread's context class loader is the
+     * loader of that class, so that {@code ServiceLoader} and other libraries find the contents of the job's jars.
+     *
+     * @throws JobDefinitionException if the class cannot be instantiated or the definition is invalid
      */
     public static JobGraph of(Class<?> definitionClass, Arguments arguments) {
         return DefinitionRunner.run(definitionClass, arguments);
     }
 
-    /** Cuts each step once, so that what is wrong with one is known before the first begins. */
+    /** Compiles every step once, so that an error in a late step is reported before the job starts. */
     private void checkSteps() {
-        SortedMap<Integer, String> made = new TreeMap<>();
-        nodes.all().forEach(node -> made.put(nodes.number(node), ""));
+        SortedMap<Integer, String> producers = new TreeMap<>();
+        nodes.all().forEach(node -> producers.put(nodes.number(node), ""));
         for (int i = 0; i <= entries.size(); i++) {
             if (i == entries.size() ? !physicalPlan.lastEntryWritesOutput() : entries.get(i) instanceof Compute) {
-                compile(i, made, Map.of());
+                compile(i, producers, Map.of());
             }
         }
     }
 
-    /** All data sets, in the order in which they were defined. */
+    /** Returns all nodes in definition order. */
     public List<Node> nodes() {
         return Collections.unmodifiableList(nodes.all());
     }
 
-    /** The place of a data set among {@link #nodes()}. */
+    /** Returns the index of a node in {@link #nodes()}. */
     public int number(Node node) {
         return nodes.number(node);
     }
 
-    /** Returns the call of the program that defined a data set. */
+    /** Returns the API call that created a node. */
     public CallSite callSite(Node node) {
         return nodes.callSite(node);
     }
 
-    /** What functions can ask for, in the order in which it was defined. */
+    /** Returns the broadcast values and counters in definition order. */
     public List<BroadcastValue<?>> broadcastValues() {
         return broadcastValues;
     }
 
-    /** All that is written; more than one have names. */
+    /** Returns the sinks. If there are several, each writes to named outputs. */
     public List<SinkNode> sinks() {
         return sinks;
     }
 
-    /** The names of outputs that the definition says; functions may give others. */
+    /** Returns the constant output names of the definition. Functions can add other names at run time. */
     public List<String> outputNames() {
         return outputNames;
     }
 
-    /** The types of what is written, if there is one output; absent when it is discarded. */
+    /** Returns the element types of the first sink, or empty if the output is discarded. */
     public Optional<ElementTypes> outputTypes() {
         return sinks.get(0).types();
     }
 
-    /** How it is written. */
+    /** Returns how the first sink is written. */
     public OutputSpec output() {
         return sinks.get(0).output();
     }
 
-    /** Whether the functions give the same when they run again. */
+    /** Returns whether the job's functions produce the same output when they run again. */
     public boolean deterministic() {
         return traits.deterministic();
     }
 
-    /** What the definition says about the job as a whole. */
+    /** Returns the options that the definition sets for the whole job. */
     public JobTraits traits() {
         return traits;
     }
 
     /**
-     * The same job with a named data set as its output; this graph is of no use afterwards.
+     * Returns the same job with a named data set as its output. This graph must not be used afterwards.
      *
-     * @throws JobDefinitionException when what it writes can't be one
+     * @throws JobDefinitionException if the job's output cannot be stored as a data set
      */
     public JobGraph intoDataSet() {
         return new JobGraph(
@@ -179,60 +186,62 @@ public final class JobGraph {
     }
 
     /**
-     * The types of what is in a data set.
+     * Returns the element types of a node.
      *
-     * @throws JobDefinitionException when there are none
+     * @throws JobDefinitionException if the elements have no supported type
      */
     public ElementTypes typesOf(Node node) {
         return nodes.types(node);
     }
 
-    /** Returns how the result of a node is stored at a position. */
+    /** Returns the encoding of a node's materialized result, which can differ between iterations. */
     ElementTypes resultTypes(Node node, PlanCursor cursor) {
         return physicalPlan.locations().resultTypes(node, cursor.results());
     }
 
-    /** Whether the job has an output. */
+    /** Returns whether the job writes an output. */
     public boolean writes() {
         return output().destination() != Destination.NONE;
     }
 
-    /** Whether the job groups nothing, and keeps nothing for later. */
+    /** Returns whether the job consists of a single step without a shuffle. */
     public boolean isMapOnly() {
         return entries.isEmpty();
     }
 
-    /** Whether the first step is the last. */
+    /** Returns whether the job has exactly one step. */
     public boolean isOneStep() {
         return isMapOnly() || (entries.size() == 1 && physicalPlan.lastEntryWritesOutput());
     }
 
-    /** Whether some records come from no input. */
+    /** Returns whether the job has a generated source. */
     public boolean generates() {
         return nodes.all().stream()
                 .anyMatch(node -> node instanceof Node.Read read && read.source() instanceof SourceKind.Generated);
     }
 
-    /** The names of the inputs that the job reads. */
+    /** Returns the names of the inputs that the job reads. */
     public InputNames inputNames() {
         return InputNames.of(nodes.all());
     }
 
-    /** How many loops have ended with their last round, though no condition held that would have ended them. */
+    /**
+     * Returns how many loops {@link #resolve} has ended at their iteration limit although they have a stop condition.
+     */
     public int unconvergedLoops() {
         return unconvergedLoops;
     }
 
-    /** A number that is the same for each graph of a definition, as far as that describes the same job each time; never 0. */
+    /** Returns the {@linkplain GraphFingerprint fingerprint} of this graph. It is never 0. */
     public int fingerprint() {
         return fingerprint;
     }
 
     /**
-     * Checks that the definition has described the same job before.
+     * Checks that an earlier call of the definition built the same graph.
      *
-     * @param before the {@link #fingerprint} that the graph had then; 0 if that is not known
-     * @throws JobDefinitionException when it has not
+     * @param before the {@link #fingerprint} of the earlier graph, or 0 if it is unknown
+     * @throws JobDefinitionException if the fingerprints differ
      */
     public void checkFingerprint(int before) {
         if (before != 0 && before != fingerprint) {
@@ -242,17 +251,18 @@ public final class JobGraph {
         }
     }
 
-    /** The plan of the first step. */
+    /** Compiles the first step. */
     public PhysicalStep firstStep() {
         return step(PlanCursor.START, "");
     }
 
     /**
-     * Finds the next thing to compute: ends rounds, or begins others.
+     * Advances a cursor to the next entry that runs as a step. At the end of an iteration, this method tests the stop
+     * conditions and either repeats the loop or leaves it. It also decides whether the next step is a broadcast join.
      *
-     * @param from where the step before has left off
-     * @param counted what was counted there
-     * @param results what earlier steps have left, for conditions that ask for it
+     * @param from the cursor after the previous step
+     * @param counted the user counters of the previous step
+     * @param results the results of earlier steps
      */
     public PlanCursor resolve(PlanCursor from, Map<String, Long> counted, StepResults results) {
         SortedMap<String, Long> counts = new TreeMap<>(from.counters());
@@ -262,27 +272,30 @@ public final class JobGraph {
             }
         }
         PlanCursor cursor = from.withCounters(counts);
-        while (cursor.entry() < entries.size() && entries.get(cursor.entry()) instanceof EndOfIteration round) {
+        while (cursor.entry() < entries.size() && entries.get(cursor.entry()) instanceof EndOfIteration end) {
             bind(cursor, results);
-            cursor = isLastIteration(round.node(), cursor) ? afterLoop(round, cursor) : nextIteration(round, cursor);
+            cursor = isLastIteration(end.node(), cursor) ? afterLoop(end, cursor) : nextIteration(end, cursor);
         }
         return withBroadcastJoin(isBeforeLoop(cursor) ? cursor.withCounters(new TreeMap<>()) : cursor, results);
     }
 
     /**
-     * Finds the next thing to compute as {@link #resolve} does, as if each loop ended with its first round: for those who only look.
+     * Advances a cursor like {@link #resolve}, but leaves each loop after one iteration and calls no user code.
      *
-     * @param results tells how much earlier steps leave
+     * @param results supplies the estimated sizes of earlier results
      */
     public PlanCursor resolveForPreview(PlanCursor from, StepResults results) {
         PlanCursor cursor = from;
-        while (cursor.entry() < entries.size() && entries.get(cursor.entry()) instanceof EndOfIteration round) {
-            cursor = afterLoop(round, cursor);
+        while (cursor.entry() < entries.size() && entries.get(cursor.entry()) instanceof EndOfIteration end) {
+            cursor = afterLoop(end, cursor);
         }
         return withBroadcastJoin(cursor, results);
     }
 
-    /** Says which data set the tasks of a join hold, if that is what comes next and it is small. */
+    /**
+     * Records the choice of a broadcast join in the cursor, if the next entry allows one and its build side is small
+     * enough.
+     */
     private PlanCursor withBroadcastJoin(PlanCursor cursor, StepResults results) {
         if (cursor.entry() == entries.size()) {
             return cursor;
@@ -290,18 +303,18 @@ public final class JobGraph {
         Node join = entries.get(cursor.entry()).node();
         String step = physicalPlan
                 .broadcastSide(join)
-                .map(second -> cursor.results().get(StepCompiler.resultKey(nodes, second, cursor.results())))
+                .map(buildSide -> cursor.results().get(StepCompiler.resultKey(nodes, buildSide, cursor.results())))
                 .orElse(null);
         if (step == null || results.bytes(step, MAX_BROADCAST_JOIN_BYTES) > MAX_BROADCAST_JOIN_BYTES) {
             return cursor;
         }
-        SortedMap<Integer, String> made = new TreeMap<>(cursor.results());
-        made.put(StepCompiler.broadcastKey(nodes, join), step);
-        return cursor.movedTo(cursor.entry(), cursor.iteration(), made, cursor.loopOutputs())
+        SortedMap<Integer, String> producers = new TreeMap<>(cursor.results());
+        producers.put(StepCompiler.broadcastKey(nodes, join), step);
+        return cursor.movedTo(cursor.entry(), cursor.iteration(), producers, cursor.loopOutputs())
                 .withCounters(cursor.counters());
     }
 
-    /** The step whose result each task holds at a position, if that is a join for which they do. */
+    /** Returns the step that produced the build side, or empty if the step at the cursor is not a broadcast join. */
     public Optional<String> broadcastStep(PlanCursor cursor) {
         return cursor.entry() == entries.size()
                 ? Optional.empty()
@@ -310,12 +323,12 @@ public final class JobGraph {
                                 nodes, entries.get(cursor.entry()).node())));
     }
 
-    /** Whether the step at a position only prepares what tasks of a join can hold, for which it has to be small. */
+    /** Returns whether the step at the cursor only materializes the build side of a possible broadcast join. */
     public boolean preparesBroadcastJoin(PlanCursor cursor) {
         return cursor.entry() < entries.size() && physicalPlan.preparesBroadcastJoin(entries.get(cursor.entry()));
     }
 
-    /** The position behind a step that is not worth while; it has to be {@link #resolve resolved}. */
+    /** Returns the cursor after an optional step that is not run. Pass the result to {@link #resolve}. */
     public PlanCursor skip(PlanCursor cursor) {
         return cursor.movedTo(cursor.entry() + 1, cursor.iteration(), cursor.results(), cursor.loopOutputs())
                 .withCounters(cursor.counters());
@@ -347,86 +360,92 @@ public final class JobGraph {
     }
 
     /**
-     * Whether a condition of a loop holds. The graph has to be bound to the end of a round of that loop.
+     * Returns whether any stop condition of a loop holds. The graph must be bound to the end of an iteration of that
+     * loop.
      *
-     * @throws Exception what a condition throws
+     * @throws Exception if a condition throws
      */
     public boolean shouldStop(Node.Loop loop) throws Exception {
         return BroadcastValue.anyHolds(loop.conditions(), broadcastValues);
     }
 
-    private PlanCursor nextIteration(EndOfIteration round, PlanCursor cursor) {
-        SortedMap<Integer, String> made = withoutBody(round.node(), cursor);
-        made.put(nodes.number(round.node().input()), result(round.node().result(), cursor));
-        return cursor.movedTo(round.first(), cursor.iteration() + 1, made, withIterationOutputs(round.node(), cursor));
+    private PlanCursor nextIteration(EndOfIteration end, PlanCursor cursor) {
+        SortedMap<Integer, String> producers = withoutBody(end.node(), cursor);
+        producers.put(nodes.number(end.node().input()), result(end.node().result(), cursor));
+        return cursor.movedTo(end.first(), cursor.iteration() + 1, producers, withIterationOutputs(end.node(), cursor));
     }
 
-    private PlanCursor afterLoop(EndOfIteration round, PlanCursor cursor) {
-        SortedMap<Integer, String> made = withoutBody(round.node(), cursor);
-        made.put(nodes.number(round.node()), result(round.node().result(), cursor));
-        return cursor.movedTo(cursor.entry() + 1, 0, made, withIterationOutputs(round.node(), cursor));
+    private PlanCursor afterLoop(EndOfIteration end, PlanCursor cursor) {
+        SortedMap<Integer, String> producers = withoutBody(end.node(), cursor);
+        producers.put(nodes.number(end.node()), result(end.node().result(), cursor));
+        return cursor.movedTo(cursor.entry() + 1, 0, producers, withIterationOutputs(end.node(), cursor));
     }
 
-    /** Returns the results that outlast a round. Those of the body are dropped, so that no later step can read a stale one. */
+    /**
+     * Returns the cursor's results without the results of the loop body, so that no later step can read a stale one.
+     */
     private SortedMap<Integer, String> withoutBody(Node.Loop loop, PlanCursor cursor) {
-        SortedMap<Integer, String> made = new TreeMap<>(cursor.results());
-        made.subMap(nodes.number(loop.input()), nodes.number(loop)).clear();
-        return made;
+        SortedMap<Integer, String> producers = new TreeMap<>(cursor.results());
+        producers.subMap(nodes.number(loop.input()), nodes.number(loop)).clear();
+        return producers;
     }
 
-    /** What has to be written of a round that has just ended. */
+    /** Returns the cursor's loop outputs, extended by the results that the finished iteration writes. */
     private SortedMap<Integer, List<String>> withIterationOutputs(Node.Loop loop, PlanCursor cursor) {
-        SortedMap<Integer, List<String>> written = new TreeMap<>(cursor.loopOutputs());
+        SortedMap<Integer, List<String>> loopOutputs = new TreeMap<>(cursor.loopOutputs());
         for (int end : lifetimes.sinksOf(loop)) {
-            List<String> steps = new ArrayList<>(written.getOrDefault(end, List.of()));
+            List<String> steps = new ArrayList<>(loopOutputs.getOrDefault(end, List.of()));
             steps.add(result(sinks.get(end).input(), cursor));
-            written.put(end, steps);
+            loopOutputs.put(end, steps);
         }
-        return written;
+        return loopOutputs;
     }
 
     private String result(Node node, PlanCursor cursor) {
         return Objects.requireNonNull(producingStep(node, cursor), () -> "no step has produced node " + nodes.number(node));
     }
 
-    /** The id of the step that has made a node; null if none has. */
+    /** Returns the id of the step that produced a node, or null if no step has. */
     @Nullable
     String producingStep(Node node, PlanCursor cursor) {
         return cursor.results().get(StepCompiler.resultKey(nodes, node, cursor.results()));
     }
 
-    /** Lets functions ask for shared values in a step at a position that was {@link #resolve resolved}. */
-    public void bind(PlanCursor position, StepResults results) {
+    /**
+     * Binds the broadcast values to the step at a {@linkplain #resolve resolved} cursor, so that functions can read
+     * them.
+     */
+    public void bind(PlanCursor cursor, StepResults results) {
         this.results = results;
-        bind(new StepBroadcastContext(this, position, physicalPlan.loopAt(position.entry()), results));
+        bind(new StepBroadcastContext(this, cursor, physicalPlan.loopAt(cursor.entry()), results));
     }
 
-    /** Lets functions ask for shared values. */
-    public void bind(BroadcastValue.Context origin) {
-        broadcastValues.forEach(value -> value.bind(origin));
+    /** Binds the broadcast values to a context, so that functions can read them. */
+    public void bind(BroadcastValue.Context context) {
+        broadcastValues.forEach(value -> value.bind(context));
     }
 
     /**
-     * The plan of the step at a position that was {@link #resolve resolved}.
+     * Compiles the step at a {@linkplain #resolve resolved} cursor.
      *
-     * @param step the id of the step
+     * @param step the id by which later steps refer to the result of this step
      */
     public PhysicalStep step(PlanCursor cursor, String step) {
         checkFingerprint(cursor.fingerprint());
-        StepCompiler.CompiledStep cut = compile(cursor.entry(), cursor.results(), cursor.loopOutputs());
-        boolean isLast = cut.sink() instanceof StepSink.Parts || cut.sink() instanceof StepSink.MultipleOutputs;
+        StepCompiler.CompiledStep compiled = compile(cursor.entry(), cursor.results(), cursor.loopOutputs());
+        boolean isLast = compiled.sink() instanceof StepSink.Parts || compiled.sink() instanceof StepSink.MultipleOutputs;
         return new PhysicalStep(
                 this,
-                cut.branches(),
+                compiled.branches(),
                 shuffle(cursor),
-                cut.mergedSteps(),
-                cut.reduceTransforms(),
-                cut.sink(),
+                compiled.mergedSteps(),
+                compiled.reduceTransforms(),
+                compiled.sink(),
                 isLast ? Optional.empty() : Optional.of(next(cursor, step)),
                 label(cursor.entry()));
     }
 
-    /** How many steps follow one at a position; empty if that depends on a loop, or on what turns out to be small. */
+    /** Returns the number of steps after the cursor's step, or empty if a loop or a broadcast join makes it unknown. */
     public OptionalInt stepsAfter(PlanCursor cursor) {
         if (cursor.entry() == entries.size()) {
             return OptionalInt.of(0);
@@ -441,7 +460,7 @@ public final class JobGraph {
     private StepLabel label(int index) {
         Optional<StepLabel.Loop> loop = entries.stream()
                 .skip(index)
-                .filter(entry -> entry instanceof EndOfIteration round && round.first() <= index)
+                .filter(entry -> entry instanceof EndOfIteration end && end.first() <= index)
                 .map(entry -> new StepLabel.Loop(
                         nodes.callSite(entry.node()),
                         ((EndOfIteration) entry).node().maxIterations()))
@@ -462,27 +481,27 @@ public final class JobGraph {
     }
 
     private StepCompiler.CompiledStep compile(
-            int index, SortedMap<Integer, String> made, Map<Integer, List<String>> written) {
-        StepCompiler compiler = new StepCompiler(nodes, physicalPlan, made, () -> results);
+            int index, SortedMap<Integer, String> producers, Map<Integer, List<String>> loopOutputs) {
+        StepCompiler compiler = new StepCompiler(nodes, physicalPlan, producers, () -> results);
         return index < entries.size()
                 ? compiler.compute((Compute) entries.get(index), sinks.get(0))
-                : compiler.outputStep(sinks, written);
+                : compiler.outputStep(sinks, loopOutputs);
     }
 
     private NextStep next(PlanCursor cursor, String step) {
         Compute done = (Compute) entries.get(cursor.entry());
-        Node left = done.chain().target().isPresent()
+        Node produced = done.chain().target().isPresent()
                 ? done.node()
                 : done.chain().end().orElseThrow();
-        SortedMap<Integer, String> made = new TreeMap<>(cursor.results());
-        made.put(nodes.number(left), step);
+        SortedMap<Integer, String> producers = new TreeMap<>(cursor.results());
+        producers.put(nodes.number(produced), step);
         int next = cursor.entry() + 1;
-        made.keySet().retainAll(lifetimes.needed(next, made));
-        Set<String> keeps = new LinkedHashSet<>(made.values());
-        keeps.remove(step);
-        cursor.loopOutputs().values().forEach(keeps::addAll);
-        PlanCursor after = cursor.movedTo(next, cursor.iteration(), made, cursor.loopOutputs())
+        producers.keySet().retainAll(lifetimes.needed(next, producers));
+        Set<String> retained = new LinkedHashSet<>(producers.values());
+        retained.remove(step);
+        cursor.loopOutputs().values().forEach(retained::addAll);
+        PlanCursor after = cursor.movedTo(next, cursor.iteration(), producers, cursor.loopOutputs())
                 .withCounters(cursor.counters());
-        return new NextStep(after, new ArrayList<>(keeps));
+        return new NextStep(after, new ArrayList<>(retained));
     }
 }

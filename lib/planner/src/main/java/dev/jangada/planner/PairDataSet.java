@@ -45,17 +45,17 @@ import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** A data set of pairs in the graph of a definition, with what it says about their next grouping. */
-@SuppressWarnings("unchecked") // arrays of R..., which only tell their class
+/** Implements {@link KeyedDataSet} by adding nodes to the job graph. It carries the options for the next grouping. */
+@SuppressWarnings("unchecked") // The R... arrays only carry the class of R.
 final class PairDataSet<K, V> implements KeyedDataSet<K, V> {
     private final GraphBuilder job;
     private final Node node;
     private final LazyType keyType;
     private final LazyType valueType;
     private final GroupingOptions options;
-    /** All pairs grouped as was said, if somebody wants them so. */
+    /** The grouping that only partitions and sorts the pairs. It is created on first use. */
     private @Nullable Node sortedNode;
-    /** The loop in whose body {@link #sortedNode} was defined. It cannot be used outside that body. */
+    /** The loop in whose body {@link #sortedNode} was created. The node cannot be used outside that body. */
     private int sortedNodeLoop = BroadcastValue.NO_LOOP;
 
     PairDataSet(GraphBuilder job, Node node, LazyType keyType, LazyType valueType) {
@@ -75,7 +75,9 @@ final class PairDataSet<K, V> implements KeyedDataSet<K, V> {
         return new ElementTypes(Optional.of(keyType.type()), valueType.type());
     }
 
-    /** Uses the pairs as they are; what was said about a grouping is then said of all of them. */
+    /**
+     * Marks this data set as used and returns its node. Pending partitioning or ordering options add a grouping first.
+     */
     private Node use() {
         job.use(this);
         options.requireNoPendingCombiner();
@@ -85,21 +87,21 @@ final class PairDataSet<K, V> implements KeyedDataSet<K, V> {
     private Node sortedNode() {
         if (sortedNode == null || (sortedNodeLoop != BroadcastValue.NO_LOOP && sortedNodeLoop != job.loop())) {
             sortedNodeLoop = job.loop();
-            Reduction asItIs = options.isOrdered()
+            Reduction identity = options.isOrdered()
                     ? Reduction.ByFunction.keyPreserving(keyType, valueType, Reduction.ByFunction.IDENTITY)
                     : new Reduction.Identity();
-            sortedNode = options.group(node, keyType.type(), valueType.type(), asItIs);
+            sortedNode = options.group(node, keyType.type(), valueType.type(), identity);
             job.nodes().add(sortedNode, Optional.of(keyType), valueType);
         }
         return sortedNode;
     }
 
-    private <R> KeyedDataSet<K, R> thenPairs(Transform step, LazyType result) {
-        return job.register(new PairDataSet<>(job, new Node.Transformed(use(), step), keyType, result));
+    private <R> KeyedDataSet<K, R> thenPairs(Transform transform, LazyType result) {
+        return job.register(new PairDataSet<>(job, new Node.Transformed(use(), transform), keyType, result));
     }
 
-    private <R> DataSet<R> thenRecords(Transform step, LazyType result) {
-        return job.register(new RecordDataSet<>(job, new Node.Transformed(use(), step), result));
+    private <R> DataSet<R> thenRecords(Transform transform, LazyType result) {
+        return job.register(new RecordDataSet<>(job, new Node.Transformed(use(), transform), result));
     }
 
     @Override
@@ -168,7 +170,7 @@ final class PairDataSet<K, V> implements KeyedDataSet<K, V> {
         return with(options.partitionedBy(new Partitioning.ByFunction(erase(partitioner))));
     }
 
-    /** Brings all pairs together in one partition, for those that have one key. */
+    /** Sends all pairs to one partition. Global operators such as {@code fold} use this with a constant key. */
     PairDataSet<K, V> inSinglePartition() {
         return with(options.partitionedBy(new Partitioning.SinglePartition()));
     }
@@ -185,7 +187,10 @@ final class PairDataSet<K, V> implements KeyedDataSet<K, V> {
                 new PairDataSet<>(job, tagged(erase(order), LazyType.inferred(type)), keyType, valueType, ordered));
     }
 
-    /** Computes the order of each value in a node of its own, so that this happens once however the values are used. */
+    /**
+     * Computes the sort key of each value in a separate node, so that the function runs once even with several
+     * consumers.
+     */
     private Node tagged(MapFunction<Object, Object> order, LazyType orderType) {
         job.use(this);
         return job.nodes().tagged(node, TaggedValue.order(order, orderType.type()));
@@ -196,7 +201,7 @@ final class PairDataSet<K, V> implements KeyedDataSet<K, V> {
         return with(options.combinedBy(erase(function)));
     }
 
-    /** Groups the pairs; {@code values} is how they travel. */
+    /** Adds a grouping. The values are encoded with {@code values} during the shuffle. */
     private <K2, V2> PairDataSet<K2, V2> grouped(
             GroupingOptions grouping, Type<Object> values, Reduction reduction, LazyType resultKey, LazyType result) {
         job.use(this);
@@ -285,24 +290,24 @@ final class PairDataSet<K, V> implements KeyedDataSet<K, V> {
     }
 
     @Override
-    public KeyedDataSet<K, V> top(int most) {
-        return top(most, node);
+    public KeyedDataSet<K, V> top(int limit) {
+        return top(limit, node);
     }
 
     @Override
-    public <C> KeyedDataSet<K, V> top(int most, MapFunction<? super V, ? extends C> order, C... type) {
-        return topBy(most, erase(order), LazyType.inferred(type));
+    public <C> KeyedDataSet<K, V> top(int limit, MapFunction<? super V, ? extends C> order, C... type) {
+        return topBy(limit, erase(order), LazyType.inferred(type));
     }
 
-    KeyedDataSet<K, V> topBy(int most, MapFunction<Object, Object> order, LazyType orderType) {
-        return top(most, tagged(order, orderType));
+    KeyedDataSet<K, V> topBy(int limit, MapFunction<Object, Object> order, LazyType orderType) {
+        return top(limit, tagged(order, orderType));
     }
 
-    private KeyedDataSet<K, V> top(int most, Node candidates) {
+    private KeyedDataSet<K, V> top(int limit, Node candidates) {
         options.requireNoOrder("top");
         job.use(this);
         Type<Object> values = job.nodes().types(candidates).valueType();
-        TopValues greatest = new TopValues(most, values);
+        TopValues greatest = new TopValues(limit, values);
         Reduction reduction = Reduction.ByFunction.keyPreserving(keyType, valueType, greatest.reduce());
         Node top = options.withImpliedCombiner("top", greatest.combine())
                 .group(candidates, keyType.type(), values, reduction);
@@ -417,8 +422,8 @@ final class PairDataSet<K, V> implements KeyedDataSet<K, V> {
     }
 
     @Override
-    public KeyedDataSet<K, V> iterate(int most, BiMapFunction<KeyedDataSet<K, V>, Iteration, KeyedDataSet<K, V>> body) {
-        IterationBuilder loop = new IterationBuilder(job, use(), most);
+    public KeyedDataSet<K, V> iterate(int maxIterations, BiMapFunction<KeyedDataSet<K, V>, Iteration, KeyedDataSet<K, V>> body) {
+        IterationBuilder loop = new IterationBuilder(job, use(), maxIterations);
         PairDataSet<K, V> last = (PairDataSet<K, V>)
                 loop.run(body, job.register(new PairDataSet<K, V>(job, loop.input(), keyType, valueType)));
         loop.requireSame(keyType, last.keyType);
@@ -442,7 +447,7 @@ final class PairDataSet<K, V> implements KeyedDataSet<K, V> {
         });
     }
 
-    /** The value of the only key, for functions; {@code none} if there is no key. */
+    /** Broadcasts the value of the only pair, or {@code none} if the data set is empty. */
     Broadcast<V> onlyValue(V none) {
         return job.addBroadcastValue(new BroadcastValue.Collected<>(
                 use(), all -> all.isEmpty() ? none : erase(((Pair) all.get(0)).value()), job.nodes()));

@@ -17,17 +17,19 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * One step of a checked job, which most jobs are: what to read, what to do with it and where that ends. Immutable; the functions in
- * it are the user's and are as thread-safe as the user made them, so each attempt makes a plan of its own.
+ * The execution plan of one step: a map phase and an optional shuffle and reduce phase. Most jobs have one step.
  *
- * @param graph the whole job
- * @param branches where records come from, and what map tasks do with them. Splits say of which they are
- * @param shuffle the grouping, absent in a step of maps only
- * @param mergedSteps the ids of earlier steps which have left pairs for the grouping, see {@link StepSink.ShuffleOutput}
- * @param reduceTransforms what the results of the reduction pass, in order
- * @param sink where the last of these ends; in a step of maps only, what its branches make
- * @param next how the job goes on; empty in its last step
- * @param label what the step computes, for people
+ * <p>The record is immutable, but it holds user functions that may have state. Each attempt therefore compiles its own
+ * copy.
+ *
+ * @param graph the graph of the whole job
+ * @param branches the sources of the map phase and their transforms; a split refers to its branch by index
+ * @param shuffle the shuffle, or empty in a map-only step
+ * @param mergedSteps the earlier steps whose {@link StepSink.ShuffleOutput} the reduce tasks merge with the map outputs
+ * @param reduceTransforms the transforms that follow the reduction, in order
+ * @param sink the destination of the reduce output, or of the map output in a map-only step
+ * @param next the state of the job after this step, or empty in the last step
+ * @param label the description that is shown to users
  */
 public record PhysicalStep(
         JobGraph graph,
@@ -46,17 +48,17 @@ public record PhysicalStep(
         reduceTransforms = List.copyOf(reduceTransforms);
     }
 
-    /** The pairs between map and reduce, absent in a step of maps only. */
+    /** Returns the specification of the shuffle, or empty in a map-only step. */
     public Optional<ShuffleSpec> shuffleSpec() {
         return shuffle.map(Shuffle::spec);
     }
 
-    /** What becomes of them, present exactly when {@link #shuffleSpec} is. */
+    /** Returns the reduction, or empty in a map-only step. */
     public Optional<Reduction> reduction() {
         return shuffle.map(Shuffle::reduction);
     }
 
-    /** The parts of the output that tasks write; those of maps depend on the branch. Empty if the job goes on. */
+    /** Returns the output parts that the tasks of a branch write, or empty if this is not the last step. */
     public Optional<StepSink.Parts> parts(int branch) {
         if (sink instanceof StepSink.MultipleOutputs several) {
             return Optional.of(new StepSink.Parts(Optional.of(several.types().get(branch)), OutputSpec.NAMED_TEXT));
@@ -64,52 +66,52 @@ public record PhysicalStep(
         return sink instanceof StepSink.Parts only ? Optional.of(only) : Optional.empty();
     }
 
-    /** Whether the step reads inputs of the job, and not only what earlier steps have left. */
+    /** Returns whether the step reads any of the job's inputs. */
     public boolean readsInputs() {
         return branches.stream().anyMatch(branch -> branch.source().isInput());
     }
 
-    /** Whether there is no reduce: each map task writes a part of the output, or of what later steps read. */
+    /** Returns whether the step has no shuffle and no reduce tasks. */
     public boolean isMapOnly() {
         return shuffle.isEmpty();
     }
 
-    /** How many reduces the step has in a job whose steps usually have a number of them. */
-    public int reduces(int usual) {
-        return shuffle.map(grouping -> grouping.partitions(usual)).orElse(0);
+    /** Returns the number of reduce tasks of this step, given the job's partition count. */
+    public int reduces(int jobPartitions) {
+        return shuffle.map(grouping -> grouping.partitions(jobPartitions)).orElse(0);
     }
 
-    /** What functions give to the output, if this step writes it and it is not discarded. */
+    /** Returns the element types of the output, or empty if this step does not write a single output or discards it. */
     public Optional<ElementTypes> outputTypes() {
         return sink instanceof StepSink.Parts parts ? parts.types() : Optional.empty();
     }
 
-    /** How the job writes its output. */
+    /** Returns how the job's output is written. */
     public OutputSpec output() {
         return sink instanceof StepSink.Parts parts ? parts.output() : graph.output();
     }
 
-    /** Whether a map task run twice gives the same output. */
+    /** Returns whether a task produces the same output when it runs again. */
     public boolean deterministic() {
         return graph.deterministic();
     }
 
-    /** The names of the inputs that the job reads. */
+    /** Returns the names of the inputs that the job reads. */
     public InputNames inputNames() {
         return graph.inputNames();
     }
 
     /**
-     * Runs a definition, checks all that it describes, and plans its first step.
+     * Calls a job definition, validates the whole graph, and compiles the first step.
      *
-     * @throws dev.jangada.api.error.JobDefinitionException when it is incomplete, contradictory, given an argument that it does not know,
-     *     or fails
+     * @throws dev.jangada.api.error.JobDefinitionException if the definition is incomplete or invalid, is given an
+     *     unknown argument, or throws
      */
     public static PhysicalStep of(JobDefinition definition, Arguments arguments) {
         return JobGraph.of(definition, arguments).firstStep();
     }
 
-    /** Makes an instance of a definition class, with clear errors, and plans its first step. */
+    /** Instantiates a definition class, validates its graph, and compiles the first step. */
     public static PhysicalStep of(Class<?> definitionClass, Arguments arguments) {
         return JobGraph.of(definitionClass, arguments).firstStep();
     }

@@ -32,8 +32,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
 
-/** A data set of single records in the graph of a definition. */
-@SuppressWarnings("unchecked") // arrays of R..., which only tell their class
+/** Implements {@link DataSet} by adding nodes to the job graph. */
+@SuppressWarnings("unchecked") // The R... arrays only carry the class of R.
 final class RecordDataSet<T> implements DataSet<T> {
     private final GraphBuilder job;
     private final Node node;
@@ -50,9 +50,9 @@ final class RecordDataSet<T> implements DataSet<T> {
         return new ElementTypes(Optional.empty(), type.type());
     }
 
-    private <R> DataSet<R> then(Transform step, LazyType next) {
+    private <R> DataSet<R> then(Transform transform, LazyType next) {
         job.use(this);
-        return job.register(new RecordDataSet<>(job, new Node.Transformed(node, step), next));
+        return job.register(new RecordDataSet<>(job, new Node.Transformed(node, transform), next));
     }
 
     private <K, V> PairDataSet<K, V> pairs(
@@ -138,17 +138,17 @@ final class RecordDataSet<T> implements DataSet<T> {
     }
 
     @Override
-    public <C> DataSet<T> top(int most, MapFunction<? super T, ? extends C> order, C... result) {
+    public <C> DataSet<T> top(int limit, MapFunction<? super T, ? extends C> order, C... result) {
         LazyType orderType = LazyType.inferred(result);
         Object all = 0L;
         PairDataSet<Long, T> pairs = pairs((record, out) -> out.emit(all, record), LazyType.of(Type.LONG), type);
-        return pairs.inSinglePartition().topBy(most, erase(order), orderType).values();
+        return pairs.inSinglePartition().topBy(limit, erase(order), orderType).values();
     }
 
     @Override
-    public DataSet<T> iterate(int most, BiMapFunction<DataSet<T>, Iteration, DataSet<T>> body) {
+    public DataSet<T> iterate(int maxIterations, BiMapFunction<DataSet<T>, Iteration, DataSet<T>> body) {
         job.use(this);
-        IterationBuilder loop = new IterationBuilder(job, node, most);
+        IterationBuilder loop = new IterationBuilder(job, node, maxIterations);
         RecordDataSet<T> last =
                 (RecordDataSet<T>) loop.run(body, job.register(new RecordDataSet<>(job, loop.input(), type)));
         job.use(last);
@@ -160,7 +160,7 @@ final class RecordDataSet<T> implements DataSet<T> {
     public Broadcast<List<T>> toList() {
         job.use(this);
         if (node instanceof Node.Transformed values && values.transform() == Pair.VALUES) {
-            // Pairs are mostly kept, and need no step that makes a copy of their values.
+            // Broadcast the pairs, which are usually materialized already. This avoids a step that copies the values.
             return job.addBroadcastValue(new BroadcastValue.Collected<>(
                     values.input(),
                     all -> all.stream()

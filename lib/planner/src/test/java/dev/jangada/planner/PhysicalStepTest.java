@@ -224,7 +224,7 @@ class PhysicalStepTest {
         assertRefused(
                 job -> job.readText().map(line -> List.of(line.toString())).writeText(),
                 "there is no type for java.util.List: make it a record");
-        assertRefused(job -> job.readText().map(line -> List.of(line)).distinct(), "JobPlanTest.java:");
+        assertRefused(job -> job.readText().map(line -> List.of(line)).distinct(), "PhysicalStepTest.java:");
         PhysicalStep plan = PhysicalStep.of(
                 job -> job.readText()
                         .keyBy(line -> List.of(line.toString()))

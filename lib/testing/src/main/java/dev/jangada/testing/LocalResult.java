@@ -8,7 +8,9 @@ import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/** Holds what a program has put out in a {@link LocalRun}: the same bytes as those of a job with one reduce task. Immutable. */
+/**
+ * The output and counters of a {@link LocalRun}. The bytes equal those of the same job with one reduce task. Immutable.
+ */
 public final class LocalResult {
     private final byte[] bytes;
     private final SortedMap<String, List<String>> outputs;
@@ -41,12 +43,21 @@ public final class LocalResult {
         return new LocalResult(all.toByteArray(), lines, outcome.counters());
     }
 
-    /** The lines of the output, sorted by key if the program has grouped; for {@code writeRaw()} see {@link #bytes()}. */
+    /**
+     * Returns the lines of the output. They are sorted by key if the job ends with a grouping. For binary output, use
+     * {@link #bytes()}.
+     *
+     * @return the lines without their terminators; named outputs are concatenated in name order
+     */
     public List<String> output() {
         return lines(bytes);
     }
 
-    /** The lines of each output that the program names, by its name. */
+    /**
+     * Returns the lines of each named output.
+     *
+     * @return a map from output name to lines, which is empty if the job has no named outputs
+     */
     public SortedMap<String, List<String>> outputs() {
         return outputs;
     }
@@ -60,12 +71,20 @@ public final class LocalResult {
         return Collections.unmodifiableList(Arrays.asList(lines));
     }
 
-    /** A copy of the bytes of the output. */
+    /**
+     * Returns the bytes of the output.
+     *
+     * @return a new array
+     */
     public byte[] bytes() {
         return bytes.clone();
     }
 
-    /** What the program has counted, by name. */
+    /**
+     * Returns the job's own counters.
+     *
+     * @return a map from counter name to value
+     */
     public SortedMap<String, Long> counters() {
         return counters;
     }

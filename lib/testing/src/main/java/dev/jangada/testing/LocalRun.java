@@ -14,28 +14,32 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
- * Runs a program in a unit test, in the calling thread and in milliseconds, without a cluster or files:
- *
+ * Runs a job in a unit test. The job runs in the calling thread and needs no cluster and no files.
  * <pre>{@code
- * var run = LocalRun.of(new VisitsByCountry()).input("visits", "ana\t/a\t100").input("users", "ana\tBR").run();
- * assertEquals(List.of("BR\t/a\t1"), run.output());
+ * LocalResult result = LocalRun.of(new VisitsByCountry())
+ *         .input("visits", "ana\t/a\t100")
+ *         .input("users", "ana\tBR")
+ *         .run();
+ * assertEquals(List.of("BR\t/a\t1"), result.output());
  * }</pre>
  *
- * <p><b>Each program runs twice.</b> The second time its records and keys are spread over many tasks, each of which calls {@code
- * define} anew; values are combined in other groups, and come in another order where none is promised. A cluster does all that as
- * it sees fit. A program whose output depends on it fails here, with a line that differs and what it depends on. One that says
- * {@code nonDeterministic()} runs twice as well, and its outputs are not compared.
+ * <p><b>The job runs twice.</b> The second run spreads records and keys over many tasks, calls {@code define} again for
+ * each task, combines values in other groups, and changes every order that is not guaranteed. A cluster may do all of
+ * this too. If the results differ, the run fails with a differing line and the likely cause. A job that calls
+ * {@code nonDeterministic()} also runs twice, but its results are not compared.
  *
- * <p><b>A view ends with its record</b>, as on a cluster: a program that keeps a {@link dev.jangada.api.text.Utf8} in a field or a
- * collection, and uses it later, fails with the line that does so. Keys and values of a reduce or a combiner may be kept.
+ * <p><b>Outputs and counters must be identical</b> in both runs. If a job adds {@code double} values itself, the last
+ * digits depend on the order of addition. Use {@code sum()} and {@code average()}, which are exact, or call
+ * {@link #allowRounding}.
  *
- * <p><b>Outputs and counters must be exactly the same</b> in both runs. Sums of {@code double} that a program adds up itself depend on
- * their order in the last digits, on a cluster too: use {@code sum()} and {@code average()}, which are exact, or {@link #allowRounding}.
+ * <p><b>A text view expires with its record</b>, as on a cluster. If a job stores a {@link dev.jangada.api.text.Utf8}
+ * input and uses it later, the run fails and names the source line. The keys and values passed to a reduce or combine
+ * function may be stored.
  *
  * <p>Not thread-safe.
  */
 public final class LocalRun {
-    /** In a smaller program, a stack overflow is the fault of one of its functions. */
+    /** In a job with fewer operators, a stack overflow is attributed to a user function. */
     private static final int MANY_OPERATIONS = 200;
 
     private final JobDefinition definition;
@@ -51,63 +55,113 @@ public final class LocalRun {
         this.definition = definition;
     }
 
-    /** Prepares a run of a program, whose {@code define} is called on this object for each task. */
+    /**
+     * Prepares a run.
+     *
+     * @param definition the job; its {@code define} method is called once for each task
+     * @return a run without inputs or arguments
+     */
     public static LocalRun of(JobDefinition definition) {
         return new LocalRun(definition);
     }
 
-    /** Gives an argument, as {@code --arg name=value} does. */
+    /**
+     * Sets a job argument, like {@code --arg name=value}.
+     *
+     * @param name the name of the argument
+     * @param value its value
+     * @return this run
+     */
     public LocalRun arg(String name, String value) {
         arguments.put(name, value);
         return this;
     }
 
-    /** Gives the lines of an input without a name. Each call adds a file. */
+    /**
+     * Adds a text file to the unnamed input.
+     *
+     * @param text the content of the file
+     * @return this run
+     */
     public LocalRun input(String text) {
         return input(text.getBytes(StandardCharsets.UTF_8));
     }
 
-    /** Gives the bytes of an input without a name, as for {@code readFixed}. */
+    /**
+     * Adds a binary file to the unnamed input.
+     *
+     * @param content the content of the file
+     * @return this run
+     */
     public LocalRun input(byte[] content) {
         return file("input-" + (inputs.size() + 1), content);
     }
 
-    /** Gives the lines of the input that the program reads by a name. Each call adds a file. */
+    /**
+     * Adds a text file to a named input.
+     *
+     * @param name the name under which the job reads the input
+     * @param text the content of the file
+     * @return this run
+     */
     public LocalRun input(String name, String text) {
         return input(name, text.getBytes(StandardCharsets.UTF_8));
     }
 
-    /** Gives the bytes of the input that the program reads by a name. */
+    /**
+     * Adds a binary file to a named input.
+     *
+     * @param name the name under which the job reads the input
+     * @param content the content of the file
+     * @return this run
+     */
     public LocalRun input(String name, byte[] content) {
         inputNames.add(name);
         return file(name + "=" + name + "-" + (inputs.size() + 1), content);
     }
 
     /**
-     * Gives a file whose name the program sees, in documents and in {@code TaskContext.file()}.
+     * Adds a text file with a given name. The job sees the name in documents and in {@code TaskContext.file()}.
      *
-     * @param path what it is called; {@code users=people.tsv} if the program reads it as {@code users}
-     * @param text what is in it
+     * @param path the file name; use {@code users=people.tsv} to add the file to the input {@code users}
+     * @param text the content of the file
+     * @return this run
      */
     public LocalRun file(String path, String text) {
         return file(path, text.getBytes(StandardCharsets.UTF_8));
     }
 
-    /** Gives a file of bytes whose name the program sees. */
+    /**
+     * Adds a binary file with a given name.
+     *
+     * @param path the file name, as for {@link #file(String, String)}
+     * @param content the content of the file
+     * @return this run
+     */
     public LocalRun file(String path, byte[] content) {
         inputs.add(new InputFile(path, Utf8.wrap(content.clone())));
         return this;
     }
 
-    /** Gives the objects of a named data set that the program loads. What it saves is the result's output: key, tab and value. */
+    /**
+     * Provides a named data set for the job to load. A data set that the job saves appears in the result as lines of
+     * key, tab and value.
+     *
+     * @param name the name of the data set
+     * @param objects its keys and values
+     * @return this run
+     */
     public LocalRun data(String name, Map<?, ?> objects) {
         dataSets.put(name, Map.copyOf(objects));
         return this;
     }
 
     /**
-     * Accepts runs in which numbers with a fraction differ by at most a billionth of their size. The output on a cluster may then
-     * differ from this one in its last digits. What a program derives from such numbers, such as an order, must still be the same.
+     * Accepts floating-point numbers that differ between the two runs by a relative error of at most 10<sup>-9</sup>.
+     * The output on a cluster may then differ in its last digits. Anything that the job derives from such numbers, such
+     * as a ranking, must still be identical.
+     *
+     * @return this run
      */
     public LocalRun allowRounding() {
         allowsRounding = true;
@@ -115,16 +169,16 @@ public final class LocalRun {
     }
 
     /**
-     * Runs the program.
+     * Runs the job twice and compares the results.
      *
-     * @throws JobDefinitionException when the definition is refused, as it would be before a job begins
-     * @throws LocalRunException when the program fails, with the words of the job that would have failed, or when its output depends
-     *     on how it is run
+     * @return the result of the first run
+     * @throws JobDefinitionException if the definition or its inputs are invalid
+     * @throws LocalRunException if the job fails, or if its result depends on how it is executed
      */
     public LocalResult run() {
         ProgramGraph program = new ProgramGraph(definition, arguments);
         checkInputs(program.inputNames());
-        Utf8.takeMisuse(); // of an earlier run
+        Utf8.takeMisuse(); // Discard any misuse from an earlier run.
         InputReader reader = new InputReader(program.inputNames(), inputs, new StoredObjects(dataSets));
         Interpreter.Outcome first = interpret(program, reader, Variation.NONE);
         Optional<LocalRunException> difference = difference(program, reader, first, Variation.ALL);
@@ -143,7 +197,9 @@ public final class LocalRun {
         return LocalResult.of(first, program.outputNames());
     }
 
-    /** The interpreter recurses through all groupings of a program, which a cluster runs one after the other. */
+    /**
+     * Runs the interpreter and explains a stack overflow. Unlike a cluster, the interpreter recurses through groupings.
+     */
     private static Interpreter.Outcome interpret(ProgramGraph program, InputReader reader, Variation variation) {
         try {
             return Interpreter.run(program, reader, variation);
@@ -167,7 +223,7 @@ public final class LocalRun {
         names.check(job, inputs.stream().map(InputFile::given).toList());
     }
 
-    /** What comes out differently in another run, with its cause if that fails. */
+    /** Runs the job with a variation, and returns the difference from the first run or the failure. */
     private Optional<LocalRunException> difference(
             ProgramGraph program, InputReader reader, Interpreter.Outcome first, Variation variation) {
         Interpreter.Outcome second;

@@ -21,8 +21,8 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Calls the functions of one task, and is the context that they see. What they are given works in the thread that made this, until
- * the task ends.
+ * One simulated task of a {@link LocalRun}. It has its own copy of the job graph, calls the user functions, and serves
+ * as their context. Its emitters and counters work only on the creating thread and until the task ends.
  */
 final class LocalTask implements TaskContext {
     private final Thread owner = Thread.currentThread();
@@ -33,7 +33,7 @@ final class LocalTask implements TaskContext {
     private final TaskOperators operators = new TaskOperators();
     private @Nullable InputLocation currentLocation;
     private volatile boolean ended;
-    /** What user code must not go on after, also if it catches it. */
+    /** A failure that ends the run even if user code catches it. */
     private volatile @Nullable LocalRunException failure;
 
     LocalTask(ProgramGraph program, SortedMap<String, Long> counters, MaterializedResults computed) {
@@ -69,34 +69,34 @@ final class LocalTask implements TaskContext {
         graph.bind(broadcastContext);
     }
 
-    /** Tests this task's conditions of a loop, with the values of the round that has just ended. */
-    boolean shouldStop(Node.Loop loop, int round) {
+    /** Tests this task's copy of a loop's stop conditions against the iteration that has just ended. */
+    boolean shouldStop(Node.Loop loop, int iteration) {
         graph.bind(broadcastContext);
         try {
             return graph.shouldStop(own(loop));
         } catch (Throwable e) {
             throw new LocalRunException(
-                    "the stop condition of the loop failed after iteration " + round + ": " + Throwables.describe(e), e);
+                    "the stop condition of the loop failed after iteration " + iteration + ": " + Throwables.describe(e), e);
         }
     }
 
-    /** The node of this task at the place of one in the program's graph. */
-    @SuppressWarnings("unchecked") // Program.again has compared the classes.
+    /** Returns this task's copy of a node of the reference graph. */
+    @SuppressWarnings("unchecked") // ProgramGraph.redefine has compared the fingerprints.
     <N extends Node> N own(N node) {
         return (N) graph.nodes().get(program.graph().number(node));
     }
 
-    /** The step of this task that names outputs, if one does. */
+    /** Returns this task's copy of the transform that names the outputs of a sink, if there is one. */
     Optional<Transform> naming(int end) {
         return graph.sinks().get(end).naming();
     }
 
-    /** Says where the next record comes from. */
+    /** Sets the location of the next record. */
     void moveTo(@Nullable InputLocation next) {
         currentLocation = next;
     }
 
-    /** Returns where the current record comes from; null if it has been grouped or joined. */
+    /** Returns the location of the current record, or null after a grouping or a join. */
     @Nullable
     InputLocation location() {
         return currentLocation;
@@ -105,10 +105,10 @@ final class LocalTask implements TaskContext {
     void end() {
         ended = true;
         CountingScope.open(graph.broadcastValues(), this::add)
-                .close(); // reports the counters that nothing was added to
+                .close(); // Reports unused counters as 0.
     }
 
-    /** Calls functions with a record or a key; {@code failed} begins the sentence that says that they have failed. */
+    /** Calls user functions with a record or a key. {@code failed} supplies the start of the failure message. */
     void call(Operator<Object, Object> functions, Object element, Supplier<String> failed) {
         try {
             count(functions, element);
@@ -177,7 +177,7 @@ final class LocalTask implements TaskContext {
         }
     }
 
-    /** The line of the program that has used a text whose record had ended. */
+    /** Describes the line of user code that used an expired text view. */
     private static String usedAt(IllegalStateException misuse) {
         for (StackTraceElement call : misuse.getStackTrace()) {
             String type = call.getClassName();
@@ -191,7 +191,7 @@ final class LocalTask implements TaskContext {
         return "";
     }
 
-    /** Ends the run, whatever user code makes of the exception. */
+    /** Records a failure that ends the run even if user code catches the returned exception. */
     LocalRunException fail(String message) {
         LocalRunException thrown = new LocalRunException(message);
         if (failure == null) {
@@ -215,7 +215,7 @@ final class LocalTask implements TaskContext {
         }
     }
 
-    /** What functions put out, for those after them. */
+    /** Returns a collector that passes a function's output to the next function. */
     Collector<Object> output(Operator<Object, Object> next) {
         return new Collector<>() {
             @Override
@@ -235,7 +235,7 @@ final class LocalTask implements TaskContext {
         };
     }
 
-    /** Lets a checked exception of a later function pass through an earlier one, which cannot declare it. */
+    /** Rethrows a checked exception of a later function through an earlier one, which cannot declare it. */
     @SuppressWarnings({"unchecked", "TypeParameterUnusedInFormals"})
     private static <E extends Exception> E unchecked(Exception e) throws E {
         throw (E) e;
@@ -282,8 +282,8 @@ final class LocalTask implements TaskContext {
 
     private void add(String name, long n) {
         if (!counters.containsKey(name)) {
-            CounterNames.rejectionReason(name, counters.size()).ifPresent(refusal -> {
-                throw fail(refusal);
+            CounterNames.rejectionReason(name, counters.size()).ifPresent(reason -> {
+                throw fail(reason);
             });
         }
         try {

@@ -19,8 +19,8 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * Holds the graph of a definition, and makes it again for each task, as an engine does: functions of one task see nothing of those
- * of others.
+ * The reference graph of a job under test. It finds the nodes to materialize, and builds a fresh graph for each task so
+ * that tasks share no function state.
  */
 final class ProgramGraph {
     static final int NO_LOOP = -1;
@@ -28,7 +28,7 @@ final class ProgramGraph {
     private final JobDefinition definition;
     private final Map<String, String> arguments;
     private final JobGraph graph;
-    /** What is read again after it was computed. */
+    /** Nodes that are read more than once. */
     private final Set<Node> materialized = Collections.newSetFromMap(new IdentityHashMap<>());
 
     ProgramGraph(JobDefinition definition, Map<String, String> arguments) {
@@ -51,13 +51,13 @@ final class ProgramGraph {
         }
     }
 
-    /** Whether a loop uses what was made before it. */
+    /** Returns whether the consumer is in the body of a loop that does not contain the node. */
     private boolean isUsedInLaterLoop(Node node, Node user) {
         int loop = loopAround(graph.number(user));
         return loop != NO_LOOP && loop != loopAround(graph.number(node));
     }
 
-    /** The number of the loop in whose body the data set with a number is made. */
+    /** Returns the node number of the loop whose body contains the given node number, or {@link #NO_LOOP}. */
     private int loopAround(int number) {
         for (Node node : graph.nodes()) {
             if (node instanceof Node.Loop loop && graph.number(loop.input()) <= number && number < graph.number(loop)) {
@@ -67,22 +67,22 @@ final class ProgramGraph {
         return NO_LOOP;
     }
 
-    /** The graph that all tasks are parts of. */
+    /** Returns the reference graph. */
     JobGraph graph() {
         return graph;
     }
 
-    /** Whether several others need a data set, or one does several times: it is computed once. */
+    /** Returns whether a node is computed once and stored for several reads. */
     boolean isMaterialized(Node node) {
         return materialized.contains(node);
     }
 
-    /** Whether a data set is made in each round of a loop. */
+    /** Returns whether a node is in the body of a loop. */
     boolean isIn(Node.Loop loop, Node node) {
         return loopAround(graph.number(node)) == graph.number(loop);
     }
 
-    /** What is written of that which is made in the body of a loop with some number, or in none: places among the ends of the graph. */
+    /** Returns the indexes of the sinks in a loop's body, or outside all loops for {@link #NO_LOOP}. */
     List<Integer> sinksIn(int loop) {
         return IntStream.range(0, graph.sinks().size())
                 .filter(end -> loopAround(graph.number(graph.sinks().get(end).input())) == loop)
@@ -90,7 +90,9 @@ final class ProgramGraph {
                 .toList();
     }
 
-    /** What functions ask for, as far as it was defined in the body of a loop with some number, or in none. */
+    /**
+     * Returns the sources of the broadcast values defined in a loop's body, or outside all loops for {@link #NO_LOOP}.
+     */
     List<Node> broadcastSources(int loop) {
         List<Node> asked = new ArrayList<>();
         for (BroadcastValue<?> value : graph.broadcastValues()) {
@@ -101,7 +103,10 @@ final class ProgramGraph {
         return asked;
     }
 
-    /** Returns the data sets from before a loop that its body uses or shares, except for inputs, which each round reads again. */
+    /**
+     * Returns the earlier nodes that a loop's body reads or broadcasts. Inputs are excluded, because each iteration
+     * reads them again.
+     */
     List<Node> usedBy(Node.Loop loop) {
         Stream<Node> used =
                 graph.nodes().stream().filter(node -> isIn(loop, node)).flatMap(node -> node.inputs().stream());
@@ -110,19 +115,19 @@ final class ProgramGraph {
                 .toList();
     }
 
-    /** The names of outputs that the definition says. */
+    /** Returns the constant output names of the definition. */
     List<String> outputNames() {
         return graph.outputNames();
     }
 
-    /** The graph made again. */
+    /** Calls the definition again and checks that it builds the same graph. */
     JobGraph redefine() {
         JobGraph again = JobGraph.of(definition, Arguments.of(arguments));
         again.checkFingerprint(graph.fingerprint());
         return again;
     }
 
-    /** The names of the inputs that the program reads. */
+    /** Returns the names of the inputs that the job reads. */
     InputNames inputNames() {
         Set<String> names = new LinkedHashSet<>();
         boolean readsOthers = false;

@@ -25,13 +25,13 @@ record Variation(boolean tasks, boolean combining, boolean order, boolean buffer
     /** Maximum number of tasks for one stage. Each task calls {@code define}, which may be expensive. */
     static final int MAX_TASKS = 16;
 
-    /** Returns whether a new task begins at the given index among {@code of} records or keys. */
-    boolean beginsTask(int index, int of) {
-        return index == 0 || (tasks && task(index, of) != task(index - 1, of));
+    /** Returns whether a new task begins at the given index among {@code total} records or keys. */
+    boolean beginsTask(int index, int total) {
+        return index == 0 || (tasks && task(index, total) != task(index - 1, total));
     }
 
-    private static long task(int index, int of) {
-        return of <= MAX_TASKS ? index : (long) index * MAX_TASKS / of;
+    private static long task(int index, int total) {
+        return total <= MAX_TASKS ? index : (long) index * MAX_TASKS / total;
     }
 
     /** Returns the byte that overwrites an expired view. */

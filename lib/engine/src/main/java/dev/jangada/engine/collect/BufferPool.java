@@ -26,9 +26,9 @@ final class BufferPool {
 
     /** Returns an empty sort buffer. The caller owns it until it is released. */
     SortBuffer takeSortBuffer(int partitions, long budget) {
-        SortBuffer kept = sortBuffer == null ? null : sortBuffer.get();
+        SortBuffer cached = sortBuffer == null ? null : sortBuffer.get();
         sortBuffer = null;
-        SortBuffer taken = kept == null ? new SortBuffer() : kept;
+        SortBuffer taken = cached == null ? new SortBuffer() : cached;
         taken.reset(partitions, budget);
         return taken;
     }
@@ -39,18 +39,18 @@ final class BufferPool {
 
     /** Returns an empty aggregation table. The caller owns it until it is released. */
     AggregationTable takeTable(Aggregator aggregator, int partitions, long budget) {
-        AggregationTable kept = table == null ? null : table.get();
+        AggregationTable cached = table == null ? null : table.get();
         table = null;
-        AggregationTable taken = kept == null ? new AggregationTable() : kept;
+        AggregationTable taken = cached == null ? new AggregationTable() : cached;
         taken.reset(aggregator, partitions, budget);
         return taken;
     }
 
     /** Returns an empty sum table. The caller owns it until it is released. */
     SumTable takeSums(CompactSums type, int partitions, long budget) {
-        SumTable kept = sums == null ? null : sums.get();
+        SumTable cached = sums == null ? null : sums.get();
         sums = null;
-        SumTable taken = kept == null ? new SumTable(type) : kept;
+        SumTable taken = cached == null ? new SumTable(type) : cached;
         taken.reset(type, partitions, budget);
         return taken;
     }

@@ -40,12 +40,12 @@ public final class Combiners {
      * Returns the combiner for a built-in aggregate or a combine function, or a plain copy if the shuffle has neither.
      */
     public static Combiner of(Shuffle shuffle, CounterTally tally, CancellationCheck cancellation) {
-        ShuffleSpec stage = shuffle.spec();
+        ShuffleSpec spec = shuffle.spec();
         if (shuffle.reduction() instanceof Reduction.Aggregate aggregate) {
-            return new Aggregated(stage.keyType(), aggregate.aggregator(), tally, cancellation);
+            return new Aggregated(spec.keyType(), aggregate.aggregator(), tally, cancellation);
         }
-        return stage.combiner()
-                .<Combiner>map(function -> new ByFunction(stage, function, tally, cancellation))
+        return spec.combiner()
+                .<Combiner>map(function -> new ByFunction(spec, function, tally, cancellation))
                 .orElseGet(() -> new Unchanged(cancellation));
     }
 
@@ -93,17 +93,17 @@ public final class Combiners {
     }
 
     private static final class ByFunction implements Combiner {
-        private final ShuffleSpec stage;
+        private final ShuffleSpec spec;
         private final CombineFunction<Object, Object> function;
         private final CounterTally tally;
         private final CancellationCheck cancellation;
 
         ByFunction(
-                ShuffleSpec stage,
+                ShuffleSpec spec,
                 CombineFunction<Object, Object> function,
                 CounterTally tally,
                 CancellationCheck cancellation) {
-            this.stage = stage;
+            this.spec = spec;
             this.function = function;
             this.tally = tally;
             this.cancellation = cancellation;
@@ -120,17 +120,17 @@ public final class Combiners {
         }
 
         private void combine(GroupCursor groups, RunWriter out, FailureLatch latch) throws IOException, TaskException {
-            TypedValues values = new TypedValues(groups, stage.valueType(), latch, cancellation);
-            CombineOutput output = new CombineOutput(groups, stage.valueType(), out, latch, tally);
-            Type.Decoder<Object> keys = TypedValues.copyingDecoder(stage.keyType());
+            TypedValues values = new TypedValues(groups, spec.valueType(), latch, cancellation);
+            CombineOutput output = new CombineOutput(groups, spec.valueType(), out, latch, tally);
+            Type.Decoder<Object> keys = TypedValues.copyingDecoder(spec.keyType());
             while (groups.nextGroup()) {
                 cancellation.check();
                 try {
                     function.combine(keys.decode(groups.key(), 0, groups.keyLength()), values.ofGroup(), output);
                 } catch (Throwable e) {
                     latch.check();
-                    String key = KeyText.of(stage.keyType(), groups.key(), 0, groups.keyLength());
-                    throw UserCodeException.of(stage.combineFailurePrefix() + " " + stage.describeGroup(key), e);
+                    String key = KeyText.of(spec.keyType(), groups.key(), 0, groups.keyLength());
+                    throw UserCodeException.of(spec.combineFailurePrefix() + " " + spec.describeGroup(key), e);
                 }
                 latch.check();
             }

@@ -28,27 +28,27 @@ public abstract class KeyPartitioner {
     public abstract int partition(byte[] bytes, int offset, int length) throws TaskException;
 
     /** Returns the partitioner for a shuffle. {@code ranges} is used only for range partitioning. */
-    public static KeyPartitioner of(ShuffleSpec stage, int partitions, KeyRanges ranges) {
+    public static KeyPartitioner of(ShuffleSpec spec, int partitions, KeyRanges ranges) {
         if (partitions < 1) {
             throw new IllegalArgumentException("a job with reduce tasks has at least one partition, not " + partitions);
         }
-        Partitioning partitioning = stage.partitioning();
+        Partitioning partitioning = spec.partitioning();
         if (partitions == 1) {
             return new Single();
         } else if (partitioning instanceof Partitioning.ByFunction byFunction) {
-            return new ByFunction(partitions, stage.keyType(), byFunction.partitioner());
+            return new ByFunction(partitions, spec.keyType(), byFunction.partitioner());
         } else if (partitioning instanceof Partitioning.ByRange) {
             if (ranges.partitions() != partitions) {
                 throw new IllegalArgumentException(
                         "ranges for " + ranges.partitions() + " partitions in a job with " + partitions);
             }
-            return ofGroups(stage, new ByRange(partitions, ranges));
+            return ofGroups(spec, new ByRange(partitions, ranges));
         }
-        return ofGroups(stage, new ByHash(partitions));
+        return ofGroups(spec, new ByHash(partitions));
     }
 
-    private static KeyPartitioner ofGroups(ShuffleSpec stage, KeyPartitioner partitioner) {
-        return stage.secondarySort()
+    private static KeyPartitioner ofGroups(ShuffleSpec spec, KeyPartitioner partitioner) {
+        return spec.secondarySort()
                 .<KeyPartitioner>map(grouping -> new ByPrefix(partitioner, grouping))
                 .orElse(partitioner);
     }

@@ -50,14 +50,14 @@ public final class Spills {
     }
 
     /** Writes a spill. */
-    public void add(RunContent filling) throws IOException, TaskException {
-        runs.add(write(nextSpill(), filling));
+    public void add(RunContent content) throws IOException, TaskException {
+        runs.add(write(nextSpill(), content));
     }
 
     /** Writes a run file at {@code target} without registering it as a spill. */
-    public RunFile write(Path target, RunContent filling) throws IOException, TaskException {
+    public RunFile write(Path target, RunContent content) throws IOException, TaskException {
         try (RunWriter out = RunWriter.ofSorted(target)) {
-            filling.fill(out);
+            content.fill(out);
             RunFile run = out.finish();
             tally.add(Counter.SPILLED_RECORDS, run.records());
             tally.add(Counter.SPILLED_BYTES, run.bytes());

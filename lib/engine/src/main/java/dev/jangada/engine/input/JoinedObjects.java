@@ -10,10 +10,10 @@ import java.util.Optional;
 
 /** Reads a merge join of two named data sets. It produces a {@link KeyGroup} for each key that occurs in either one. */
 public final class JoinedObjects extends RecordReader {
-    private final ObjectReader passing;
-    private final ObjectReader held;
-    private boolean hasPassing;
-    private boolean hasHeld;
+    private final ObjectReader probe;
+    private final ObjectReader build;
+    private boolean hasProbe;
+    private boolean hasBuild;
 
     /**
      * Negative if only the probe side has the current key, positive if only the build side has it, and 0 if both do.
@@ -21,27 +21,27 @@ public final class JoinedObjects extends RecordReader {
     private int order;
 
     /** Merges two readers of {@link ObjectReader#pairs pairs} from the same partition. */
-    public JoinedObjects(ObjectReader passing, ObjectReader held) {
-        this.passing = passing;
-        this.held = held;
+    public JoinedObjects(ObjectReader probe, ObjectReader build) {
+        this.probe = probe;
+        this.build = build;
     }
 
     @Override
     public boolean next() throws IOException, TaskException {
         if (order <= 0) {
-            hasPassing = passing.next();
+            hasProbe = probe.next();
         }
         if (order >= 0) {
-            hasHeld = held.next();
+            hasBuild = build.next();
         }
-        order = hasPassing && hasHeld
-                ? passing.current().key().compareTo(held.current().key())
-                : hasPassing ? -1 : 1;
-        return hasPassing || hasHeld;
+        order = hasProbe && hasBuild
+                ? probe.current().key().compareTo(build.current().key())
+                : hasProbe ? -1 : 1;
+        return hasProbe || hasBuild;
     }
 
     private ObjectReader first() {
-        return order < 0 ? passing : held;
+        return order < 0 ? probe : build;
     }
 
     @Override
@@ -49,7 +49,7 @@ public final class JoinedObjects extends RecordReader {
         Pair pair = (Pair) first().record();
         JoinValue value = new JoinValue(order >= 0, pair.value(), 0);
         List<Object> values = order == 0
-                ? List.of(value, new JoinValue(false, ((Pair) passing.record()).value(), 0))
+                ? List.of(value, new JoinValue(false, ((Pair) probe.record()).value(), 0))
                 : List.of(value);
         return new KeyGroup(pair.key(), values::iterator);
     }
@@ -71,18 +71,18 @@ public final class JoinedObjects extends RecordReader {
 
     @Override
     public long bytesRead() {
-        return passing.bytesRead() + held.bytesRead();
+        return probe.bytesRead() + build.bytesRead();
     }
 
     @Override
     public long fetchedBytes() {
-        return passing.fetchedBytes() + held.fetchedBytes();
+        return probe.fetchedBytes() + build.fetchedBytes();
     }
 
     @Override
     public void close() throws IOException {
-        try (held) {
-            passing.close();
+        try (build) {
+            probe.close();
         }
     }
 }

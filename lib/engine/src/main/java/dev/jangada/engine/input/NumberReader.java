@@ -1,6 +1,6 @@
 package dev.jangada.engine.input;
 
-/** The one record of a split of a generated source: its number. */
+/** Reads a split of a generated source. Its only record is the split's number. */
 public final class NumberReader extends RecordReader {
 
     private final long number;

@@ -26,9 +26,9 @@ final class SplitCodec {
 
     private static final byte VERSION = 3;
     /** Version 2 has no branch index, and its file versions are incompatible and ignored. */
-    private static final byte BEFORE = 2;
+    private static final byte VERSION_2 = 2;
     /** Version 1 has neither a branch index nor file versions. */
-    private static final byte FIRST = 1;
+    private static final byte VERSION_1 = 1;
 
     private static final VarHandle LONG = MethodHandles.byteArrayViewVarHandle(long[].class, ByteOrder.BIG_ENDIAN);
 
@@ -85,7 +85,7 @@ final class SplitCodec {
 
     private Split read() {
         byte version = bytes[at++];
-        if (version < FIRST || version > VERSION) {
+        if (version < VERSION_1 || version > VERSION) {
             throw new IllegalArgumentException("not a split of version " + VERSION + ": the version is " + version);
         }
         int number = (int) readNumber();
@@ -119,11 +119,11 @@ final class SplitCodec {
     }
 
     private long readFileVersion(byte version) {
-        if (version == FIRST) {
+        if (version == VERSION_1) {
             return FileRange.ANY_VERSION;
         }
         long found = readLong();
-        return version == BEFORE ? FileRange.ANY_VERSION : found;
+        return version == VERSION_2 ? FileRange.ANY_VERSION : found;
     }
 
     private static String text(byte[] utf8) {

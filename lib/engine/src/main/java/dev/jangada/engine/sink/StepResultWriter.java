@@ -50,7 +50,7 @@ public abstract class StepResultWriter implements Closeable {
     public abstract Operator<Object, Object> stage(TaskContext context, FailureLatch latch);
 
     /** Returns the end of the operator chain for records whose input location is known. */
-    public Operator<Object, Object> stage(RecordLocation place, TaskContext context, FailureLatch latch) {
+    public Operator<Object, Object> stage(RecordLocation source, TaskContext context, FailureLatch latch) {
         return stage(context, latch);
     }
 
@@ -114,8 +114,8 @@ public abstract class StepResultWriter implements Closeable {
         }
 
         @Override
-        public Operator<Object, Object> stage(RecordLocation place, TaskContext context, FailureLatch latch) {
-            located = types.hasLocations() ? place : null;
+        public Operator<Object, Object> stage(RecordLocation source, TaskContext context, FailureLatch latch) {
+            located = types.hasLocations() ? source : null;
             return stage(context, latch);
         }
 

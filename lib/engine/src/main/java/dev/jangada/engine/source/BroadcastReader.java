@@ -98,11 +98,11 @@ public final class BroadcastReader implements StepResults {
     }
 
     @Override
-    public long bytes(String step, long most) {
+    public long bytes(String step, long limit) {
         return recordingFailure(() -> {
             long bytes = 0;
             int parts = environment.steps().count(step);
-            for (int part = 0; part < parts && bytes <= most; part++) {
+            for (int part = 0; part < parts && bytes <= limit; part++) {
                 bytes += length(step, part);
             }
             return bytes;
@@ -125,18 +125,18 @@ public final class BroadcastReader implements StepResults {
     @Override
     public BuildTable buildTable(String step, ElementTypes types) {
         return recordingFailure(() -> {
-            BroadcastHashTable held = new BroadcastHashTable(types, bytes(step, JobGraph.MAX_BROADCAST_JOIN_BYTES));
+            BroadcastHashTable table = new BroadcastHashTable(types, bytes(step, JobGraph.MAX_BROADCAST_JOIN_BYTES));
             int parts = environment.steps().count(step);
             for (int part = 0; part < parts; part++) {
                 environment.cancellation().check();
                 try (StepResultReader input =
                         StepResultReader.open(new SourceKind.StepResult(step, types), part, environment)) {
                     while (input.next()) {
-                        held.add(input.encoded());
+                        table.add(input.encoded());
                     }
                 }
             }
-            return held;
+            return table;
         });
     }
 

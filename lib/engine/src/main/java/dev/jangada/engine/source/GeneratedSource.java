@@ -9,7 +9,7 @@ import dev.jangada.planner.graph.SourceKind;
 import dev.jangada.planner.physical.MapBranch;
 import java.util.List;
 
-/** Gives a number to each task, and reads nothing. */
+/** The source of {@code generate}. It reads no input and gives each task its number. */
 final class GeneratedSource implements RecordSource {
     private final SourceKind.Generated kind;
 

@@ -38,7 +38,7 @@ record NumberedSplits(int source, IntSupplier count) implements SourceInput {
 
     @Override
     public List<Split> cut(long splitBytes) {
-        return some(count.getAsInt());
+        return spread(count.getAsInt());
     }
 
     @Override
@@ -48,13 +48,13 @@ record NumberedSplits(int source, IntSupplier count) implements SourceInput {
 
     @Override
     public List<Split> probes() {
-        return some(InputFiles.PROBES);
+        return spread(InputFiles.PROBES);
     }
 
     /** Returns a limited number of evenly spaced splits. */
-    private List<Split> some(int most) {
+    private List<Split> spread(int limit) {
         int all = count.getAsInt();
-        int wanted = Math.min(most, all);
+        int wanted = Math.min(limit, all);
         List<Split> splits = new ArrayList<>(wanted);
         for (int i = 0; i < wanted; i++) {
             splits.add(new Split((int) ((long) i * all / wanted), source, List.of()));

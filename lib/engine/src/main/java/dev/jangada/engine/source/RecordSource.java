@@ -11,12 +11,12 @@ import java.io.IOException;
 import java.util.List;
 
 /**
- * Supplies the records of one kind of source: finds what a planner can cut into splits, and opens a split for a map task. A new kind is a
- * class of its own, and a line in {@link #of}. Immutable.
+ * Implements one {@link SourceKind}: lists its input for the split planner, and opens a split for a map task.
+ * Immutable.
  */
 public interface RecordSource {
 
-    /** The source of a kind. */
+    /** Returns the implementation of a source kind. */
     static RecordSource of(SourceKind kind) {
         if (kind instanceof SourceKind.Files files) {
             return new FileSource(files.format());
@@ -35,9 +35,9 @@ public interface RecordSource {
     }
 
     /**
-     * Finds what there is to be read, in its order.
+     * Lists the input of a branch, in reading order.
      *
-     * @param number of the branch
+     * @param number the index of the branch
      */
     List<SourceInput> find(int number, MapBranch branch, SplitRequest request, TaskEnvironment environment)
             throws IOException, TaskException;
@@ -45,7 +45,7 @@ public interface RecordSource {
     /**
      * Opens a split.
      *
-     * @param latch of the functions that are given the records
+     * @param latch the latch of the user functions that receive the records
      */
     RecordReader open(Split split, TaskEnvironment environment, FailureLatch latch) throws IOException, TaskException;
 }

@@ -41,8 +41,8 @@ public final class CounterTally {
     }
 
     private long[] define(String name) {
-        CounterNames.rejectionReason(name, user.size()).ifPresent(refusal -> {
-            throw new IllegalArgumentException(refusal);
+        CounterNames.rejectionReason(name, user.size()).ifPresent(reason -> {
+            throw new IllegalArgumentException(reason);
         });
         long[] count = new long[1];
         user.put(name, count);

@@ -5,17 +5,22 @@ import java.io.IOException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Guards the way between the engine and the user code that it calls. Emitters, counters and values ask it whether the thread that
- * uses them may do so: the one that made the latch, until that ends it. And it carries failures of the engine through user code,
- * which may catch what is thrown at it: the first one is kept here, and whoever called the user code asks for it afterwards.
+ * Guards the boundary between the engine and user code. It has two purposes.
  *
- * <p>A latch made while another one of the thread is open, as for the combiner within an {@code emit}, suspends that one.
+ * <p>First, it confines emitters, counters and value iterators to the thread that created the latch, until the latch is
+ * closed. Second, it records the first engine failure that unwinds through user code. User code may catch that
+ * exception, so the engine checks the latch after every call.
+ *
+ * <p>A latch that is created while another one is open on the same thread suspends the outer one. This happens when an
+ * {@code emit} triggers a combiner.
  */
 public final class FailureLatch implements AutoCloseable {
 
     private static final ThreadLocal<@Nullable FailureLatch> OF_THREAD = new ThreadLocal<>();
 
-    /** The thread that may use what this latch guards; null when there is none. Others see an old value or null, never themselves. */
+    /**
+     * The thread that may use the guarded objects, or null. Other threads may read a stale value, but never themselves.
+     */
     private @Nullable Thread owner = Thread.currentThread();
 
     private final @Nullable FailureLatch enclosing = OF_THREAD.get();
@@ -24,17 +29,17 @@ public final class FailureLatch implements AutoCloseable {
     private volatile @Nullable Exception failure;
     private boolean closed;
 
-    /** A latch for the functions that this thread is about to call. */
+    /** Opens a latch for the user functions that this thread is about to call. */
     public FailureLatch() {
         if (enclosing == null) {
-            Utf8.takeMisuse(); // of an earlier attempt
+            Utf8.takeMisuse(); // Discard any misuse from an earlier attempt.
         } else {
             enclosing.owner = null;
         }
         OF_THREAD.set(this);
     }
 
-    /** Throws unless the thread at hand is the one whose calls this latch guards, and they go on. Asked for each pair. */
+    /** Throws unless the latch is active and the current thread owns it. Called for every pair. */
     public void checkThread() {
         if (Thread.currentThread() != owner) {
             throw reject(Thread.currentThread());
@@ -57,12 +62,12 @@ public final class FailureLatch implements AutoCloseable {
 + " current call, and do not store them in a static field"));
     }
 
-    /** Keeps a failure, unless there is one already, and returns what to throw at user code. */
+    /** Records a failure unless one is already recorded. Returns the exception to throw through user code. */
     public EngineFailure record(IOException thrown) {
         return recordFirst(thrown);
     }
 
-    /** Keeps a failure, unless there is one already, and returns what to throw at user code. */
+    /** Records a failure unless one is already recorded. Returns the exception to throw through user code. */
     public EngineFailure record(TaskException thrown) {
         return recordFirst(thrown);
     }
@@ -74,12 +79,12 @@ public final class FailureLatch implements AutoCloseable {
         return new EngineFailure(thrown);
     }
 
-    /** Whether there was a failure. */
+    /** Returns whether a failure has been recorded. */
     public boolean isSet() {
         return failure != null;
     }
 
-    /** Throws the failure if there was one. */
+    /** Throws the recorded failure, if there is one. */
     public void check() throws IOException, TaskException {
         Exception kept = failure;
         if (kept instanceof IOException io) {
@@ -89,7 +94,10 @@ public final class FailureLatch implements AutoCloseable {
         }
     }
 
-    /** Ends all use of what this latch guards, and throws the failure if there was one until now. */
+    /**
+     * Closes the latch and throws the recorded failure, if there is one. Use of an expired text view counts as a
+     * failure.
+     */
     public void end() throws IOException, TaskException {
         IllegalStateException misuse = Utf8.takeMisuse();
         if (misuse != null) {
@@ -100,7 +108,7 @@ public final class FailureLatch implements AutoCloseable {
         check();
     }
 
-    /** Ends all use of what this latch guards. */
+    /** Closes the latch. Any later use of the guarded objects fails. */
     @Override
     public synchronized void close() {
         if (closed) {
@@ -116,7 +124,7 @@ public final class FailureLatch implements AutoCloseable {
         }
     }
 
-    /** Unwinds user code; the latch that made it has the failure. */
+    /** Unwinds user code after an engine failure. The latch holds the original exception. */
     public static final class EngineFailure extends RuntimeException {
         private static final long serialVersionUID = 1L;
 

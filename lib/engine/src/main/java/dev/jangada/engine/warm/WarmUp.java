@@ -59,10 +59,10 @@ public final class WarmUp {
     private final Path directory;
     private final CancellationCheck check;
 
-    private WarmUp(Path directory, BooleanSupplier goOn) {
+    private WarmUp(Path directory, BooleanSupplier shouldContinue) {
         this.directory = directory;
         this.check = () -> {
-            if (!goOn.getAsBoolean()) {
+            if (!shouldContinue.getAsBoolean()) {
                 throw new TaskCancelledException("the warm-up was stopped");
             }
         };
@@ -72,11 +72,11 @@ public final class WarmUp {
      * Runs the warm-up in the calling thread until it is complete or stopped.
      *
      * @param directory the directory for temporary run files
-     * @param goOn polled often; the warm-up stops when it returns false
+     * @param shouldContinue polled often; the warm-up stops when it returns false
      * @throws TaskException if the engine fails; the caller may ignore this
      */
-    public static void run(Path directory, BooleanSupplier goOn) throws IOException, TaskException {
-        WarmUp warmUp = new WarmUp(directory, goOn);
+    public static void run(Path directory, BooleanSupplier shouldContinue) throws IOException, TaskException {
+        WarmUp warmUp = new WarmUp(directory, shouldContinue);
         InMemoryStorage text = new InMemoryStorage().with("input", text());
         InMemoryStorage records = new InMemoryStorage().with("input", records());
         try {

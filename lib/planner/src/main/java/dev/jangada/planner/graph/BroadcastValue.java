@@ -35,6 +35,9 @@ public abstract sealed class BroadcastValue<T> implements Broadcast<T> {
         this.definedBefore = definedBefore;
     }
 
+    /** Returns a stable id of the kind of value, for the graph fingerprint. */
+    public abstract String id();
+
     /**
      * Returns the number of nodes that were defined before this value. Only the functions of later nodes may read it.
      */
@@ -121,8 +124,8 @@ public abstract sealed class BroadcastValue<T> implements Broadcast<T> {
     }
 
     /** Sets the context from which this value is read. */
-    public void bind(Context where) {
-        context = where;
+    public void bind(Context newContext) {
+        context = newContext;
     }
 
     Context context() {
@@ -144,6 +147,11 @@ public abstract sealed class BroadcastValue<T> implements Broadcast<T> {
         public Integer get() {
             checkVisible();
             return context().completedIterations() + 1;
+        }
+
+        @Override
+        public String id() {
+            return "iteration-number";
         }
     }
 
@@ -170,6 +178,11 @@ public abstract sealed class BroadcastValue<T> implements Broadcast<T> {
                         + (MAX_BYTES >> 20) + " MiB: split it into several entries");
             }
             return context().writeOnceStore().create(name, content);
+        }
+
+        @Override
+        public String id() {
+            return "write-once-store";
         }
     }
 
@@ -209,6 +222,11 @@ public abstract sealed class BroadcastValue<T> implements Broadcast<T> {
             throw new IllegalStateException("the value of counter '" + name
                     + "' is not available in a function: only a condition of until(...) can read it");
         }
+
+        @Override
+        public String id() {
+            return "counter";
+        }
     }
 
     /** A value built from all elements of a data set. It is loaded on first use and cached until the next binding. */
@@ -235,8 +253,8 @@ public abstract sealed class BroadcastValue<T> implements Broadcast<T> {
         }
 
         @Override
-        public void bind(Context where) {
-            super.bind(where);
+        public void bind(Context newContext) {
+            super.bind(newContext);
             value = null;
         }
 
@@ -254,6 +272,11 @@ public abstract sealed class BroadcastValue<T> implements Broadcast<T> {
                 }
             }
             return value;
+        }
+
+        @Override
+        public String id() {
+            return "collected";
         }
     }
 }

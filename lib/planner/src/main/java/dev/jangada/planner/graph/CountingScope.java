@@ -45,9 +45,9 @@ public final class CountingScope implements AutoCloseable {
     }
 
     /**
-     * Adds to a counter of the calling thread's task. {@code home} is the last scope opened for the counter's graph.
+     * Adds to a counter of the calling thread's task. {@code taskScope} is the last scope opened for the counter's graph.
      */
-    static void add(String name, long n, @Nullable CountingScope home) {
+    static void add(String name, long n, @Nullable CountingScope taskScope) {
         CountingScope scope = OF_THREAD.get();
         if (scope != null) {
             try {
@@ -55,8 +55,8 @@ public final class CountingScope implements AutoCloseable {
             } catch (IllegalArgumentException e) {
                 throw scope.fail(String.valueOf(e.getMessage()));
             }
-        } else if (home != null && !home.closed) {
-            throw home.fail("the job's code used counter '" + name + "' from another thread ("
+        } else if (taskScope != null && !taskScope.closed) {
+            throw taskScope.fail("the job's code used counter '" + name + "' from another thread ("
                     + Thread.currentThread().getName()
                     + "): return the results from that thread, and count"
 + " them in the thread that called the function");

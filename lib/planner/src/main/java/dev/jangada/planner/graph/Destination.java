@@ -9,5 +9,15 @@ public enum Destination {
     /** A named data set, which stores the pairs in encoded form, sorted and indexed. */
     DATA_SET,
     /** Nowhere: the job discards its result and has no part files. */
-    NONE
+    NONE;
+
+    /** Returns a stable id of this destination, for the graph fingerprint. */
+    public String id() {
+        return switch (this) {
+            case DIRECTORY -> "directory";
+            case NAMED_OUTPUTS -> "named-outputs";
+            case DATA_SET -> "data-set";
+            case NONE -> "discard";
+        };
+    }
 }

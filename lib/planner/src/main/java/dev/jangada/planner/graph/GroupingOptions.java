@@ -90,16 +90,16 @@ public record GroupingOptions(
     /** Creates a node that groups pairs by key with these options. */
     public Node group(Node pairs, Type<Object> keys, Type<Object> values, Reduction reduction) {
         if (!isOrdered) {
-            ShuffleSpec stage = new ShuffleSpec(keys, values, partitioning, combiner);
-            return new Node.Grouping(List.of(new Node.GroupingInput(pairs, Pair.EMIT)), stage, reduction);
+            ShuffleSpec spec = new ShuffleSpec(keys, values, partitioning, combiner);
+            return new Node.Grouping(List.of(new Node.GroupingInput(pairs, Pair.EMIT)), spec, reduction);
         }
-        ShuffleSpec stage =
+        ShuffleSpec spec =
                 new ShuffleSpec(new OrderedKeyType(keys, Erasure.erase(Type.TEXT)), values, partitioning, combiner);
         Node.GroupingInput side = new Node.GroupingInput(pairs, (element, out) -> {
             Pair pair = (Pair) element;
             TaggedValue tagged = (TaggedValue) pair.value();
             out.emit(new Pair(pair.key(), tagged.tag()), tagged.value());
         });
-        return new Node.Grouping(List.of(side), stage, reduction);
+        return new Node.Grouping(List.of(side), spec, reduction);
     }
 }

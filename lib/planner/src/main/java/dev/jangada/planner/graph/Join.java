@@ -105,14 +105,14 @@ public final class Join {
         }
 
         /** Returns the map-side transform of a broadcast join. The build table is loaded for the first record. */
-        public Transform broadcastJoinTransform(Supplier<StepResults.BuildTable> second) {
+        public Transform broadcastJoinTransform(Supplier<StepResults.BuildTable> buildTable) {
             return new Transform.FlatMap(new Transform.Joining() {
                 private StepResults.@Nullable BuildTable all;
 
                 @Override
                 public void map(Object element, Collector<Object> out) throws Exception {
                     if (all == null) {
-                        all = second.get();
+                        all = buildTable.get();
                     }
                     Pair pair = (Pair) element;
                     List<Object> build = all.lookup(pair.key());
@@ -246,11 +246,11 @@ public final class Join {
 
         @Override
         public Decoder<Object> decoder() {
-            Decoder<Object> ofPassing = probe.decoder();
-            Decoder<Object> ofHeld = build.decoder();
+            Decoder<Object> probeDecoder = probe.decoder();
+            Decoder<Object> buildDecoder = build.decoder();
             return (bytes, offset, length) -> {
                 boolean isBuildSide = bytes[offset] == BUILD_SIDE;
-                Object value = (isBuildSide ? ofHeld : ofPassing).decode(bytes, offset + 1, length - 1);
+                Object value = (isBuildSide ? buildDecoder : probeDecoder).decode(bytes, offset + 1, length - 1);
                 return new JoinValue(isBuildSide, value, length);
             };
         }

@@ -8,77 +8,110 @@ import dev.jangada.planner.transform.Transform;
 import java.util.List;
 
 /**
- * Says what a data set is made of. A definition describes a graph of these, and the steps of a job are cut from it. Nodes are told
- * apart by identity.
+ * A data set in the logical plan. Nodes are compared by identity, so use them as keys only in an
+ * {@code IdentityHashMap}.
  */
 public sealed interface Node {
+
+    /** Returns a stable id of this node and its parameters, for the graph fingerprint. */
+    String id();
 
     /** Returns whether each consumer reads this node's records from the source again, instead of a materialized copy. */
     default boolean isReadByEachConsumer() {
         return this instanceof Read read && !read.source().isParsed();
     }
 
-    /** The data sets that it is made of. */
+    /** Returns the nodes that this node is computed from. */
     List<Node> inputs();
 
-    /** The records of inputs. */
+    /** A source of records. */
     record Read(SourceKind source, List<String> inputNames) implements Node {
         @Override
         public List<Node> inputs() {
             return List.of();
         }
+
+        @Override
+        public String id() {
+            return "read " + source.id() + " " + String.join(",", inputNames);
+        }
     }
 
-    /** What a step makes of records or pairs. */
+    /** The result of applying a transform to each record or pair of the input. */
     record Transformed(Node input, Transform transform) implements Node {
         @Override
         public List<Node> inputs() {
             return List.of(input);
         }
+
+        @Override
+        public String id() {
+            return transform.id();
+        }
     }
 
-    /** The records of two data sets. */
+    /** All records of two data sets, in no defined order. */
     record Union(Node first, Node second) implements Node {
         @Override
         public List<Node> inputs() {
             return List.of(first, second);
         }
+
+        @Override
+        public String id() {
+            return "union";
+        }
     }
 
-    /** What a reduction makes of all pairs of a key, which come from one data set or from two. */
+    /** The result of grouping pairs by key and reducing each group. A join has two sides; other groupings have one. */
     record Grouping(List<GroupingInput> sides, ShuffleSpec spec, Reduction reduction) implements Node {
         @Override
         public List<Node> inputs() {
             return sides.stream().map(GroupingInput::pairs).toList();
         }
+
+        @Override
+        public String id() {
+            return String.join(" ", "group", spec.keyType().name(), spec.valueType().name(), spec.partitioning().id(), reduction.id());
+        }
     }
 
-    /** Pairs that are grouped, and what makes of them the pairs that travel. */
+    /** One side of a grouping, with the function that converts its pairs into the pairs that are shuffled. */
     record GroupingInput(Node pairs, PairFlatMapFunction<Object, Object, Object> function) {}
 
-    /** What a round begins with: what the loop was given, or what the round before has made. */
+    /** The input of a loop body: {@code start} in the first iteration, and the previous result in later ones. */
     record IterationInput(Node start) implements Node {
         @Override
         public List<Node> inputs() {
             return List.of(start);
         }
+
+        @Override
+        public String id() {
+            return "iteration-input";
+        }
     }
 
     /**
-     * What the last round of a loop makes.
+     * The result of the last iteration of a loop.
      *
-     * @param input what each round begins with
-     * @param result what a round makes of it
-     * @param maxIterations how many rounds there are at most
-     * @param conditions each ends the loop when it holds after a round
+     * @param input the input of the loop body
+     * @param result the result of the loop body
+     * @param maxIterations the maximum number of iterations
+     * @param conditions tested after each iteration; the loop ends if any of them holds
      */
     record Loop(IterationInput input, Node result, int maxIterations, List<StopCondition> conditions) implements Node {
         @Override
         public List<Node> inputs() {
             return List.of(result);
         }
+
+        @Override
+        public String id() {
+            return "loop " + maxIterations + " " + conditions.size();
+        }
     }
 
-    /** A condition that ends a loop, and the value that it is about. */
+    /** A condition that ends a loop, and the value that it tests. */
     record StopCondition(BroadcastValue<Object> value, FilterFunction<Object> condition) {}
 }

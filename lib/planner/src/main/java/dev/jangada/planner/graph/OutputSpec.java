@@ -57,9 +57,8 @@ public record OutputSpec(Destination destination, WriteFormat<Object> format) {
         return !(format instanceof TextWriteFormat);
     }
 
-    /** Returns the same text in every process, for the graph's fingerprint. */
-    @Override
-    public String toString() {
-        return destination + " " + format.id();
+    /** Returns a stable id of the destination and the format, for the graph fingerprint. */
+    public String id() {
+        return destination.id() + " " + format.id();
     }
 }

@@ -16,18 +16,18 @@ import java.util.Optional;
 public record SinkNode(
         Node input, Optional<Transform> naming, Optional<ElementTypes> types, OutputSpec output, CallSite callSite) {
 
-    /** The same for another data set of such elements. */
+    /** Returns the same sink for another node with the same element types. */
     public SinkNode of(Node other) {
         return new SinkNode(other, naming, types, output, callSite);
     }
 
-    /** The only output. */
-    public static SinkNode of(Node data, Optional<ElementTypes> written, OutputSpec output) {
-        return new SinkNode(data, Optional.empty(), written, output, CallSite.current());
+    /** Creates the sink of a job with a single output. */
+    public static SinkNode of(Node input, Optional<ElementTypes> types, OutputSpec output) {
+        return new SinkNode(input, Optional.empty(), types, output, CallSite.current());
     }
 
-    /** Outputs that a step names. */
-    public static SinkNode of(Node data, Transform naming, ElementTypes written) {
-        return new SinkNode(data, Optional.of(naming), Optional.of(written), OutputSpec.NAMED_TEXT, CallSite.current());
+    /** Creates a sink that writes to named outputs. */
+    public static SinkNode of(Node input, Transform naming, ElementTypes types) {
+        return new SinkNode(input, Optional.of(naming), Optional.of(types), OutputSpec.NAMED_TEXT, CallSite.current());
     }
 }

@@ -1,5 +1,6 @@
 package dev.jangada.planner.graph;
 
+import dev.jangada.api.internal.KeyBytes;
 import dev.jangada.api.format.ReadFormat;
 import dev.jangada.api.internal.ElementTypes;
 import dev.jangada.api.text.Utf8;
@@ -12,15 +13,18 @@ import java.util.List;
 import java.util.Optional;
 import java.util.SortedSet;
 
-/** Names the kind of source that a job's records are read from. */
+/** Describes a source from which map tasks read records. The engine has a reader for each kind. */
 public sealed interface SourceKind {
 
-    /** The ids of the earlier steps whose results are read: a part of each together. */
+    /** Returns a stable id of this source and its parameters, for the graph fingerprint. */
+    String id();
+
+    /** Returns the ids of the earlier steps that this source reads. A task reads the same part of each. */
     default List<String> steps() {
         return List.of();
     }
 
-    /** Whether inputs of the job are read. */
+    /** Returns whether this source reads inputs of the job. */
     default boolean isInput() {
         return true;
     }
@@ -46,9 +50,8 @@ public sealed interface SourceKind {
                     || format instanceof WholeFileFormat);
         }
 
-        /** Returns the same text in every process, for the graph's fingerprint. */
         @Override
-        public String toString() {
+        public String id() {
             return "files " + format.id();
         }
     }
@@ -56,35 +59,47 @@ public sealed interface SourceKind {
     /**
      * The objects of a named data set, as pairs.
      *
-     * @param name its name
-     * @param types what the program takes keys and values for
-     * @param keys which objects, by their encoded keys; absent for all
+     * @param name the name of the data set
+     * @param types the key and value types that the job expects
+     * @param keys the encoded keys to read, or empty to read all objects
      */
     record Stored(String name, ElementTypes types, Optional<SortedSet<Utf8>> keys) implements SourceKind {
-        /** The name of the input that stands for it. */
+        /** Returns the internal input name of the data set. */
         public String input() {
             return InputNames.LOADED + name;
         }
 
-        /** The same for each graph of a definition. */
         @Override
-        public String toString() {
-            return name + keys.map(Object::hashCode);
+        public String id() {
+            if (keys.isEmpty()) { return "data-set " + name; }
+long hash = 0;
+for (Utf8 key : keys.get()) { hash = 31 * hash + KeyBytes.hash(key.bytes(), key.offset(), key.length()); }
+return "data-set " + name + " keys " + Long.toHexString(hash);
         }
     }
 
-    /** Two named data sets, merged where they lie. Gives a {@link KeyGroup} for each key, as {@link MergeJoin} does. */
-    record StoredJoin(Stored probe, Stored build) implements SourceKind {}
+    /** A merge join of two named data sets. It produces a {@link KeyGroup} for each key, like {@link MergeJoin}. */
+    record StoredJoin(Stored probe, Stored build) implements SourceKind {
+        @Override
+        public String id() {
+            return "merge-join(" + probe.id() + ", " + build.id() + ")";
+        }
+    }
 
     /**
-     * No input: one number per task.
+     * A source without input. Each task receives its own number as its only record.
      *
-     * @param tasks how many, at least 1
+     * @param tasks the number of tasks, at least 1
      */
     record Generated(int tasks) implements SourceKind {
         @Override
         public boolean isInput() {
             return false;
+        }
+
+        @Override
+        public String id() {
+            return "generate " + tasks;
         }
     }
 
@@ -104,13 +119,19 @@ public sealed interface SourceKind {
         public boolean isInput() {
             return false;
         }
+
+        @Override
+        public String id() {
+            return "result " + step;
+        }
     }
 
     /**
-     * Two results whose parts are partitions of the same keys, sorted by them. Gives a {@link KeyGroup} for each key, with {@link JoinValue values} of which those that are held come first.
+     * A merge join of two co-partitioned results. It produces a {@link KeyGroup} of {@link JoinValue}s for each key,
+     * with the build values first.
      *
-     * @param probe the first data set of a join
-     * @param build the second one
+     * @param probe the left input of the join
+     * @param build the right input of the join
      */
     record MergeJoin(StepResult probe, StepResult build) implements SourceKind {
         @Override
@@ -121,6 +142,11 @@ public sealed interface SourceKind {
         @Override
         public boolean isInput() {
             return false;
+        }
+
+        @Override
+        public String id() {
+            return "merge-join(" + probe.id() + ", " + build.id() + ")";
         }
     }
 }

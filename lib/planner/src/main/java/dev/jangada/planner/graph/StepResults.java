@@ -29,7 +29,7 @@ public interface StepResults {
     /**
      * Returns the size of a step's result in bytes. The method may stop counting once the size exceeds the given limit.
      */
-    default long bytes(String step, long most) {
+    default long bytes(String step, long limit) {
         return Long.MAX_VALUE;
     }
 

@@ -14,39 +14,43 @@ import dev.jangada.planner.transform.Transform;
 import java.util.List;
 import java.util.Optional;
 
-/** Ends a job in tables, which reduces write: what is saved has to be partitioned by the hash of its keys, and sorted by them. */
+/**
+ * Rewrites a sink so that it writes a named data set. The parts of a data set are hash-partitioned and sorted by key,
+ * so reduce tasks must write them. A grouping is added unless the job already ends with a suitable one.
+ */
 public final class TableSink {
     private TableSink() {}
 
     /**
-     * The ending that saves what a job would write. Pairs keep their types; a single record is its line, cut at the first tab.
+     * Returns a sink that saves the output of {@code sink}. Pairs keep their types. A plain record is rendered as a line
+     * and split into key and value at the first tab.
      *
-     * @param nodes gets those that it takes
-     * @throws JobDefinitionException when that can't be one data set
+     * @param nodes the table to which any new nodes are added
+     * @throws JobDefinitionException if the output cannot be stored as one data set
      */
-    public static SinkNode of(NodeTable nodes, SinkNode end, List<BroadcastValue<?>> values) {
-        if (!end.output().equals(OutputSpec.TEXT) && !end.output().equals(OutputSpec.DATA_SET)) {
+    public static SinkNode of(NodeTable nodes, SinkNode sink, List<BroadcastValue<?>> values) {
+        if (!sink.output().equals(OutputSpec.TEXT) && !sink.output().equals(OutputSpec.DATA_SET)) {
             throw new JobDefinitionException(
-                    "the job ends with " + end.callSite()
+                    "the job ends with " + sink.callSite()
                             + ", but only a single output of pairs or lines can be stored as a data"
 + " set: write to a directory, or end the job with save(name)");
         }
-        Node pairs = end.types().orElseThrow().keyType().isPresent() ? end.input() : byFirstColumn(nodes, end);
+        Node pairs = sink.types().orElseThrow().keyType().isPresent() ? sink.input() : byFirstColumn(nodes, sink);
         ElementTypes types = nodes.types(pairs);
         Type<Object> keyType = types.keyType().orElseThrow();
         List.of(keyType, types.valueType()).forEach(SchemaCodec::of);
         if (!isInPlace(nodes, pairs, 0, values)) {
             pairs = GroupingOptions.DEFAULT.group(pairs, keyType, types.valueType(), new Reduction.Identity());
-            nodes.add(pairs, Optional.of(LazyType.of(keyType)), LazyType.of(types.valueType()), end.callSite());
+            nodes.add(pairs, Optional.of(LazyType.of(keyType)), LazyType.of(types.valueType()), sink.callSite());
         }
-        return new SinkNode(pairs, Optional.empty(), Optional.of(types), OutputSpec.DATA_SET, end.callSite());
+        return new SinkNode(pairs, Optional.empty(), Optional.of(types), OutputSpec.DATA_SET, sink.callSite());
     }
 
-    /** Whether the reduces of a grouping that the job has anyway can write the pairs. */
-    private static boolean isInPlace(NodeTable nodes, Node node, int users, List<BroadcastValue<?>> values) {
-        boolean isAskedFor =
+    /** Returns whether the reduce tasks of an existing grouping can write the pairs directly. */
+    private static boolean isInPlace(NodeTable nodes, Node node, int consumers, List<BroadcastValue<?>> values) {
+        boolean isBroadcast =
                 values.stream().flatMap(value -> value.source().stream()).anyMatch(source -> source == node);
-        if (isAskedFor || nodes.consumers(node).size() != users) {
+        if (isBroadcast || nodes.consumers(node).size() != consumers) {
             return false;
         } else if (node instanceof Node.Transformed step) {
             return CoPartitioning.preservesKeys(step.transform()) && isInPlace(nodes, step.input(), 1, values);
@@ -54,8 +58,8 @@ public final class TableSink {
         return node instanceof Node.Grouping grouping && CoPartitioning.isHashPartitioned(grouping);
     }
 
-    private static Node byFirstColumn(NodeTable nodes, SinkNode end) {
-        Type<Object> type = end.types().orElseThrow().valueType();
+    private static Node byFirstColumn(NodeTable nodes, SinkNode sink) {
+        Type<Object> type = sink.types().orElseThrow().valueType();
         SchemaCodec schema = SchemaCodec.of(type);
         ByteSink encoded = new ByteSink(64);
         ByteSink rendered = new ByteSink(64);
@@ -75,8 +79,8 @@ public final class TableSink {
             out.emit(tab < 0 ? line : line.slice(0, tab), line.slice(tab < 0 ? line.length() : tab + 1));
         };
         LazyType text = LazyType.of(Type.TEXT);
-        Node pairs = new Node.Transformed(end.input(), new Transform.ToPairs(function, text, text));
-        nodes.add(pairs, Optional.of(text), text, end.callSite());
+        Node pairs = new Node.Transformed(sink.input(), new Transform.ToPairs(function, text, text));
+        nodes.add(pairs, Optional.of(text), text, sink.callSite());
         return pairs;
     }
 }

@@ -78,14 +78,14 @@ public final class LocationAnalysis {
     /**
      * Returns the encoding of a node's result between steps.
      *
-     * @param made the producing step of each available result, by node number; it distinguishes the first iteration
+     * @param producers the producing step of each available result, by node number; it distinguishes the first iteration
      *     from later ones
      */
-    public ElementTypes resultTypes(Node node, Map<Integer, String> made) {
+    public ElementTypes resultTypes(Node node, Map<Integer, String> producers) {
         Node producer = node;
         while (producer instanceof Node.IterationInput || producer instanceof Node.Loop) {
-            boolean isLaterRound = producer instanceof Node.IterationInput && made.containsKey(nodes.number(producer));
-            producer = sources(producer).get(isLaterRound ? 1 : 0);
+            boolean isLaterIteration = producer instanceof Node.IterationInput && producers.containsKey(nodes.number(producer));
+            producer = sources(producer).get(isLaterIteration ? 1 : 0);
         }
         ElementTypes types = nodes.types(node);
         return new ElementTypes(

@@ -9,12 +9,12 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Describes what a map task does with the records of one source.
+ * One source of a step, with the transforms that map tasks apply to its records.
  *
- * @param source what they are
- * @param inputNames the names of the inputs that are read; empty for those that have none
- * @param transforms what the records pass, in order
- * @param function makes pairs of them for the shuffle; absent in a map-only job
+ * @param source the source
+ * @param inputNames the names of the inputs to read, or an empty list for the unnamed inputs
+ * @param transforms the transforms, in order
+ * @param function emits the pairs for the shuffle, or empty in a map-only step
  */
 public record MapBranch(
         SourceKind source,
@@ -28,14 +28,14 @@ public record MapBranch(
         transforms = List.copyOf(transforms);
     }
 
-    /** Whether an input of a name, or with an empty one for those that have none, is read here. */
+    /** Returns whether this branch reads the input with the given name. An empty name stands for the unnamed inputs. */
     public boolean reads(String input) {
         return source.isInput() && (inputNames.isEmpty() ? input.isEmpty() : inputNames.contains(input));
     }
 
     /**
-     * What a line must contain to get past the first step, so that a reader may pass over all others. Absent when line numbers
-     * are wanted, or no line can contain it.
+     * Returns the substring filter that can be pushed down into the line reader. The result is empty if the first
+     * transform is no such filter, lines are numbered, or the substring is empty or contains a newline.
      */
     public Optional<TextSearch> search() {
         boolean isText = source.equals(new SourceKind.Files(TextFormat.LINES));

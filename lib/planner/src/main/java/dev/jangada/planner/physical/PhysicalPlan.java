@@ -17,57 +17,59 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * Orders what a job computes in steps of its own: each grouping, and what several others or a loop need. What is between them happens
- * in the step before. Each entry comes after all that was defined before its last function, so a function finds every shared
- * value that it can know of.
+ * The order in which a job computes its nodes, as a list of entries.
+ *
+ * <p>Each shuffle and each materialized node has an entry. The transforms between them are fused into the adjacent
+ * steps. Entries are sorted by the last node that they execute, so every broadcast value is computed before the
+ * functions that were defined after it. Not modified after construction.
  */
 public final class PhysicalPlan {
     private final NodeTable nodes;
-    /** Several are written by a last step of their own. */
+    /** A job with several sinks writes them in an extra final step. */
     private final boolean hasOneOutput;
-    /** What is read as it is, by whom it concerns: it is computed once. */
+    /** Nodes that are materialized once and read by all consumers. */
     private final Set<Node> materialized = Collections.newSetFromMap(new IdentityHashMap<>());
 
     private final List<Entry> entries = new ArrayList<>();
-    /** Joins that are computed where their data sets are read, for which nothing has to move. */
+    /** Joins of co-partitioned inputs. They run in map tasks and have no shuffle. */
     private final Set<Node> mergeJoins;
-    /** The second data sets of joins which each task can hold if they are small, by the join. */
+    /** Maps each join that may run as a broadcast join to its build side. */
     private final IdentityHashMap<Node, Node> broadcastSide = new IdentityHashMap<>();
 
     private final LocationAnalysis locations;
 
-    /** One or no step. */
+    /** An entry of the plan. It runs as at most one step each time the cursor reaches it. */
     public sealed interface Entry {
-        /** Its place among all that was defined. */
+        /** Returns the node number by which this entry is sorted. */
         int order();
 
         Node node();
     }
 
     /**
-     * Something to compute.
+     * An entry that computes a node in one step.
      *
-     * @param node what
-     * @param order the number of the last thing defined that is needed for it
-     * @param chain what follows in the same step
+     * @param node the grouping or materialized node
+     * @param order the number of the last node that the step executes
+     * @param chain the operators that are fused after the node
      */
     public record Compute(Node node, int order, OperatorChain chain) implements Entry {}
 
     /**
-     * The end of a round.
+     * The end of a loop body, where the stop conditions are tested. It runs no step.
      *
      * @param node the loop
-     * @param order the number of the loop
-     * @param first the entry at which a round begins
+     * @param order the node number of the loop
+     * @param first the index of the first entry of the loop body
      */
     public record EndOfIteration(Node.Loop node, int order, int first) implements Entry {}
 
     /**
-     * Leads from a node to the place where its step ends.
+     * The operators between a node and the end of its step.
      *
-     * @param transforms functions on the way
-     * @param end the last node that the step makes; the output of the job if empty
-     * @param target the grouping that takes the pairs, if it is one, and the function that makes them
+     * @param transforms the fused transforms, in order
+     * @param end the last node that the step produces, or empty if the step writes the job's output
+     * @param target the later grouping for which the step partitions and sorts its output, if there is one
      */
     public record OperatorChain(List<Transform> transforms, Optional<Node> end, Optional<ShuffleTarget> target) {
         static OperatorChain endingAt(Node node) {
@@ -75,7 +77,7 @@ public final class PhysicalPlan {
         }
     }
 
-    /** Names a grouping, and what makes pairs for it. */
+    /** A later grouping, and the function that emits the pairs for its shuffle. */
     record ShuffleTarget(Node.Grouping grouping, PairFlatMapFunction<Object, Object, Object> function) {}
 
     private PhysicalPlan(NodeTable nodes, boolean hasOneOutput) {
@@ -86,16 +88,16 @@ public final class PhysicalPlan {
     }
 
     /**
-     * The order for all nodes of a job.
+     * Plans a job.
      *
-     * @param written what the job writes
-     * @param shared what functions ask for
+     * @param sinkInputs the inputs of the job's sinks
+     * @param broadcastSources the nodes that are collected into broadcast values
      */
-    public static PhysicalPlan of(NodeTable nodes, List<Node> written, Iterable<Node> shared) {
-        PhysicalPlan plan = new PhysicalPlan(nodes, written.size() == 1);
-        shared.forEach(plan.materialized::add);
+    public static PhysicalPlan of(NodeTable nodes, List<Node> sinkInputs, Iterable<Node> broadcastSources) {
+        PhysicalPlan plan = new PhysicalPlan(nodes, sinkInputs.size() == 1);
+        broadcastSources.forEach(plan.materialized::add);
         Set<Node> seen = Collections.newSetFromMap(new IdentityHashMap<>());
-        for (Node node : written) {
+        for (Node node : sinkInputs) {
             boolean isWrittenTwice = !seen.add(node) && !node.isReadByEachConsumer();
             if (isWrittenTwice
                     || !nodes.consumers(node).isEmpty()
@@ -118,7 +120,7 @@ public final class PhysicalPlan {
         return locations;
     }
 
-    /** Returns the loop that the entry with an index belongs to, as {@link BroadcastValue#loop} names it. */
+    /** Returns the id of the loop that contains the entry at an index, or {@link BroadcastValue#NO_LOOP}. */
     public int loopAt(int index) {
         for (int i = index; i < entries.size(); i++) {
             if (entries.get(i) instanceof EndOfIteration end && end.first() <= index) {
@@ -148,7 +150,7 @@ public final class PhysicalPlan {
         materialized.removeIf(node -> node instanceof Node.IterationInput || node instanceof Node.Loop);
     }
 
-    /** Whether a loop uses what was made before it. */
+    /** Returns whether the consumer is in the body of a loop that begins after the node. */
     private boolean isUsedInLaterLoop(Node node, Node consumer) {
         return nodes.all().stream()
                 .filter(Node.Loop.class::isInstance)
@@ -158,7 +160,7 @@ public final class PhysicalPlan {
                         && nodes.number(consumer) < nodes.number(loop));
     }
 
-    /** The loop in whose body a node was defined. */
+    /** Returns the loop in whose body a node was defined. */
     Optional<Node.Loop> loopOf(Node node) {
         int number = nodes.number(node);
         return nodes.all().stream()
@@ -186,7 +188,10 @@ public final class PhysicalPlan {
         }
     }
 
-    /** Finds joins that need not bring pairs together: what they make goes on to another grouping, so its order does not matter. */
+    /**
+     * Finds candidates for broadcast joins. Their output is unsorted, so only a join that feeds another grouping
+     * qualifies.
+     */
     private void findBroadcastJoins() {
         for (Entry entry : List.copyOf(entries)) {
             if (entry.node() instanceof Node.Grouping join
@@ -217,17 +222,17 @@ public final class PhysicalPlan {
                         .toList();
     }
 
-    /** The second data set of a join, if each task could hold it. */
+    /** Returns the build side of a join that may run as a broadcast join. */
     public Optional<Node> broadcastSide(Node join) {
         return Optional.ofNullable(broadcastSide.get(join));
     }
 
-    /** Whether an entry is only there so that tasks can hold what it computes. */
+    /** Returns whether an entry exists only to materialize the build side of a possible broadcast join. */
     public boolean preparesBroadcastJoin(Entry entry) {
         return preparesBroadcastJoin(entry.node());
     }
 
-    /** Whether a node is computed in a step of its own only if its input is small, so that tasks can hold it. */
+    /** Returns whether a node is a build side that is materialized only if its input is small enough to broadcast. */
     boolean preparesBroadcastJoin(Node node) {
         return !isOrigin(node) && broadcastSide.containsValue(node);
     }
@@ -259,37 +264,39 @@ public final class PhysicalPlan {
         return chain.end().map(nodes::number).orElse(Integer.MAX_VALUE);
     }
 
-    /** Follows what becomes of a grouping, as far as one step can do that. */
+    /** Follows the consumers of a grouping and collects the transforms that its reduce tasks can run. */
     private OperatorChain chainFrom(Node grouping) {
-        List<Transform> steps = new ArrayList<>();
+        List<Transform> transforms = new ArrayList<>();
         Node node = grouping;
-        boolean isAlone = true;
+        boolean hasNoUnion = true;
         while (!materialized.contains(node)) {
             List<Node> consumers = nodes.consumers(node);
             if (consumers.isEmpty()) {
-                return isAlone && hasOneOutput
-                        ? new OperatorChain(steps, Optional.empty(), Optional.empty())
+                return hasNoUnion && hasOneOutput
+                        ? new OperatorChain(transforms, Optional.empty(), Optional.empty())
                         : OperatorChain.endingAt(grouping);
             }
             Node consumer = consumers.get(0);
             if (consumer instanceof Node.Transformed step) {
-                steps.add(step.transform());
+                transforms.add(step.transform());
             } else if (consumer instanceof Node.Union) {
-                isAlone = false;
+                hasNoUnion = false;
             } else {
                 return consumer instanceof Node.Grouping next
-                        ? chainToGrouping(grouping, steps, node, next)
+                        ? chainToGrouping(grouping, transforms, node, next)
                         : OperatorChain.endingAt(grouping);
             }
             node = consumer;
         }
-        return isAlone
-                ? new OperatorChain(steps, Optional.of(node), Optional.empty())
+        return hasNoUnion
+                ? new OperatorChain(transforms, Optional.of(node), Optional.empty())
                 : OperatorChain.endingAt(grouping);
     }
 
-    /** Pairs for a grouping are sorted for it at once, unless their order has to be sampled first. */
-    private static OperatorChain chainToGrouping(Node from, List<Transform> steps, Node last, Node.Grouping next) {
+    /**
+     * Writes the pairs directly as shuffle output of the next grouping, unless its key ranges must be sampled first.
+     */
+    private static OperatorChain chainToGrouping(Node from, List<Transform> transforms, Node last, Node.Grouping next) {
         if (next.spec().partitioning() instanceof Partitioning.ByRange) {
             return OperatorChain.endingAt(from);
         }
@@ -298,17 +305,17 @@ public final class PhysicalPlan {
                 .findFirst()
                 .orElseThrow()
                 .function();
-        return new OperatorChain(steps, Optional.of(from), Optional.of(new ShuffleTarget(next, function)));
+        return new OperatorChain(transforms, Optional.of(from), Optional.of(new ShuffleTarget(next, function)));
     }
 
-    /** The grouping that a node is, if that takes a step. */
+    /** Returns the node as a grouping if it needs a shuffle. The result is empty for a merge join. */
     public Optional<Node.Grouping> grouping(Node node) {
         return node instanceof Node.Grouping grouping && !mergeJoins.contains(node)
                 ? Optional.of(grouping)
                 : Optional.empty();
     }
 
-    /** Whether a node is read as a whole, and not made again by each that uses it. */
+    /** Returns whether a chain of fused operators starts at this node: it is a source or the result of a step. */
     boolean isOrigin(Node node) {
         return materialized.contains(node)
                 || node instanceof Node.Read
@@ -317,7 +324,7 @@ public final class PhysicalPlan {
                 || node instanceof Node.Loop;
     }
 
-    /** Whether what a node makes is left as pairs that are sorted for a grouping. */
+    /** Returns whether the step of a node writes its result as shuffle output for a later grouping. */
     boolean writesShuffleOutput(Node node) {
         return entries.stream()
                 .anyMatch(entry -> entry.node() == node
@@ -325,12 +332,11 @@ public final class PhysicalPlan {
                         && compute.chain().target().isPresent());
     }
 
-    /** Whether what a node makes is kept for others as it is. */
     boolean isMaterialized(Node node) {
         return materialized.contains(node);
     }
 
-    /** Whether the last entry writes the output, so that no step follows it. */
+    /** Returns whether the last entry writes the job's output, so that no extra output step is needed. */
     public boolean lastEntryWritesOutput() {
         return !entries.isEmpty()
                 && entries.get(entries.size() - 1) instanceof Compute last

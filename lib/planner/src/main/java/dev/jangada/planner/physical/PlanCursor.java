@@ -82,14 +82,14 @@ public record PlanCursor(
 
     /** Returns a copy that points at another entry and has no counters. */
     public PlanCursor movedTo(
-            int entry, int rounds, SortedMap<Integer, String> results, SortedMap<Integer, List<String>> outputs) {
+            int entry, int iterations, SortedMap<Integer, String> results, SortedMap<Integer, List<String>> outputs) {
         return new PlanCursor(
                 partitions,
                 inputFingerprint,
                 versions,
                 fingerprint,
                 entry,
-                rounds,
+                iterations,
                 results,
                 outputs,
                 Collections.emptySortedMap());
@@ -144,17 +144,17 @@ public record PlanCursor(
             }
             int partitions = in.readInt();
             long inputs = in.readLong();
-            int shape = in.readInt();
-            int next = in.readInt();
-            int round = in.readInt();
-            SortedMap<Integer, String> made = new TreeMap<>();
+            int fingerprint = in.readInt();
+            int entry = in.readInt();
+            int iteration = in.readInt();
+            SortedMap<Integer, String> results = new TreeMap<>();
             for (int left = in.readInt(); left > 0; left--) {
-                made.put(in.readInt(), in.readUTF());
+                results.put(in.readInt(), in.readUTF());
             }
-            SortedMap<Integer, List<String>> written = new TreeMap<>();
+            SortedMap<Integer, List<String>> loopOutputs = new TreeMap<>();
             for (int left = in.readInt(); left > 0; left--) {
                 List<String> steps = new ArrayList<>();
-                written.put(in.readInt(), steps);
+                loopOutputs.put(in.readInt(), steps);
                 for (int more = in.readInt(); more > 0; more--) {
                     steps.add(in.readUTF());
                 }
@@ -164,7 +164,7 @@ public record PlanCursor(
             if (in.read() >= 0) {
                 throw new IllegalArgumentException("the plan cursor has trailing bytes");
             }
-            return new PlanCursor(partitions, inputs, versions, shape, next, round, made, written, counts);
+            return new PlanCursor(partitions, inputs, versions, fingerprint, entry, iteration, results, loopOutputs, counts);
         } catch (IOException e) {
             throw new IllegalArgumentException("the plan cursor is truncated", e);
         }

@@ -31,11 +31,11 @@ public record ResultLifetimes(
      * Returns the numbers of the nodes whose results are read from entry {@code next} on, including by later
      * iterations.
      */
-    public Set<Integer> needed(int next, SortedMap<Integer, String> made) {
+    public Set<Integer> needed(int next, SortedMap<Integer, String> producers) {
         Set<Integer> needed = new HashSet<>();
         for (int i = next; i <= plan.entries().size(); i++) {
             for (Node node : read(i)) {
-                needed.add(StepCompiler.resultKey(nodes, node, made));
+                needed.add(StepCompiler.resultKey(nodes, node, producers));
             }
         }
         for (int i = next; i < plan.entries().size(); i++) {
@@ -69,9 +69,9 @@ public record ResultLifetimes(
                         .filter(data -> plan.loopOf(data).isEmpty())
                         .forEach(data -> addOrigins(data, read));
             }
-        } else if (plan.entries().get(index) instanceof EndOfIteration round) {
-            read.add(round.node().result());
-            sinksOf(round.node()).forEach(end -> read.add(sinks.get(end).input()));
+        } else if (plan.entries().get(index) instanceof EndOfIteration iterationEnd) {
+            read.add(iterationEnd.node().result());
+            sinksOf(iterationEnd.node()).forEach(end -> read.add(sinks.get(end).input()));
         } else {
             Node node = plan.entries().get(index).node();
             node.inputs().forEach(source -> addOrigins(source, read));

@@ -25,7 +25,9 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.function.Supplier;
 
-/** Cuts the plan of one step out of the graph of a job. */
+/**
+ * Compiles one entry of the physical plan into the branches, transforms and sink of a step. An instance is used once.
+ */
 public final class StepCompiler {
     private final NodeTable nodes;
     private final PhysicalPlan plan;
@@ -35,21 +37,21 @@ public final class StepCompiler {
     private final List<String> mergedSteps = new ArrayList<>();
 
     /**
-     * Holds what a step reads and does, as far as it follows from the graph.
+     * The parts of a step that follow from the graph.
      *
-     * @param branches what its maps do
-     * @param mergedSteps the steps whose pairs its reduces merge beside those of the maps
-     * @param reduceTransforms what the results of the reduction pass
-     * @param sink where that ends
+     * @param branches the branches of the map phase
+     * @param mergedSteps the earlier steps whose shuffle output the reduce tasks merge with the map outputs
+     * @param reduceTransforms the transforms that follow the reduction
+     * @param sink the destination of the step's records
      */
     public record CompiledStep(
             List<MapBranch> branches, List<String> mergedSteps, List<Transform> reduceTransforms, StepSink sink) {}
 
     /**
-     * Cuts steps of a job.
+     * Creates a compiler for one step.
      *
-     * @param producers the ids of the steps that have left something, by the numbers of its nodes
-     * @param results finds what that is when functions run
+     * @param producers the producing step of each available result, by node number
+     * @param results supplies the results of earlier steps at run time
      */
     public StepCompiler(
             NodeTable nodes, PhysicalPlan plan, SortedMap<Integer, String> producers, Supplier<StepResults> results) {
@@ -59,23 +61,26 @@ public final class StepCompiler {
         this.results = results;
     }
 
-    /** Under which number it is known which step has left what each task of a join holds. */
+    /**
+     * Returns the key under which a cursor stores the build step of a broadcast join. It is negative, unlike node
+     * numbers.
+     */
     public static int broadcastKey(NodeTable nodes, Node join) {
         return -1 - nodes.number(join);
     }
 
     /**
-     * The last step, if it only writes what is there.
+     * Compiles the final map-only step, which writes the outputs.
      *
-     * @param rounds what the rounds of loops have left for each output
+     * @param loopOutputs the steps whose results each sink inside a loop writes, by sink index
      */
-    public CompiledStep outputStep(List<SinkNode> ends, Map<Integer, List<String>> rounds) {
+    public CompiledStep outputStep(List<SinkNode> sinks, Map<Integer, List<String>> loopOutputs) {
         List<ElementTypes> written = new ArrayList<>();
-        for (int i = 0; i < ends.size(); i++) {
-            SinkNode end = ends.get(i);
+        for (int i = 0; i < sinks.size(); i++) {
+            SinkNode end = sinks.get(i);
             List<Transform> naming = end.naming().stream().toList();
             if (plan.loopOf(end.input()).isPresent()) {
-                for (String step : rounds.getOrDefault(i, List.of())) {
+                for (String step : loopOutputs.getOrDefault(i, List.of())) {
                     SourceKind result = new SourceKind.StepResult(step, types(end.input()));
                     branches.add(branch(result, List.of(), naming, Optional.empty()));
                 }
@@ -87,14 +92,14 @@ public final class StepCompiler {
                         branches.size() - written.size(), end.types().get()));
             }
         }
-        SinkNode first = ends.get(0);
-        StepSink sink = ends.size() == 1 && plan.loopOf(first.input()).isEmpty()
+        SinkNode first = sinks.get(0);
+        StepSink sink = sinks.size() == 1 && plan.loopOf(first.input()).isEmpty()
                 ? new StepSink.Parts(first.types(), first.output())
                 : new StepSink.MultipleOutputs(written);
         return new CompiledStep(branches, mergedSteps, List.of(), sink);
     }
 
-    /** The step that computes an entry of the schedule. */
+    /** Compiles the step that computes an entry. */
     public CompiledStep compute(Compute entry, SinkNode end) {
         Optional<Node.Grouping> grouped = plan.grouping(entry.node());
         if (grouped.isEmpty()) {
@@ -138,20 +143,20 @@ public final class StepCompiler {
         return new StepSink.ShuffleOutput(new Shuffle(grouping.spec(), grouping.reduction()), next.function());
     }
 
-    /** A join whose maps hold the second data set: nothing is grouped for it. */
+    /** Compiles a join as a map-only step that looks up each probe record in the build side. */
     private CompiledStep broadcastJoin(Node.Grouping grouping, String buildStep, OperatorChain chain) {
         ElementTypes types = types(plan.broadcastSide(grouping).orElseThrow());
-        List<Transform> steps = new ArrayList<>();
-        steps.add(Join.perValueMatcher(grouping)
+        List<Transform> transforms = new ArrayList<>();
+        transforms.add(Join.perValueMatcher(grouping)
                 .orElseThrow()
                 .broadcastJoinTransform(() -> results.get().buildTable(buildStep, types)));
-        steps.addAll(chain.transforms());
-        add(grouping.sides().get(0).pairs(), steps, Optional.empty());
+        transforms.addAll(chain.transforms());
+        add(grouping.sides().get(0).pairs(), transforms, Optional.empty());
         return new CompiledStep(
                 branches, mergedSteps, List.of(), shuffleOutput(chain.target().orElseThrow()));
     }
 
-    /** Keys or values alone are written as they come out of the reduce, without making objects of them. */
+    /** Lets the reduce task write only keys or only values directly from their bytes, without decoding them. */
     private static OutputSpec directOutput(List<Transform> after, OutputSpec output) {
         if (!output.equals(OutputSpec.TEXT)) {
             return output;
@@ -161,16 +166,16 @@ public final class StepCompiler {
         return after.equals(List.of(Pair.VALUES)) ? OutputSpec.directory(TextWriteFormat.VALUES) : output;
     }
 
-    /** Adds the branches that lead to a node, and go on with steps and a function. */
-    private void add(Node node, List<Transform> steps, Optional<PairFlatMapFunction<Object, Object, Object>> function) {
-        // What was computed for holding and turned out too large for it must not be computed again.
+    /** Adds the branches that read or compute a node and then apply the given transforms and function. */
+    private void add(Node node, List<Transform> transforms, Optional<PairFlatMapFunction<Object, Object, Object>> function) {
+        // A build side that was materialized but is too large to broadcast must not be computed again.
         boolean isComputed = plan.preparesBroadcastJoin(node) && producers.containsKey(nodes.number(node));
         if ((!plan.isOrigin(node) && !isComputed) || (node instanceof Node.Read && !plan.isMaterialized(node))) {
-            addWithin(node, steps, function);
+            addWithin(node, transforms, function);
         } else if (plan.writesShuffleOutput(node)) {
             mergedSteps.add(step(node));
         } else {
-            branches.add(branch(result(node), List.of(), steps, function));
+            branches.add(branch(result(node), List.of(), transforms, function));
         }
     }
 
@@ -183,29 +188,29 @@ public final class StepCompiler {
     }
 
     private void addWithin(
-            Node node, List<Transform> steps, Optional<PairFlatMapFunction<Object, Object, Object>> function) {
+            Node node, List<Transform> transforms, Optional<PairFlatMapFunction<Object, Object, Object>> function) {
         if (node instanceof Node.Transformed step) {
             List<Transform> longer = new ArrayList<>(List.of(step.transform()));
-            longer.addAll(steps);
+            longer.addAll(transforms);
             add(step.input(), longer, function);
         } else if (node instanceof Node.Union union) {
-            add(union.first(), steps, function);
-            add(union.second(), steps, function);
+            add(union.first(), transforms, function);
+            add(union.second(), transforms, function);
         } else if (node instanceof Node.Grouping join && plan.grouping(join).isEmpty()) {
             List<Transform> longer = new ArrayList<>(List.of(Join.mergeJoinTransform(join)));
-            longer.addAll(steps);
+            longer.addAll(transforms);
             List<String> inputs = CoPartitioning.storedJoin(join)
                     .map(both -> List.of(both.probe().input(), both.build().input()))
                     .orElse(List.of());
             branches.add(branch(mergeJoinSource(join), inputs, longer, function));
         } else if (node instanceof Node.Read read) {
-            branches.add(branch(read.source(), read.inputNames(), steps, function));
+            branches.add(branch(read.source(), read.inputNames(), transforms, function));
         } else {
             throw new IllegalStateException("the node needs its own step: " + node.getClass());
         }
     }
 
-    /** Both data sets of a join that moves nothing. */
+    /** Returns the source that reads both inputs of a merge join. */
     private SourceKind mergeJoinSource(Node.Grouping join) {
         return CoPartitioning.storedJoin(join)
                 .<SourceKind>map(stored -> stored)
@@ -213,31 +218,37 @@ public final class StepCompiler {
                         result(join.inputs().get(0)), result(join.inputs().get(1))));
     }
 
-    /** Which step has left what a node made. */
+    /** Returns the id of the step that produced a node. */
     private String step(Node node) {
         return Optional.ofNullable(producers.get(resultKey(nodes, node, producers)))
                 .orElseThrow(() -> new IllegalStateException("no step has produced node " + nodes.number(node)));
     }
 
-    /** By which number the result of a node is known: a loop begins with what it was given. */
+    /**
+     * Returns the key of a node's result in a cursor. In the first iteration, a loop's input resolves to its start
+     * node.
+     */
     public static int resultKey(NodeTable nodes, Node node, Map<Integer, String> producers) {
-        boolean isFirstRound = node instanceof Node.IterationInput && !producers.containsKey(nodes.number(node));
-        return isFirstRound ? resultKey(nodes, ((Node.IterationInput) node).start(), producers) : nodes.number(node);
+        boolean isFirstIteration = node instanceof Node.IterationInput && !producers.containsKey(nodes.number(node));
+        return isFirstIteration ? resultKey(nodes, ((Node.IterationInput) node).start(), producers) : nodes.number(node);
     }
 
-    /** A classic map function before the shuffle emits right into it. */
+    /**
+     * Creates a branch. A final pair-producing transform emits directly into the shuffle, which avoids {@link Pair}
+     * objects.
+     */
     private static MapBranch branch(
             SourceKind source,
             List<String> inputs,
-            List<Transform> steps,
+            List<Transform> transforms,
             Optional<PairFlatMapFunction<Object, Object, Object>> function) {
-        int last = steps.size() - 1;
+        int last = transforms.size() - 1;
         if (function.isPresent()
                 && function.get() == Pair.EMIT
                 && last >= 0
-                && steps.get(last) instanceof Transform.ToPairs pairs) {
-            return new MapBranch(source, inputs, steps.subList(0, last), Optional.of(pairs.function()));
+                && transforms.get(last) instanceof Transform.ToPairs pairs) {
+            return new MapBranch(source, inputs, transforms.subList(0, last), Optional.of(pairs.function()));
         }
-        return new MapBranch(source, inputs, steps, function);
+        return new MapBranch(source, inputs, transforms, function);
     }
 }

@@ -7,7 +7,7 @@ import dev.jangada.planner.shuffle.Shuffle;
 import java.util.List;
 import java.util.Optional;
 
-/** Says where the records or pairs of a step end that come out of its last function. */
+/** The destination of the records or pairs that a step produces. */
 public sealed interface StepSink {
 
     /**
@@ -19,24 +19,24 @@ public sealed interface StepSink {
     record Parts(Optional<ElementTypes> types, OutputSpec output) implements StepSink {}
 
     /**
-     * In parts of several outputs, which the elements name.
+     * The parts of several named outputs. Each element carries the name of its output.
      *
-     * @param types the types of what each branch gives
+     * @param types the element types of each branch
      */
     record MultipleOutputs(List<ElementTypes> types) implements StepSink {}
 
     /**
-     * With the worker, partitioned and sorted for the grouping of a later step, whose reduces merge them.
+     * A run file on the worker, partitioned and sorted for the reduce tasks of a later step.
      *
-     * @param shuffle the grouping
-     * @param function makes the pairs that travel
+     * @param shuffle the shuffle of the later step
+     * @param function emits the pairs for that shuffle
      */
     record ShuffleOutput(Shuffle shuffle, PairFlatMapFunction<Object, Object, Object> function) implements StepSink {}
 
     /**
-     * With the worker, as they come, to be read by maps of later steps and by functions that ask for them.
+     * A run file on the worker, in the order of production. Later map tasks and broadcast values read it.
      *
-     * @param types how they are encoded
+     * @param types the encoding of the elements
      */
     record Materialized(ElementTypes types) implements StepSink {}
 }

@@ -13,8 +13,11 @@ import java.util.Iterator;
 /** Describes how the values of a key are reduced. */
 public sealed interface Reduction {
 
+    /** Returns a stable id of the kind of reduction, for the graph fingerprint. */
+    String id();
+
     /** Returns this reduction as a function on decoded objects, for steps that process its results further. */
-    ByFunction asFunction(ShuffleSpec stage);
+    ByFunction asFunction(ShuffleSpec spec);
 
     /** Returns whether every result has the key of its group. */
     boolean preservesKeys();
@@ -27,9 +30,9 @@ public sealed interface Reduction {
         }
 
         @Override
-        public ByFunction asFunction(ShuffleSpec stage) {
+        public ByFunction asFunction(ShuffleSpec spec) {
             return ByFunction.keyPreserving(
-                    LazyType.of(stage.keyType()),
+                    LazyType.of(spec.keyType()),
                     LazyType.of(Type.LONG),
                     (key, values, out) -> out.emit(key, merged(values)));
         }
@@ -46,6 +49,11 @@ public sealed interface Reduction {
                         "the sum overflows a long: add smaller numbers, or use another type", e);
             }
             return result;
+        }
+
+        @Override
+        public String id() {
+            return switch (aggregator) { case SUM -> "sum"; case MIN -> "min"; case MAX -> "max"; case COUNT -> "count"; };
         }
     }
 
@@ -76,13 +84,18 @@ public sealed interface Reduction {
         }
 
         @Override
-        public ByFunction asFunction(ShuffleSpec stage) {
+        public ByFunction asFunction(ShuffleSpec spec) {
             return this;
         }
 
         /** Returns an emitter that passes the function's output to {@code out} as pair objects. */
         public Emitter<Object, Object> emitter(Collector<Object> out) {
             return new PairObjectEmitter(out, keyType, valueType);
+        }
+
+        @Override
+        public String id() {
+            return "function";
         }
     }
 
@@ -94,9 +107,14 @@ public sealed interface Reduction {
         }
 
         @Override
-        public ByFunction asFunction(ShuffleSpec stage) {
+        public ByFunction asFunction(ShuffleSpec spec) {
             return ByFunction.keyPreserving(
-                    LazyType.of(stage.keyType()), LazyType.of(stage.valueType()), ByFunction.IDENTITY);
+                    LazyType.of(spec.keyType()), LazyType.of(spec.valueType()), ByFunction.IDENTITY);
+        }
+
+        @Override
+        public String id() {
+            return "identity";
         }
     }
 }

@@ -14,7 +14,7 @@ public record Shuffle(ShuffleSpec spec, Reduction reduction) {
     }
 
     /** Returns the number of partitions of this shuffle, given the job's partition count. */
-    public int partitions(int usual) {
-        return spec.partitioning() instanceof Partitioning.SinglePartition ? 1 : usual;
+    public int partitions(int jobPartitions) {
+        return spec.partitioning() instanceof Partitioning.SinglePartition ? 1 : jobPartitions;
     }
 }

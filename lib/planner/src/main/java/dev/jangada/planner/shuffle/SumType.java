@@ -40,17 +40,17 @@ public final class SumType implements Type<Object> {
             return new SumType(type, known == Type.DOUBLE);
         } else if (known instanceof RecordType<?> records) {
             RecordComponent[] components = records.recordClass().getRecordComponents();
-            boolean[] fractions = new boolean[components.length];
+            boolean[] isDouble = new boolean[components.length];
             for (int i = 0; i < components.length; i++) {
                 Class<?> component = components[i].getType();
-                fractions[i] = component == double.class;
-                if (!fractions[i] && !INTEGRAL.contains(component)) {
+                isDouble[i] = component == double.class;
+                if (!isDouble[i] && !INTEGRAL.contains(component)) {
                     throw new JobDefinitionException(
                             "sum() adds numbers, and component " + components[i].getName() + " of " + type.name()
                                     + " is not a number: use reduce(...), or select the numbers with mapValues first");
                 }
             }
-            return new SumType(type, fractions);
+            return new SumType(type, isDouble);
         }
         throw new JobDefinitionException(
                 "sum() needs numbers, or records of numbers, not " + type.name() + ": use reduce(...) for other types");

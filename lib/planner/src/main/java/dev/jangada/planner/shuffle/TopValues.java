@@ -51,13 +51,13 @@ public final class TopValues {
             } else {
                 type.encode(value, encoded);
             }
-            int ofOrder = encoded.length();
+            int orderLength = encoded.length();
             type.encode(value, encoded);
             Ranked least = greatest.peek();
             boolean hasRoom = greatest.size() < limit;
             if (hasRoom
-                    || (least != null && least.compareTo(new Ranked(encoded.bytes(), ofOrder, encoded.length())) < 0)) {
-                greatest.add(new Ranked(Arrays.copyOf(encoded.bytes(), encoded.length()), ofOrder, encoded.length()));
+                    || (least != null && least.compareTo(new Ranked(encoded.bytes(), orderLength, encoded.length())) < 0)) {
+                greatest.add(new Ranked(Arrays.copyOf(encoded.bytes(), encoded.length()), orderLength, encoded.length()));
             }
             if (greatest.size() > limit) {
                 greatest.remove();

@@ -7,10 +7,11 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Finds the type of what is in a data set when it is needed: what is neither grouped nor written needs none. Used by one thread.
+ * The element type of a data set, resolved on first use. A data set that is never grouped, materialized or written
+ * needs no supported type. Owned by one thread.
  */
 public final class LazyType {
-    /** How many calls lie between the line of the program and the one that looks for it. */
+    /** The number of stack frames between {@link #inferred} and the user's code. */
     private static final int CALLS = 2;
 
     private final Supplier<Type<?>> finder;
@@ -20,7 +21,7 @@ public final class LazyType {
         this.finder = finder;
     }
 
-    /** One that is known. */
+    /** Wraps a known type. */
     public static LazyType of(Type<?> type) {
         return new LazyType(() -> type);
     }
@@ -31,10 +32,10 @@ public final class LazyType {
     }
 
     /**
-     * That of the class that the compiler has inferred. Methods that a program calls have to call this themselves, so that its line
-     * can be named.
+     * Returns the type of the class that the compiler inferred. API methods must call this method directly, so that an
+     * error can name the user's source line.
      *
-     * @param array what the compiler passes where a program leaves out {@code R...}
+     * @param array the empty array that the compiler passes for an omitted {@code R...} parameter
      */
     public static LazyType inferred(Object[] array) {
         Class<?> values = array.getClass().getComponentType();
@@ -52,9 +53,9 @@ public final class LazyType {
     }
 
     /**
-     * The type.
+     * Resolves the type.
      *
-     * @throws JobDefinitionException when there is none
+     * @throws JobDefinitionException if the elements have no supported type
      */
     public Type<Object> type() {
         if (found == null) {
@@ -63,7 +64,9 @@ public final class LazyType {
         return found;
     }
 
-    /** Refuses what lines can't show; {@code endsLine} says that nothing follows it. */
+    /**
+     * Rejects a record type that cannot be written as text. {@code endsLine} is true if no column follows the record.
+     */
     public void checkText(boolean endsLine) {
         if ((Object) type() instanceof RecordType<?> records) {
             records.checkText(endsLine);

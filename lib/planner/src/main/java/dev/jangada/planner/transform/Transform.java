@@ -17,6 +17,10 @@ import org.jspecify.annotations.Nullable;
  * {@link Operator} from it.
  */
 public sealed interface Transform {
+
+    /** Returns a stable id of the kind of transform, for the graph fingerprint. */
+    String id();
+
     /**
      * Creates the operator for one task attempt. The caller must open it with a collector that leads to {@code next}.
      *
@@ -48,6 +52,11 @@ public sealed interface Transform {
                 }
             };
         }
+
+        @Override
+        public String id() {
+            return "filter";
+        }
     }
 
     /** Transforms each record into one record. */
@@ -62,6 +71,11 @@ public sealed interface Transform {
                 throw new IllegalArgumentException("a function returned null: to drop a record, use filter or flatMap");
             }
             return result;
+        }
+
+        @Override
+        public String id() {
+            return "map";
         }
     }
 
@@ -88,6 +102,11 @@ public sealed interface Transform {
         @Override
         public boolean keepsLocation() {
             return !(function instanceof Joining);
+        }
+
+        @Override
+        public String id() {
+            return "flat-map";
         }
     }
 
@@ -123,6 +142,11 @@ public sealed interface Transform {
                 }
             };
         }
+
+        @Override
+        public String id() {
+            return "to-pairs";
+        }
     }
 
     /**
@@ -141,6 +165,11 @@ public sealed interface Transform {
         @Override
         public boolean keepsLocation() {
             return false;
+        }
+
+        @Override
+        public String id() {
+            return "operator";
         }
     }
 }

@@ -62,7 +62,7 @@ class InputNamesTest {
                 .withMessage("top reads no input 'users': it reads no named inputs");
         assertThatExceptionOfType(JobDefinitionException.class)
                 .isThrownBy(() -> names(job -> job.readText("/data/users").writeText()))
-                .withMessageContaining("'/data/users' can't be the name of an input")
+                .withMessageContaining("'/data/users' is not a valid input name")
                 .withMessageContaining("as in users=PATH");
     }
 }

@@ -1,0 +1,80 @@
+package dev.jangada.planner.physical;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.jangada.api.Arguments;
+import dev.jangada.api.Broadcast;
+import dev.jangada.api.JobBuilder;
+import dev.jangada.api.JobDefinition;
+import dev.jangada.api.KeyedDataSet;
+import dev.jangada.api.text.Utf8;
+import dev.jangada.planner.JobGraph;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+
+/** Checks that the fingerprint is stable across releases and distinguishes graphs with different structures. */
+class GraphFingerprintTest {
+
+    private static int fingerprint(JobDefinition definition) {
+        return JobGraph.of(definition, Arguments.none()).fingerprint();
+    }
+
+    private static KeyedDataSet<String, Long> load(JobBuilder job, String... keys) {
+        return job.load("counts", String.class, Long.class, List.of(keys));
+    }
+
+    private static void everyKindOfNode(JobBuilder job) {
+        job.counter("seen");
+        job.writeOnceStore();
+        Broadcast<Map<String, Long>> known = load(job, "a", "b").toMap();
+        job.readText("text")
+                .map(Utf8::toString)
+                .union(job.generate(2).flatMap(n -> List.of("n" + n)))
+                .filter(word -> known.get().containsKey(word))
+                .count()
+                .iterate(3, (counts, loop) -> counts.partitionBy((word, partitions) -> 0).reduce(Long::sum))
+                .values()
+                .top(5, n -> n)
+                .sortedBy(n -> n)
+                .writeText();
+    }
+
+    /** If this value changes, multi-step jobs that are running during the upgrade fail. Mention that in the changelog. */
+    @Test
+    void fingerprintIsStable() {
+        assertThat(fingerprint(GraphFingerprintTest::everyKindOfNode)).isEqualTo(101512798);
+    }
+
+    @Test
+    void functionsAreNotPartOfTheFingerprint() {
+        assertThat(fingerprint(job -> job.readText().filter(line -> true).writeText()))
+                .isEqualTo(fingerprint(job -> job.readText().filter(line -> false).writeText()));
+    }
+
+    @Test
+    void structuralDifferencesChangeTheFingerprint() {
+        Stream<JobDefinition> definitions = Stream.of(
+                job -> job.readText().writeText(),
+                job -> job.readText().writeRaw(),
+                job -> job.readText().discard(),
+                job -> job.readText().writeText("named"),
+                job -> job.readText("named").writeText(),
+                job -> job.readNumberedText().writeText(),
+                job -> job.readFixed(4).writeText(),
+                job -> job.readFixed(5).writeText(),
+                job -> job.generate(1).writeText(),
+                job -> job.generate(2).writeText(),
+                job -> job.generate(1).filter(n -> true).writeText(),
+                job -> job.generate(1).map(n -> n).writeText(),
+                job -> job.generate(1).iterate(2, (all, loop) -> all.map(n -> n)).writeText(),
+                job -> job.generate(1).iterate(3, (all, loop) -> all.map(n -> n)).writeText(),
+                job -> load(job, "a").writeText(),
+                job -> load(job, "b").writeText(),
+                job -> load(job, "a").sum().writeText(),
+                job -> load(job, "a").max().writeText(),
+                job -> load(job, "a").totalOrder().max().writeText());
+        assertThat(definitions.map(GraphFingerprintTest::fingerprint)).doesNotHaveDuplicates();
+    }
+}
