@@ -177,7 +177,7 @@ class BuiltInReductionsTest {
     @Test
     void invalidReductionsAreRejected() {
         List<Integer> wrong = Arrays.asList(0, 100_001);
-        wrong.forEach(most -> assertRefused(job -> read(job).top(most).writeText(), "keep 1 to 100000 values"));
+        wrong.forEach(most -> assertRefused(job -> read(job).top(most).writeText(), "the limit must be from 1 to 100000"));
         assertRefused(
                 job -> job.readText()
                         .map(STRING, STRING, (line, out) -> out.emit("", ""))

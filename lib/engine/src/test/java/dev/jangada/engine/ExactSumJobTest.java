@@ -103,6 +103,6 @@ class ExactSumJobTest {
         assertThatThrownBy(() -> run(
                         job -> read(job).mapValues(number -> new Named("a", 1)).sum(), 100))
                 .isInstanceOf(JobDefinitionException.class)
-                .hasMessageContaining("component name of Named(String name, long count) is none");
+                .hasMessageContaining("component name of Named(String name, long count) is not a number");
     }
 }

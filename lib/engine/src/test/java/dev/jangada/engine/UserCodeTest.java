@@ -359,7 +359,7 @@ class UserCodeTest {
                 .isThrownBy(() -> run(job -> job.generate(1)
                         .flatMap(LONG, (n, out) -> out.context().count("x".repeat(101), 1))
                         .discard()))
-                .withMessageContaining("has 1 to 100 characters, not 101");
+                .withMessageContaining("must have 1 to 100 characters, not 101");
         assertThatExceptionOfType(JobContractException.class)
                 .isThrownBy(() -> run(job -> job.generate(1)
                         .flatMap(LONG, (n, out) -> {

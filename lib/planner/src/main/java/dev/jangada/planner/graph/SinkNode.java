@@ -5,13 +5,13 @@ import dev.jangada.planner.transform.Transform;
 import java.util.Optional;
 
 /**
- * Says what a job writes to one of its outputs.
+ * A call of a write method: the data set that is written, and its destination.
  *
  * @param input the data set
- * @param naming names the output for each of its elements, as the last step; absent if there is one output
- * @param types the types of what functions give to the output; absent when it is discarded
+ * @param naming the transform that assigns each element to a named output, or empty if the job has a single output
+ * @param types the element types, or empty if the output is discarded
  * @param output the destination and the format
- * @param callSite by which call of the program
+ * @param callSite the call that created this sink
  */
 public record SinkNode(
         Node input, Optional<Transform> naming, Optional<ElementTypes> types, OutputSpec output, CallSite callSite) {

@@ -104,10 +104,10 @@ return "data-set " + name + " keys " + Long.toHexString(hash);
     }
 
     /**
-     * What an earlier step of the job has left for maps, see {@code StepSink.Materialized}.
+     * The materialized result of an earlier step.
      *
      * @param step the id of the step
-     * @param types how the records or pairs are encoded
+     * @param types the encoding of the result
      */
     record StepResult(String step, ElementTypes types) implements SourceKind {
         @Override

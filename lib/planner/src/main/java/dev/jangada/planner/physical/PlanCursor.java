@@ -13,17 +13,18 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * Says how far a job is in its graph. It travels from each step to the next one, through masters that don't look into it.
+ * The progress of a job through its physical plan. Each step passes the encoded cursor to the next one. The masters
+ * store it without interpreting it. Immutable.
  *
- * @param partitions how many reduces each step has; 0 before that is decided
- * @param inputFingerprint in which state the inputs were when the job began; 0 before that
- * @param versions of the named data sets that the job reads, by their names
- * @param fingerprint of the {@code JobGraph} by which the job began; 0 before that
- * @param entry the entry of the {@link PhysicalPlan} that is computed next
- * @param iteration how many rounds of the present loop are done
- * @param results the ids of the steps that have left what is still needed, by the numbers of the nodes
- * @param loopOutputs the ids of the steps that rounds have left for each output, by its number
- * @param counters what was counted in the present round, for the conditions that end a loop
+ * @param partitions the job's number of reduce partitions, or 0 before the job starts
+ * @param inputFingerprint a hash of the state of the input files when the job started, or 0 before that
+ * @param versions the pinned version of each named data set that the job reads
+ * @param fingerprint the fingerprint of the graph when the job started, or 0 before that
+ * @param entry the index of the next entry of the {@link PhysicalPlan}
+ * @param iteration the number of completed iterations of the current loop
+ * @param results the producing step of each result that is still needed, by node number
+ * @param loopOutputs the steps whose results each sink inside a loop will write, by sink index
+ * @param counters the user counters of the current iteration, for the stop conditions
  */
 public record PlanCursor(
         int partitions,

@@ -11,9 +11,9 @@ import java.util.Optional;
 public sealed interface StepSink {
 
     /**
-     * In parts of the job's output.
+     * The parts of the job's output.
      *
-     * @param types their types; absent when the output is discarded
+     * @param types the element types, or empty if the output is discarded
      * @param output the destination and the format
      */
     record Parts(Optional<ElementTypes> types, OutputSpec output) implements StepSink {}

@@ -25,7 +25,7 @@ public final class TopValues {
     /** Creates the functions. A {@link TaggedValue} is ranked by its tag, and any other value by its own encoding. */
     public TopValues(int limit, Type<Object> type) {
         if (limit < 1 || limit > MAX_LIMIT) {
-            throw new JobDefinitionException("top(" + limit + "): the limit must be from 1 to " + MAX_LIMIT + " values of a key");
+            throw new JobDefinitionException("top(" + limit + "): the limit must be from 1 to " + MAX_LIMIT);
         }
         this.limit = limit;
         this.type = type;

@@ -1,0 +1,614 @@
+package dev.jangada.plans;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.jangada.api.Arguments;
+import dev.jangada.api.Broadcast;
+import dev.jangada.api.DataSet;
+import dev.jangada.api.JobBuilder;
+import dev.jangada.api.JobDefinition;
+import dev.jangada.api.KeyedDataSet;
+import dev.jangada.api.function.TextSearch;
+import dev.jangada.api.text.Utf8;
+import dev.jangada.api.type.Type;
+import dev.jangada.planner.JobGraph;
+import dev.jangada.planner.PlanPrinter;
+import dev.jangada.planner.PlanPrinter.BuildSide;
+import dev.jangada.planner.graph.StepResults;
+import dev.jangada.planner.physical.NextStep;
+import dev.jangada.planner.physical.PlanCursor;
+import java.util.Map;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+
+/**
+ * Golden tests for the rules of the planner: each test has a job and its steps. {@code docs/internals/planner.md} explains the
+ * notation.
+ *
+ * <p>This class is outside the planner's package, because call sites skip the stack frames of that package.
+ */
+class PlanningRulesTest {
+
+    private static DataSet<String> lines(JobBuilder job, String input) {
+        return job.readText(input).map(Utf8::toString);
+    }
+
+    private static KeyedDataSet<String, Long> pairs(JobBuilder job, String input) {
+        return job.readText(input).map(Type.STRING, Type.LONG, (line, out) -> out.emit(line.toString(), line.length()));
+    }
+
+    private static void joinAndCount(JobBuilder job) {
+        pairs(job, "a").join(pairs(job, "b"), Long::sum).values().count().writeText();
+    }
+
+    private static String plan(JobDefinition definition) {
+        return plan(definition, BuildSide.SMALL);
+    }
+
+    private static String plan(JobDefinition definition, BuildSide buildSide) {
+        return PlanPrinter.print(JobGraph.of(definition, Arguments.none()), buildSide);
+    }
+
+    /** Prints every iteration, and passes the cursor from step to step in encoded form, as a cluster does. */
+    private static String allIterations(JobDefinition definition) {
+        JobGraph graph = JobGraph.of(definition, Arguments.none());
+        StringBuilder text = new StringBuilder();
+        Optional<PlanCursor> next = Optional.of(PlanCursor.START);
+        for (int step = 1; next.isPresent(); step++) {
+            PlanCursor cursor = graph.resolve(PlanCursor.decode(next.get().encode()), Map.of(), StepResults.NONE);
+            text.append(PlanPrinter.printStep(graph, cursor, String.valueOf(step)));
+            next = graph.step(cursor, String.valueOf(step)).next().map(NextStep::cursor);
+        }
+        return text.toString();
+    }
+
+    @Test
+    void mapOnlyJobIsOneStepWithoutAShuffle() {
+        JobDefinition definition = job -> job.readText().filter(line -> line.length() > 0).map(Utf8::toString).writeText();
+        assertThat(plan(definition)).isEqualTo("""
+                step 1: writeText
+                  map      files text > filter > map
+                  write    directory lines
+                """);
+    }
+
+    @Test
+    void substringFilterIsPushedIntoTheReader() {
+        JobDefinition definition = job -> job.readText().filter(TextSearch.of("error")).writeText();
+        assertThat(plan(definition)).isEqualTo("""
+                step 1: writeText
+                  map      files text with substring search > filter
+                  write    directory lines
+                """);
+    }
+
+    @Test
+    void pairFunctionEmitsDirectlyIntoTheShuffle() {
+        JobDefinition definition = job -> job.readText().map(Type.TEXT, Type.LONG, (line, out) -> out.emit(line, 1)).sum().writeText();
+        assertThat(plan(definition)).isEqualTo("""
+                step 1: sum
+                  map      files text > emit
+                  shuffle  hash of (TEXT, LONG)
+                  reduce   sum
+                  write    directory lines
+                """);
+    }
+
+    @Test
+    void transformsAreFusedAroundAShuffle() {
+        JobDefinition definition = job -> lines(job, "a").filter(word -> !word.isEmpty()).count().filter((word, n) -> n > 1).mapValues(n -> n * 2).writeText();
+        assertThat(plan(definition)).isEqualTo("""
+                step 1: count
+                  map      files text [a] > map > filter > emit
+                  shuffle  hash of (STRING, LONG)
+                  reduce   count > filter > map-values
+                  write    directory lines
+                """);
+    }
+
+    @Test
+    void keysAreWrittenWithoutDecoding() {
+        JobDefinition definition = job -> lines(job, "a").distinct().writeText();
+        assertThat(plan(definition)).isEqualTo("""
+                step 1: distinct
+                  map      files text [a] > map > emit
+                  shuffle  hash of (STRING, LONG)
+                  reduce   count
+                  write    directory keys
+                """);
+    }
+
+    @Test
+    void mergeFunctionIsAlsoTheCombiner() {
+        JobDefinition definition = job -> pairs(job, "a").reduce(Long::sum).writeText();
+        assertThat(plan(definition)).isEqualTo("""
+                step 1: reduce
+                  map      files text [a] > emit
+                  shuffle  hash of (STRING, LONG), combiner
+                  reduce   function
+                  write    directory lines
+                """);
+    }
+
+    @Test
+    void unionBecomesOneBranchForEachSource() {
+        JobDefinition definition = job -> lines(job, "a").union(lines(job, "b")).count().writeText();
+        assertThat(plan(definition)).isEqualTo("""
+                step 1: count
+                  map      files text [a] > map > emit
+                  map      files text [b] > map > emit
+                  shuffle  hash of (STRING, LONG)
+                  reduce   count
+                  write    directory lines
+                """);
+    }
+
+    @Test
+    void secondGroupingHasNoMapTasks() {
+        JobDefinition definition = job -> lines(job, "a").count().values().count().writeText();
+        assertThat(plan(definition)).isEqualTo("""
+                step 1: count
+                  map      files text [a] > map > emit
+                  shuffle  hash of (STRING, LONG)
+                  reduce   count > values > to-pairs
+                  write    shuffle output, hash of (LONG, LONG)
+                step 2: count
+                  merge    shuffle output of step 1
+                  shuffle  hash of (LONG, LONG)
+                  reduce   count
+                  write    directory lines
+                """);
+    }
+
+    @Test
+    void globalSortUsesRangePartitioning() {
+        JobDefinition definition = job -> lines(job, "a").sortedBy(String::length).writeText();
+        assertThat(plan(definition)).isEqualTo("""
+                step 1: sortedBy
+                  map      files text [a] > map > emit
+                  shuffle  range of (INT, STRING)
+                  reduce   identity
+                  write    directory values
+                """);
+    }
+
+    @Test
+    void sortAfterAGroupingMaterializesItsInputForSampling() {
+        JobDefinition definition = job -> lines(job, "a").count().values().sortedBy(n -> -n).writeText();
+        assertThat(plan(definition)).isEqualTo("""
+                step 1: count
+                  map      files text [a] > map > emit
+                  shuffle  hash of (STRING, LONG)
+                  reduce   count
+                  write    materialized (STRING, LONG)
+                step 2: sortedBy
+                  map      step 1 > values > emit
+                  shuffle  range of (LONG, LONG)
+                  reduce   identity
+                  write    directory values
+                """);
+    }
+
+    @Test
+    void sortedValuesUseASecondarySort() {
+        JobDefinition definition = job -> pairs(job, "a").sortedBy(n -> -n).first().writeText();
+        assertThat(plan(definition)).isEqualTo("""
+                step 1: first
+                  map      files text [a] > to-pairs > map > emit
+                  shuffle  hash of (STRING, LONG), secondary sort, combiner
+                  reduce   function
+                  write    directory lines
+                """);
+    }
+
+    @Test
+    void userPartitionerAddsAShuffle() {
+        JobDefinition definition = job -> pairs(job, "a").partitionBy((word, partitions) -> 0).writeText();
+        assertThat(plan(definition)).isEqualTo("""
+                step 1: writeText
+                  map      files text [a] > emit
+                  shuffle  partitioner of (STRING, LONG)
+                  reduce   identity
+                  write    directory lines
+                """);
+    }
+
+    @Test
+    void globalTopUsesASinglePartition() {
+        JobDefinition definition = job -> lines(job, "a").top(3, String::length).writeText();
+        assertThat(plan(definition)).isEqualTo("""
+                step 1: top
+                  map      files text [a] > map > to-pairs > map > emit
+                  shuffle  single-partition of (LONG, STRING), combiner
+                  reduce   function
+                  write    directory values
+                """);
+    }
+
+    @Test
+    void joinThatIsWrittenIsAShuffleJoin() {
+        JobDefinition definition = job -> pairs(job, "a").join(pairs(job, "b"), Long::sum).writeText();
+        assertThat(plan(definition)).isEqualTo("""
+                step 1: join
+                  map      files text [a] > to-pairs > emit
+                  map      files text [b] > to-pairs > emit
+                  shuffle  hash of (STRING, LONG or LONG), secondary sort
+                  reduce   join
+                  write    directory lines
+                """);
+    }
+
+    @Test
+    void joinBeforeAGroupingBroadcastsASmallBuildSide() {
+        JobDefinition definition = PlanningRulesTest::joinAndCount;
+        assertThat(plan(definition)).isEqualTo("""
+                step 1: map
+                  map      files text [b] > to-pairs
+                  write    materialized (STRING, LONG)
+                step 2: join
+                  build    step 1
+                  map      files text [a] > to-pairs > broadcast-join > values > to-pairs
+                  write    shuffle output, hash of (LONG, LONG)
+                step 3: count
+                  merge    shuffle output of step 2
+                  shuffle  hash of (LONG, LONG)
+                  reduce   count
+                  write    directory lines
+                """);
+    }
+
+    @Test
+    void largeBuildInputSkipsTheBroadcastStep() {
+        JobDefinition definition = PlanningRulesTest::joinAndCount;
+        assertThat(plan(definition, BuildSide.LARGE_INPUT)).isEqualTo("""
+                step 1: join
+                  map      files text [a] > to-pairs > emit
+                  map      files text [b] > to-pairs > emit
+                  shuffle  hash of (STRING, LONG or LONG), secondary sort
+                  reduce   join > values > to-pairs
+                  write    shuffle output, hash of (LONG, LONG)
+                step 2: count
+                  merge    shuffle output of step 1
+                  shuffle  hash of (LONG, LONG)
+                  reduce   count
+                  write    directory lines
+                """);
+    }
+
+    @Test
+    void largeBuildResultIsShuffledWithoutRecomputingIt() {
+        JobDefinition definition = PlanningRulesTest::joinAndCount;
+        assertThat(plan(definition, BuildSide.LARGE_RESULT)).isEqualTo("""
+                step 1: map
+                  map      files text [b] > to-pairs
+                  write    materialized (STRING, LONG)
+                step 2: join
+                  map      files text [a] > to-pairs > emit
+                  map      step 1 > emit
+                  shuffle  hash of (STRING, LONG or LONG), secondary sort
+                  reduce   join > values > to-pairs
+                  write    shuffle output, hash of (LONG, LONG)
+                step 3: count
+                  merge    shuffle output of step 2
+                  shuffle  hash of (LONG, LONG)
+                  reduce   count
+                  write    directory lines
+                """);
+    }
+
+    @Test
+    void leftJoinCanBeBroadcast() {
+        JobDefinition definition = job -> pairs(job, "a").leftJoin(pairs(job, "b"), (left, right) -> right.orElse(left)).values().count().writeText();
+        assertThat(plan(definition)).isEqualTo("""
+                step 1: map
+                  map      files text [b] > to-pairs
+                  write    materialized (STRING, LONG)
+                step 2: leftJoin
+                  build    step 1
+                  map      files text [a] > to-pairs > broadcast-join > values > to-pairs
+                  write    shuffle output, hash of (LONG, LONG)
+                step 3: count
+                  merge    shuffle output of step 2
+                  shuffle  hash of (LONG, LONG)
+                  reduce   count
+                  write    directory lines
+                """);
+    }
+
+    @Test
+    void cogroupIsNeverBroadcast() {
+        JobDefinition definition = job -> pairs(job, "a").cogroup(pairs(job, "b"), (left, right) -> right.size()).values().count().writeText();
+        assertThat(plan(definition)).isEqualTo("""
+                step 1: cogroup
+                  map      files text [a] > to-pairs > emit
+                  map      files text [b] > to-pairs > emit
+                  shuffle  hash of (STRING, LONG or LONG), secondary sort
+                  reduce   join > values > to-pairs
+                  write    shuffle output, hash of (INT, LONG)
+                step 2: count
+                  merge    shuffle output of step 1
+                  shuffle  hash of (INT, LONG)
+                  reduce   count
+                  write    directory lines
+                """);
+    }
+
+    @Test
+    void coPartitionedInputsUseAMergeJoin() {
+        JobDefinition definition = job -> pairs(job, "a").sum().join(pairs(job, "b").sum().mapValues(n -> -n), Long::sum).writeText();
+        assertThat(plan(definition)).isEqualTo("""
+                step 1: sum
+                  map      files text [a] > emit
+                  shuffle  hash of (STRING, LONG)
+                  reduce   sum
+                  write    materialized (STRING, LONG)
+                step 2: sum
+                  map      files text [b] > emit
+                  shuffle  hash of (STRING, LONG)
+                  reduce   sum > map-values
+                  write    materialized (STRING, LONG)
+                  retain   step 1
+                step 3: writeText
+                  map      merge-join(step 1, step 2) > to-pairs
+                  write    directory lines
+                """);
+    }
+
+    @Test
+    void keyByPreventsAMergeJoin() {
+        JobDefinition definition = job -> pairs(job, "a").sum().join(pairs(job, "b").sum().keys().keyBy(word -> word), (n, word) -> n).writeText();
+        assertThat(plan(definition)).isEqualTo("""
+                step 1: sum
+                  map      files text [a] > emit
+                  shuffle  hash of (STRING, LONG)
+                  reduce   sum
+                  write    shuffle output, hash of (STRING, LONG or STRING), secondary sort
+                step 2: sum
+                  map      files text [b] > emit
+                  shuffle  hash of (STRING, LONG)
+                  reduce   sum > keys > to-pairs
+                  write    shuffle output, hash of (STRING, LONG or STRING), secondary sort
+                  retain   step 1
+                step 3: join
+                  merge    shuffle output of step 1
+                  merge    shuffle output of step 2
+                  shuffle  hash of (STRING, LONG or STRING), secondary sort
+                  reduce   join
+                  write    directory lines
+                """);
+    }
+
+    @Test
+    void namedDataSetsUseAMergeJoin() {
+        JobDefinition definition = job -> job.load("a", String.class, Long.class).join(job.load("b", String.class, Long.class), Long::sum).writeText();
+        assertThat(plan(definition)).isEqualTo("""
+                step 1: writeText
+                  map      merge-join(data-set a, data-set b) > to-pairs
+                  write    directory lines
+                """);
+    }
+
+    @Test
+    void broadcastValueIsComputedBeforeTheFunctionsThatReadIt() {
+        JobDefinition definition = job -> {
+Broadcast<Map<String, Long>> counts = lines(job, "a").count().toMap();
+lines(job, "b").filter(word -> counts.get().containsKey(word)).writeText();
+};
+        assertThat(plan(definition)).isEqualTo("""
+                step 1: count
+                  map      files text [a] > map > emit
+                  shuffle  hash of (STRING, LONG)
+                  reduce   count
+                  write    materialized (STRING, LONG)
+                step 2: writeText
+                  map      files text [b] > map > filter
+                  write    directory lines
+                """);
+    }
+
+    @Test
+    void foldIsAGlobalReduction() {
+        JobDefinition definition = job -> {
+Broadcast<Long> max = pairs(job, "a").values().fold(0L, Math::max);
+pairs(job, "b").filter((word, n) -> n > max.get()).writeText();
+};
+        assertThat(plan(definition)).isEqualTo("""
+                step 1: fold
+                  map      files text [a] > to-pairs > values > emit
+                  shuffle  single-partition of (LONG, LONG), combiner
+                  reduce   function
+                  write    materialized (LONG, LONG)
+                step 2: writeText
+                  map      files text [b] > to-pairs > filter
+                  write    directory lines
+                """);
+    }
+
+    @Test
+    void dataSetWithTwoConsumersIsMaterializedOnce() {
+        JobDefinition definition = job -> {
+DataSet<String> words = lines(job, "a");
+words.filter(String::isBlank).union(words.map(String::strip)).count().writeText();
+};
+        assertThat(plan(definition)).isEqualTo("""
+                step 1: map
+                  map      files text [a] > map
+                  write    materialized STRING with locations
+                step 2: count
+                  map      step 1 > filter > emit
+                  map      step 1 > map > emit
+                  shuffle  hash of (STRING, LONG)
+                  reduce   count
+                  write    directory lines
+                """);
+    }
+
+    @Test
+    void unparsedInputIsReadAgainByEachConsumer() {
+        JobDefinition definition = job -> {
+DataSet<Utf8> text = job.readText();
+text.filter(line -> line.length() > 1).union(text).count().writeText();
+};
+        assertThat(plan(definition)).isEqualTo("""
+                step 1: count
+                  map      files text > filter > emit
+                  map      files text > emit
+                  shuffle  hash of (TEXT, LONG)
+                  reduce   count
+                  write    directory lines
+                """);
+    }
+
+    @Test
+    void severalOutputsAreWrittenByOneFinalStep() {
+        JobDefinition definition = job -> {
+lines(job, "a").count().writeText("counts");
+lines(job, "b").writeText("copy");
+};
+        assertThat(plan(definition)).isEqualTo("""
+                step 1: count
+                  map      files text [a] > map > emit
+                  shuffle  hash of (STRING, LONG)
+                  reduce   count
+                  write    materialized (STRING, LONG)
+                step 2: writeText
+                  map      step 1 > map
+                  map      files text [b] > map > map
+                  write    multiple outputs
+                """);
+    }
+
+    @Test
+    void computedOutputNamesNeedNoExtraStep() {
+        JobDefinition definition = job -> lines(job, "a").count().writeTextBy((word, n) -> n > 1 ? "frequent" : "rare");
+        assertThat(plan(definition)).isEqualTo("""
+                step 1: count
+                  map      files text [a] > map > emit
+                  shuffle  hash of (STRING, LONG)
+                  reduce   count > map
+                  write    named-outputs lines
+                """);
+    }
+
+    @Test
+    void saveReusesAHashGrouping() {
+        JobDefinition definition = job -> lines(job, "a").count().save("counts");
+        assertThat(plan(definition)).isEqualTo("""
+                step 1: count
+                  map      files text [a] > map > emit
+                  shuffle  hash of (STRING, LONG)
+                  reduce   count
+                  write    data-set
+                """);
+    }
+
+    @Test
+    void saveAddsAGroupingIfThereIsNone() {
+        JobDefinition definition = job -> pairs(job, "a").save("lengths");
+        assertThat(plan(definition)).isEqualTo("""
+                step 1: save
+                  map      files text [a] > emit
+                  shuffle  hash of (STRING, LONG)
+                  reduce   identity
+                  write    data-set
+                """);
+    }
+
+    @Test
+    void loopThatPreservesPartitioningUsesAMergeJoin() {
+        JobDefinition definition = job -> {
+KeyedDataSet<String, Long> fixed = pairs(job, "a").sum();
+pairs(job, "b").sum().iterate(2, (state, loop) -> state.join(fixed, Long::sum)).writeText();
+};
+        assertThat(allIterations(definition)).isEqualTo("""
+                step 1: sum
+                  map      files text [a] > emit
+                  shuffle  hash of (STRING, LONG)
+                  reduce   sum
+                  write    materialized (STRING, LONG)
+                step 2: sum
+                  map      files text [b] > emit
+                  shuffle  hash of (STRING, LONG)
+                  reduce   sum
+                  write    materialized (STRING, LONG)
+                  retain   step 1
+                step 3: join (iteration 1 of at most 2)
+                  map      merge-join(step 2, step 1) > to-pairs
+                  write    materialized (STRING, LONG)
+                  retain   step 1
+                step 4: join (iteration 2 of at most 2)
+                  map      merge-join(step 3, step 1) > to-pairs
+                  write    materialized (STRING, LONG)
+                  retain   step 1
+                step 5: writeText
+                  map      step 4
+                  write    directory lines
+                """);
+    }
+
+    @Test
+    void loopThatChangesKeysShufflesInEveryIteration() {
+        JobDefinition definition = job -> {
+KeyedDataSet<String, Long> fixed = pairs(job, "a").sum();
+pairs(job, "b").sum().iterate(2, (state, loop) -> state.join(fixed, Long::sum).values().keyBy(n -> "key " + n)).writeText();
+};
+        assertThat(allIterations(definition)).isEqualTo("""
+                step 1: sum
+                  map      files text [a] > emit
+                  shuffle  hash of (STRING, LONG)
+                  reduce   sum
+                  write    materialized (STRING, LONG)
+                step 2: sum
+                  map      files text [b] > emit
+                  shuffle  hash of (STRING, LONG)
+                  reduce   sum
+                  write    materialized (STRING, LONG)
+                  retain   step 1
+                step 3: join (iteration 1 of at most 2)
+                  map      step 2 > emit
+                  map      step 1 > emit
+                  shuffle  hash of (STRING, LONG or LONG), secondary sort
+                  reduce   join > values > to-pairs
+                  write    materialized (STRING, LONG)
+                  retain   step 1
+                step 4: join (iteration 2 of at most 2)
+                  map      step 3 > emit
+                  map      step 1 > emit
+                  shuffle  hash of (STRING, LONG or LONG), secondary sort
+                  reduce   join > values > to-pairs
+                  write    materialized (STRING, LONG)
+                  retain   step 1
+                step 5: writeText
+                  map      step 4
+                  write    directory lines
+                """);
+    }
+
+    @Test
+    void outputInALoopIsRetainedUntilTheFinalStep() {
+        JobDefinition definition = job -> {
+lines(job, "a").iterate(2, (words, loop) -> {
+DataSet<String> next = words.map(word -> word + "!");
+next.writeText("history");
+return next;
+}).writeText("result");
+};
+        assertThat(allIterations(definition)).isEqualTo("""
+                step 1: map
+                  map      files text [a] > map
+                  write    materialized STRING with locations
+                step 2: map (iteration 1 of at most 2)
+                  map      step 1 > map
+                  write    materialized STRING with locations
+                step 3: map (iteration 2 of at most 2)
+                  map      step 2 > map
+                  write    materialized STRING with locations
+                  retain   step 2
+                step 4: writeText
+                  map      step 2 > map
+                  map      step 3 > map
+                  map      step 3 > map
+                  write    multiple outputs
+                """);
+    }
+}
