@@ -48,7 +48,7 @@ final class PartitionCheck extends RecordCursor {
                 throw new JobContractException("the partitioner gives partition " + now + " for key "
                         + KeyText.of(spec.keyType(), bytes, keyOffset, keyLength) + ", and gave " + partition
                         + " in the map task: the partition must depend only on the content of the key, not on"
-+ " the hashCode() of an array or an enum, on random numbers or on earlier calls");
+                        + " the hashCode() of an array or an enum, on random numbers or on earlier calls");
             }
         }
         return true;

@@ -177,13 +177,15 @@ class BuiltInReductionsTest {
     @Test
     void invalidReductionsAreRejected() {
         List<Integer> wrong = Arrays.asList(0, 100_001);
-        wrong.forEach(most -> assertRefused(job -> read(job).top(most).writeText(), "the limit must be from 1 to 100000"));
+        wrong.forEach(
+                most -> assertRefused(job -> read(job).top(most).writeText(), "the limit must be from 1 to 100000"));
         assertRefused(
                 job -> job.readText()
                         .map(STRING, STRING, (line, out) -> out.emit("", ""))
                         .average()
                         .writeText(),
                 "needs values of type LONG or DOUBLE, not STRING");
-        assertRefused(job -> read(job).combine((key, values, out) -> {}).first().writeText(), "has a built-in combiner");
+        assertRefused(
+                job -> read(job).combine((key, values, out) -> {}).first().writeText(), "has a built-in combiner");
     }
 }

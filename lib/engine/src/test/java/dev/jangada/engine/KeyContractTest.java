@@ -62,7 +62,8 @@ class KeyContractTest {
                         .sum()
                         .writeText()))
                 .withMessageContaining("the partitioner gives partition")
-                .withMessageContaining("the partition must depend only on the content of the key, not on the hashCode() of an array");
+                .withMessageContaining(
+                        "the partition must depend only on the content of the key, not on the hashCode() of an array");
         int[] turn = {0};
         assertThatExceptionOfType(JobContractException.class)
                 .isThrownBy(() -> run(job -> job.readText()

@@ -186,7 +186,8 @@ class MultiStepJobTest {
             leaked.add(hits.map(Hits::count).fold(0L, Long::sum));
             hits.writeText();
         };
-        assertThatThrownBy(() -> run(early, reducers)).hasStackTraceContaining("the broadcast variable is not available here");
+        assertThatThrownBy(() -> run(early, reducers))
+                .hasStackTraceContaining("the broadcast variable is not available here");
     }
 
     @ParameterizedTest

@@ -96,7 +96,7 @@ final class GraphBuilder implements JobBuilder {
         if (!unused.isEmpty()) {
             throw new JobDefinitionException(
                     "the job creates a data set that it never uses: operators such as filter and"
-+ " map return a new data set, so use the result or remove the call");
+                            + " map return a new data set, so use the result or remove the call");
         }
         JobGraph graph = new JobGraph(
                 nodes, sinks, List.copyOf(outputNames), values, new JobTraits(deterministic, inMemory, saveTarget));
@@ -233,8 +233,9 @@ final class GraphBuilder implements JobBuilder {
     private <T> DataSet<T> read(SourceKind kind, LazyType type, String... inputs) {
         for (String name : inputs) {
             if (!INPUT_NAME.matcher(name).matches()) {
-                throw new JobDefinitionException("'" + name + "' is not a valid input name: use a word such as 'users', and"
-+ " give the path when you run the job, as in users=PATH");
+                throw new JobDefinitionException(
+                        "'" + name + "' is not a valid input name: use a word such as 'users', and"
+                                + " give the path when you run the job, as in users=PATH");
             }
         }
         reads = true;
@@ -288,8 +289,9 @@ final class GraphBuilder implements JobBuilder {
         int definingLoop = loops.getOrDefault(dataSet, loop);
         if (definingLoop != loop) {
             throw new JobDefinitionException(CallSite.current() + " uses a data set from the body of "
-                    + nodes.callSite(nodes.all().get(definingLoop)) + " after that loop has ended: return the data set from the"
-+ " body, or write it in the body with writeText(name)");
+                    + nodes.callSite(nodes.all().get(definingLoop))
+                    + " after that loop has ended: return the data set from the"
+                    + " body, or write it in the body with writeText(name)");
         }
         unused.remove(dataSet);
     }
@@ -307,22 +309,20 @@ final class GraphBuilder implements JobBuilder {
     /** Adds a sink. The caller has already marked its input as used. */
     void addSink(SinkNode sink) {
         if (saveTarget.isPresent() && !sinks.isEmpty()) {
-            throw new JobDefinitionException(
-                    "a job that saves a data set cannot have another output, because the"
-+ " two cannot be published atomically: split the job in two");
+            throw new JobDefinitionException("a job that saves a data set cannot have another output, because the"
+                    + " two cannot be published atomically: split the job in two");
         }
         boolean isUnnamed =
                 sink.naming().isEmpty() || (isInLoop() && sink.output().destination() != Destination.NAMED_OUTPUTS);
         if (!sinks.isEmpty() && (isUnnamed || sinks.get(0).naming().isEmpty())) {
-            throw new JobDefinitionException(
-                    "a job has either one output or several named outputs: call one write"
-+ " method or discard() once, or call writeText(name) for each output");
+            throw new JobDefinitionException("a job has either one output or several named outputs: call one write"
+                    + " method or discard() once, or call writeText(name) for each output");
         }
         if (isInLoop() && isUnnamed) {
             throw new JobDefinitionException(
                     sink.output().destination() == Destination.NONE
                             ? "discard() cannot be called in the body of a loop:"
-+ " call it on the result of iterate(...)"
+                                    + " call it on the result of iterate(...)"
                             : "an output in the body of a loop needs a name: use writeText(name)");
         }
         // A sink in a loop writes in every iteration, so it needs an input node inside the loop body.

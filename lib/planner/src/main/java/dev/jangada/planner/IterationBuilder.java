@@ -24,7 +24,8 @@ final class IterationBuilder implements Iteration {
 
     IterationBuilder(GraphBuilder job, Node start, int maxIterations) {
         if (maxIterations < 1) {
-            throw new JobDefinitionException("iterate(" + maxIterations + ", ...): a loop needs at least one iteration");
+            throw new JobDefinitionException(
+                    "iterate(" + maxIterations + ", ...): a loop needs at least one iteration");
         }
         this.job = job;
         this.maxIterations = maxIterations;
@@ -59,9 +60,8 @@ final class IterationBuilder implements Iteration {
 
     Node end(Node last) {
         if (job.nodes().number(last) <= job.nodes().number(input)) {
-            throw new JobDefinitionException(
-                    "the body of iterate(...) returns its input or an earlier"
-+ " data set: return a data set that the body computes");
+            throw new JobDefinitionException("the body of iterate(...) returns its input or an earlier"
+                    + " data set: return a data set that the body computes");
         }
         job.endLoop();
         return new Node.Loop(input, last, maxIterations, conditions);
@@ -83,8 +83,9 @@ final class IterationBuilder implements Iteration {
                     CallSite.current() + " is called after its loop has ended: call it in the body of iterate(...)");
         }
         if (!known.isVisibleIn(job.loop())) {
-            throw new JobDefinitionException(CallSite.current() + " is given a value from the body of an earlier loop, which is no"
-+ " longer available: compute it from the result of that loop");
+            throw new JobDefinitionException(
+                    CallSite.current() + " is given a value from the body of an earlier loop, which is no"
+                            + " longer available: compute it from the result of that loop");
         }
         conditions.add(new Node.StopCondition(Erasure.erase(value), Erasure.erase(condition)));
     }

@@ -247,7 +247,7 @@ public final class JobGraph {
         if (before != 0 && before != fingerprint) {
             throw new JobDefinitionException(
                     "the define method built a different job when it was called again: it runs for each"
-+ " task, so it must depend only on its arguments, not on time, random numbers or files");
+                            + " task, so it must depend only on its arguments, not on time, random numbers or files");
         }
     }
 
@@ -402,7 +402,8 @@ public final class JobGraph {
     }
 
     private String result(Node node, PlanCursor cursor) {
-        return Objects.requireNonNull(producingStep(node, cursor), () -> "no step has produced node " + nodes.number(node));
+        return Objects.requireNonNull(
+                producingStep(node, cursor), () -> "no step has produced node " + nodes.number(node));
     }
 
     /** Returns the id of the step that produced a node, or null if no step has. */
@@ -433,7 +434,8 @@ public final class JobGraph {
     public PhysicalStep step(PlanCursor cursor, String step) {
         checkFingerprint(cursor.fingerprint());
         StepCompiler.CompiledStep compiled = compile(cursor.entry(), cursor.results(), cursor.loopOutputs());
-        boolean isLast = compiled.sink() instanceof StepSink.Parts || compiled.sink() instanceof StepSink.MultipleOutputs;
+        boolean isLast =
+                compiled.sink() instanceof StepSink.Parts || compiled.sink() instanceof StepSink.MultipleOutputs;
         return new PhysicalStep(
                 this,
                 compiled.branches(),

@@ -422,7 +422,8 @@ final class PairDataSet<K, V> implements KeyedDataSet<K, V> {
     }
 
     @Override
-    public KeyedDataSet<K, V> iterate(int maxIterations, BiMapFunction<KeyedDataSet<K, V>, Iteration, KeyedDataSet<K, V>> body) {
+    public KeyedDataSet<K, V> iterate(
+            int maxIterations, BiMapFunction<KeyedDataSet<K, V>, Iteration, KeyedDataSet<K, V>> body) {
         IterationBuilder loop = new IterationBuilder(job, use(), maxIterations);
         PairDataSet<K, V> last = (PairDataSet<K, V>)
                 loop.run(body, job.register(new PairDataSet<K, V>(job, loop.input(), keyType, valueType)));
@@ -442,8 +443,8 @@ final class PairDataSet<K, V> implements KeyedDataSet<K, V> {
                 .map(pair -> Map.<K, V>entry(erase(((Pair) pair).key()), erase(((Pair) pair).value())))
                 .toList();
         return new EncodedKeyMap<>(keys.name(), keys::encode, entries, key -> {
-            throw new JobDefinitionException(
-                    "toMap() has two values for the key " + Encoding.quote(keys, key) + ": reduce them to one value first");
+            throw new JobDefinitionException("toMap() has two values for the key " + Encoding.quote(keys, key)
+                    + ": reduce them to one value first");
         });
     }
 

@@ -180,9 +180,11 @@ class PhysicalStepTest {
 
     @Test
     void orderIndependentOperatorsRejectSortedBy() {
-        assertRefused(job -> texts(job).sortedBy(text -> text).count(), "count() does not depend on the order of values");
+        assertRefused(
+                job -> texts(job).sortedBy(text -> text).count(), "count() does not depend on the order of values");
         assertRefused(job -> texts(job).sortedBy(text -> text).top(3), "remove sortedBy(...)");
-        assertRefused(job -> texts(job).sortedBy(text -> text).sortedBy(Utf8::length), "values can have only one order");
+        assertRefused(
+                job -> texts(job).sortedBy(text -> text).sortedBy(Utf8::length), "values can have only one order");
         assertRefused(
                 job -> texts(job).sortedBy(text -> text).join(texts(job), (a, b) -> a), "a join does its own grouping");
     }
@@ -190,7 +192,8 @@ class PhysicalStepTest {
     @Test
     void invalidLoopsAreRejected() {
         assertRefused(job -> job.readText().iterate(0, (lines, round) -> lines), "at least one iteration");
-        assertRefused(job -> job.readText().iterate(9, (lines, round) -> lines), "returns its input or an earlier data set");
+        assertRefused(
+                job -> job.readText().iterate(9, (lines, round) -> lines), "returns its input or an earlier data set");
         assertRefused(
                 job -> job.readText()
                         .iterate(9, (lines, round) -> lines.iterate(9, (all, inner) -> all.filter(line -> true))),

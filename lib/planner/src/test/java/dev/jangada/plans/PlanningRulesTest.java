@@ -64,7 +64,10 @@ class PlanningRulesTest {
 
     @Test
     void mapOnlyJobIsOneStepWithoutAShuffle() {
-        JobDefinition definition = job -> job.readText().filter(line -> line.length() > 0).map(Utf8::toString).writeText();
+        JobDefinition definition = job -> job.readText()
+                .filter(line -> line.length() > 0)
+                .map(Utf8::toString)
+                .writeText();
         assertThat(plan(definition)).isEqualTo("""
                 step 1: writeText
                   map      files text > filter > map
@@ -74,7 +77,8 @@ class PlanningRulesTest {
 
     @Test
     void substringFilterIsPushedIntoTheReader() {
-        JobDefinition definition = job -> job.readText().filter(TextSearch.of("error")).writeText();
+        JobDefinition definition =
+                job -> job.readText().filter(TextSearch.of("error")).writeText();
         assertThat(plan(definition)).isEqualTo("""
                 step 1: writeText
                   map      files text with substring search > filter
@@ -84,7 +88,10 @@ class PlanningRulesTest {
 
     @Test
     void pairFunctionEmitsDirectlyIntoTheShuffle() {
-        JobDefinition definition = job -> job.readText().map(Type.TEXT, Type.LONG, (line, out) -> out.emit(line, 1)).sum().writeText();
+        JobDefinition definition = job -> job.readText()
+                .map(Type.TEXT, Type.LONG, (line, out) -> out.emit(line, 1))
+                .sum()
+                .writeText();
         assertThat(plan(definition)).isEqualTo("""
                 step 1: sum
                   map      files text > emit
@@ -96,7 +103,12 @@ class PlanningRulesTest {
 
     @Test
     void transformsAreFusedAroundAShuffle() {
-        JobDefinition definition = job -> lines(job, "a").filter(word -> !word.isEmpty()).count().filter((word, n) -> n > 1).mapValues(n -> n * 2).writeText();
+        JobDefinition definition = job -> lines(job, "a")
+                .filter(word -> !word.isEmpty())
+                .count()
+                .filter((word, n) -> n > 1)
+                .mapValues(n -> n * 2)
+                .writeText();
         assertThat(plan(definition)).isEqualTo("""
                 step 1: count
                   map      files text [a] > map > filter > emit
@@ -132,7 +144,8 @@ class PlanningRulesTest {
 
     @Test
     void unionBecomesOneBranchForEachSource() {
-        JobDefinition definition = job -> lines(job, "a").union(lines(job, "b")).count().writeText();
+        JobDefinition definition =
+                job -> lines(job, "a").union(lines(job, "b")).count().writeText();
         assertThat(plan(definition)).isEqualTo("""
                 step 1: count
                   map      files text [a] > map > emit
@@ -145,7 +158,8 @@ class PlanningRulesTest {
 
     @Test
     void secondGroupingHasNoMapTasks() {
-        JobDefinition definition = job -> lines(job, "a").count().values().count().writeText();
+        JobDefinition definition =
+                job -> lines(job, "a").count().values().count().writeText();
         assertThat(plan(definition)).isEqualTo("""
                 step 1: count
                   map      files text [a] > map > emit
@@ -162,7 +176,8 @@ class PlanningRulesTest {
 
     @Test
     void globalSortUsesRangePartitioning() {
-        JobDefinition definition = job -> lines(job, "a").sortedBy(String::length).writeText();
+        JobDefinition definition =
+                job -> lines(job, "a").sortedBy(String::length).writeText();
         assertThat(plan(definition)).isEqualTo("""
                 step 1: sortedBy
                   map      files text [a] > map > emit
@@ -174,7 +189,8 @@ class PlanningRulesTest {
 
     @Test
     void sortAfterAGroupingMaterializesItsInputForSampling() {
-        JobDefinition definition = job -> lines(job, "a").count().values().sortedBy(n -> -n).writeText();
+        JobDefinition definition =
+                job -> lines(job, "a").count().values().sortedBy(n -> -n).writeText();
         assertThat(plan(definition)).isEqualTo("""
                 step 1: count
                   map      files text [a] > map > emit
@@ -191,7 +207,8 @@ class PlanningRulesTest {
 
     @Test
     void sortedValuesUseASecondarySort() {
-        JobDefinition definition = job -> pairs(job, "a").sortedBy(n -> -n).first().writeText();
+        JobDefinition definition =
+                job -> pairs(job, "a").sortedBy(n -> -n).first().writeText();
         assertThat(plan(definition)).isEqualTo("""
                 step 1: first
                   map      files text [a] > to-pairs > map > emit
@@ -203,7 +220,8 @@ class PlanningRulesTest {
 
     @Test
     void userPartitionerAddsAShuffle() {
-        JobDefinition definition = job -> pairs(job, "a").partitionBy((word, partitions) -> 0).writeText();
+        JobDefinition definition =
+                job -> pairs(job, "a").partitionBy((word, partitions) -> 0).writeText();
         assertThat(plan(definition)).isEqualTo("""
                 step 1: writeText
                   map      files text [a] > emit
@@ -227,7 +245,8 @@ class PlanningRulesTest {
 
     @Test
     void joinThatIsWrittenIsAShuffleJoin() {
-        JobDefinition definition = job -> pairs(job, "a").join(pairs(job, "b"), Long::sum).writeText();
+        JobDefinition definition =
+                job -> pairs(job, "a").join(pairs(job, "b"), Long::sum).writeText();
         assertThat(plan(definition)).isEqualTo("""
                 step 1: join
                   map      files text [a] > to-pairs > emit
@@ -298,7 +317,11 @@ class PlanningRulesTest {
 
     @Test
     void leftJoinCanBeBroadcast() {
-        JobDefinition definition = job -> pairs(job, "a").leftJoin(pairs(job, "b"), (left, right) -> right.orElse(left)).values().count().writeText();
+        JobDefinition definition = job -> pairs(job, "a")
+                .leftJoin(pairs(job, "b"), (left, right) -> right.orElse(left))
+                .values()
+                .count()
+                .writeText();
         assertThat(plan(definition)).isEqualTo("""
                 step 1: map
                   map      files text [b] > to-pairs
@@ -317,7 +340,11 @@ class PlanningRulesTest {
 
     @Test
     void cogroupIsNeverBroadcast() {
-        JobDefinition definition = job -> pairs(job, "a").cogroup(pairs(job, "b"), (left, right) -> right.size()).values().count().writeText();
+        JobDefinition definition = job -> pairs(job, "a")
+                .cogroup(pairs(job, "b"), (left, right) -> right.size())
+                .values()
+                .count()
+                .writeText();
         assertThat(plan(definition)).isEqualTo("""
                 step 1: cogroup
                   map      files text [a] > to-pairs > emit
@@ -335,7 +362,10 @@ class PlanningRulesTest {
 
     @Test
     void coPartitionedInputsUseAMergeJoin() {
-        JobDefinition definition = job -> pairs(job, "a").sum().join(pairs(job, "b").sum().mapValues(n -> -n), Long::sum).writeText();
+        JobDefinition definition = job -> pairs(job, "a")
+                .sum()
+                .join(pairs(job, "b").sum().mapValues(n -> -n), Long::sum)
+                .writeText();
         assertThat(plan(definition)).isEqualTo("""
                 step 1: sum
                   map      files text [a] > emit
@@ -356,7 +386,10 @@ class PlanningRulesTest {
 
     @Test
     void keyByPreventsAMergeJoin() {
-        JobDefinition definition = job -> pairs(job, "a").sum().join(pairs(job, "b").sum().keys().keyBy(word -> word), (n, word) -> n).writeText();
+        JobDefinition definition = job -> pairs(job, "a")
+                .sum()
+                .join(pairs(job, "b").sum().keys().keyBy(word -> word), (n, word) -> n)
+                .writeText();
         assertThat(plan(definition)).isEqualTo("""
                 step 1: sum
                   map      files text [a] > emit
@@ -380,7 +413,9 @@ class PlanningRulesTest {
 
     @Test
     void namedDataSetsUseAMergeJoin() {
-        JobDefinition definition = job -> job.load("a", String.class, Long.class).join(job.load("b", String.class, Long.class), Long::sum).writeText();
+        JobDefinition definition = job -> job.load("a", String.class, Long.class)
+                .join(job.load("b", String.class, Long.class), Long::sum)
+                .writeText();
         assertThat(plan(definition)).isEqualTo("""
                 step 1: writeText
                   map      merge-join(data-set a, data-set b) > to-pairs
@@ -391,9 +426,9 @@ class PlanningRulesTest {
     @Test
     void broadcastValueIsComputedBeforeTheFunctionsThatReadIt() {
         JobDefinition definition = job -> {
-Broadcast<Map<String, Long>> counts = lines(job, "a").count().toMap();
-lines(job, "b").filter(word -> counts.get().containsKey(word)).writeText();
-};
+            Broadcast<Map<String, Long>> counts = lines(job, "a").count().toMap();
+            lines(job, "b").filter(word -> counts.get().containsKey(word)).writeText();
+        };
         assertThat(plan(definition)).isEqualTo("""
                 step 1: count
                   map      files text [a] > map > emit
@@ -409,9 +444,9 @@ lines(job, "b").filter(word -> counts.get().containsKey(word)).writeText();
     @Test
     void foldIsAGlobalReduction() {
         JobDefinition definition = job -> {
-Broadcast<Long> max = pairs(job, "a").values().fold(0L, Math::max);
-pairs(job, "b").filter((word, n) -> n > max.get()).writeText();
-};
+            Broadcast<Long> max = pairs(job, "a").values().fold(0L, Math::max);
+            pairs(job, "b").filter((word, n) -> n > max.get()).writeText();
+        };
         assertThat(plan(definition)).isEqualTo("""
                 step 1: fold
                   map      files text [a] > to-pairs > values > emit
@@ -427,9 +462,12 @@ pairs(job, "b").filter((word, n) -> n > max.get()).writeText();
     @Test
     void dataSetWithTwoConsumersIsMaterializedOnce() {
         JobDefinition definition = job -> {
-DataSet<String> words = lines(job, "a");
-words.filter(String::isBlank).union(words.map(String::strip)).count().writeText();
-};
+            DataSet<String> words = lines(job, "a");
+            words.filter(String::isBlank)
+                    .union(words.map(String::strip))
+                    .count()
+                    .writeText();
+        };
         assertThat(plan(definition)).isEqualTo("""
                 step 1: map
                   map      files text [a] > map
@@ -446,9 +484,9 @@ words.filter(String::isBlank).union(words.map(String::strip)).count().writeText(
     @Test
     void unparsedInputIsReadAgainByEachConsumer() {
         JobDefinition definition = job -> {
-DataSet<Utf8> text = job.readText();
-text.filter(line -> line.length() > 1).union(text).count().writeText();
-};
+            DataSet<Utf8> text = job.readText();
+            text.filter(line -> line.length() > 1).union(text).count().writeText();
+        };
         assertThat(plan(definition)).isEqualTo("""
                 step 1: count
                   map      files text > filter > emit
@@ -462,9 +500,9 @@ text.filter(line -> line.length() > 1).union(text).count().writeText();
     @Test
     void severalOutputsAreWrittenByOneFinalStep() {
         JobDefinition definition = job -> {
-lines(job, "a").count().writeText("counts");
-lines(job, "b").writeText("copy");
-};
+            lines(job, "a").count().writeText("counts");
+            lines(job, "b").writeText("copy");
+        };
         assertThat(plan(definition)).isEqualTo("""
                 step 1: count
                   map      files text [a] > map > emit
@@ -517,9 +555,12 @@ lines(job, "b").writeText("copy");
     @Test
     void loopThatPreservesPartitioningUsesAMergeJoin() {
         JobDefinition definition = job -> {
-KeyedDataSet<String, Long> fixed = pairs(job, "a").sum();
-pairs(job, "b").sum().iterate(2, (state, loop) -> state.join(fixed, Long::sum)).writeText();
-};
+            KeyedDataSet<String, Long> fixed = pairs(job, "a").sum();
+            pairs(job, "b")
+                    .sum()
+                    .iterate(2, (state, loop) -> state.join(fixed, Long::sum))
+                    .writeText();
+        };
         assertThat(allIterations(definition)).isEqualTo("""
                 step 1: sum
                   map      files text [a] > emit
@@ -549,9 +590,15 @@ pairs(job, "b").sum().iterate(2, (state, loop) -> state.join(fixed, Long::sum)).
     @Test
     void loopThatChangesKeysShufflesInEveryIteration() {
         JobDefinition definition = job -> {
-KeyedDataSet<String, Long> fixed = pairs(job, "a").sum();
-pairs(job, "b").sum().iterate(2, (state, loop) -> state.join(fixed, Long::sum).values().keyBy(n -> "key " + n)).writeText();
-};
+            KeyedDataSet<String, Long> fixed = pairs(job, "a").sum();
+            pairs(job, "b")
+                    .sum()
+                    .iterate(
+                            2,
+                            (state, loop) ->
+                                    state.join(fixed, Long::sum).values().keyBy(n -> "key " + n))
+                    .writeText();
+        };
         assertThat(allIterations(definition)).isEqualTo("""
                 step 1: sum
                   map      files text [a] > emit
@@ -587,12 +634,14 @@ pairs(job, "b").sum().iterate(2, (state, loop) -> state.join(fixed, Long::sum).v
     @Test
     void outputInALoopIsRetainedUntilTheFinalStep() {
         JobDefinition definition = job -> {
-lines(job, "a").iterate(2, (words, loop) -> {
-DataSet<String> next = words.map(word -> word + "!");
-next.writeText("history");
-return next;
-}).writeText("result");
-};
+            lines(job, "a")
+                    .iterate(2, (words, loop) -> {
+                        DataSet<String> next = words.map(word -> word + "!");
+                        next.writeText("history");
+                        return next;
+                    })
+                    .writeText("result");
+        };
         assertThat(allIterations(definition)).isEqualTo("""
                 step 1: map
                   map      files text [a] > map

@@ -25,9 +25,8 @@ final class GroupValues implements Values<Object>, AutoCloseable {
     private void checkUse() {
         attempt.checkUse();
         if (isOver) {
-            throw new IllegalStateException(
-                    "the values of a key are available only during the call that"
-+ " receives them: copy them to a list to use them later");
+            throw new IllegalStateException("the values of a key are available only during the call that"
+                    + " receives them: copy them to a list to use them later");
         }
     }
 
@@ -35,8 +34,8 @@ final class GroupValues implements Values<Object>, AutoCloseable {
     public Iterator<Object> iterator() {
         checkUse();
         if (isIterated) {
-            throw new IllegalStateException("the values of a key can be iterated only once:"
-+ " copy them to a list to read them again");
+            throw new IllegalStateException(
+                    "the values of a key can be iterated only once:" + " copy them to a list to read them again");
         }
         isIterated = true;
         Iterator<LocalShuffle.EncodedPair> all = pairs.iterator();

@@ -245,9 +245,10 @@ final class Interpreter {
         if (program.graph().deterministic() && allIterations.shouldStop(loop, round) != stops) {
             throw new LocalRunException("the stop condition of "
                     + program.graph().callSite(loop)
-                    + " keeps state: after iteration " + round + " its result depends on earlier calls. A cluster creates a new condition"
-+ " for each iteration, so compare the old and new values in the body, and"
-+ " pass until(...) a counter or a fold of the differences");
+                    + " keeps state: after iteration " + round
+                    + " its result depends on earlier calls. A cluster creates a new condition"
+                    + " for each iteration, so compare the old and new values in the body, and"
+                    + " pass until(...) a counter or a fold of the differences");
         }
         return stops;
     }
@@ -327,7 +328,7 @@ final class Interpreter {
         if (key.equals(before)) {
             throw new IllegalArgumentException(
                     "the key equals the previous key but has a different encoding: equal keys must"
-+ " encode to the same bytes, so equals() must compare every encoded field");
+                            + " encode to the same bytes, so equals() must compare every encoded field");
         }
     }
 }

@@ -188,7 +188,7 @@ public final class LocalRun {
                     .findFirst()
                     .map(Variation::cause)
                     .orElse("the tasks, the combining and the order all differed,"
-+ " and no single change explains the difference");
+                            + " and no single change explains the difference");
             throw new LocalRunException(
                     "the result depends on how the job is run: "
                             + difference.get().getMessage() + "; in the second run, " + cause,
@@ -210,7 +210,7 @@ public final class LocalRun {
                 throw new LocalRunException(
                         "the stack overflowed in a chain of up to " + operations
                                 + " operations: repeat the work with iterate(...), or"
-+ " give the test a larger stack with -Xss",
+                                + " give the test a larger stack with -Xss",
                         e);
             }
             throw e;

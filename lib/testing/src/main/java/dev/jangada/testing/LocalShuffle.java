@@ -158,7 +158,7 @@ final class LocalShuffle {
             throw new LocalRunException("the partitioner gives partition " + again + " for key " + quoted(key)
                     + ", and gave " + partition
                     + " before: the partition must depend only on the content of the key, not on the"
-+ " hashCode() of an array or an enum, on random numbers or on earlier calls");
+                    + " hashCode() of an array or an enum, on random numbers or on earlier calls");
         }
         return partition;
     }

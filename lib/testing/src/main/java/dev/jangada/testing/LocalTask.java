@@ -76,7 +76,9 @@ final class LocalTask implements TaskContext {
             return graph.shouldStop(own(loop));
         } catch (Throwable e) {
             throw new LocalRunException(
-                    "the stop condition of the loop failed after iteration " + iteration + ": " + Throwables.describe(e), e);
+                    "the stop condition of the loop failed after iteration " + iteration + ": "
+                            + Throwables.describe(e),
+                    e);
         }
     }
 
@@ -104,8 +106,7 @@ final class LocalTask implements TaskContext {
 
     void end() {
         ended = true;
-        CountingScope.open(graph.broadcastValues(), this::add)
-                .close(); // Reports unused counters as 0.
+        CountingScope.open(graph.broadcastValues(), this::add).close(); // Reports unused counters as 0.
     }
 
     /** Calls user functions with a record or a key. {@code failed} supplies the start of the failure message. */
@@ -129,8 +130,7 @@ final class LocalTask implements TaskContext {
         IllegalStateException misuse = Utf8.takeMisuse();
         if (misuse != null) {
             throw new LocalRunException(
-                    "the job's code caught and ignored a fatal exception: " + misuse.getMessage()
-                            + usedAt(misuse),
+                    "the job's code caught and ignored a fatal exception: " + misuse.getMessage() + usedAt(misuse),
                     misuse);
         }
         check();
@@ -203,15 +203,14 @@ final class LocalTask implements TaskContext {
     void checkUse() {
         if (Thread.currentThread() != owner) {
             throw fail("the job's code used an emitter, a counter or the"
-+ " values of a key from another thread ("
+                    + " values of a key from another thread ("
                     + Thread.currentThread().getName()
                     + "): return the results from that thread, and emit them"
-+ " in the thread that called the function");
+                    + " in the thread that called the function");
         } else if (ended) {
-            throw new LocalRunException(
-                    "the job's code used an emitter, a counter or values from an"
-+ " earlier call or attempt: use only the objects passed to the"
-+ " current call, and do not store them in a static field");
+            throw new LocalRunException("the job's code used an emitter, a counter or values from an"
+                    + " earlier call or attempt: use only the objects passed to the"
+                    + " current call, and do not store them in a static field");
         }
     }
 

@@ -43,18 +43,18 @@ record Variation(boolean tasks, boolean combining, boolean order, boolean buffer
     String cause() {
         if (buffers) {
             return "input buffers were overwritten differently, so the job reads the array of an"
-+ " expired view: store copy(), toByteArray() or toString() instead";
+                    + " expired view: store copy(), toByteArray() or toString() instead";
         } else if (combining) {
             return "values were combined in different groups before the shuffle: a merge or"
-+ " combine function must be associative, like a sum and unlike a mean";
+                    + " combine function must be associative, like a sum and unlike a mean";
         } else if (order) {
             return "values came in another order, which is not guaranteed after a union or an earlier"
-+ " grouping: sort them with sortedBy(...), or do not depend on their order";
+                    + " grouping: sort them with sortedBy(...), or do not depend on their order";
         } else if (tasks) {
             return "records and keys were spread over other tasks: a function keeps state between calls"
-+ " in a variable, a field or a collection, and other tasks do not see that state";
+                    + " in a variable, a field or a collection, and other tasks do not see that state";
         }
         return "the execution was identical, so the result depends on the time, on random numbers"
-+ " or on a static field: if that is intended, call job.nonDeterministic()";
+                + " or on a static field: if that is intended, call job.nonDeterministic()";
     }
 }

@@ -48,9 +48,8 @@ public final class JoinedObjects extends RecordReader {
     public Object record() {
         Pair pair = (Pair) first().record();
         JoinValue value = new JoinValue(order >= 0, pair.value(), 0);
-        List<Object> values = order == 0
-                ? List.of(value, new JoinValue(false, ((Pair) probe.record()).value(), 0))
-                : List.of(value);
+        List<Object> values =
+                order == 0 ? List.of(value, new JoinValue(false, ((Pair) probe.record()).value(), 0)) : List.of(value);
         return new KeyGroup(pair.key(), values::iterator);
     }
 

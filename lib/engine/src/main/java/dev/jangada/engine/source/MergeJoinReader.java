@@ -108,10 +108,9 @@ final class MergeJoinReader extends RecordReader {
         boolean isInOrder =
                 previousKeyLength < 0 || Arrays.compareUnsigned(previousKey, 0, previousKeyLength, key, 0, length) < 0;
         if (!isInOrder || KeyBytes.partition(KeyBytes.hash(key, 0, length), parts) != part) {
-            throw new JobContractException(
-                    "the key " + KeyText.of(keyType, key, 0, length)
-                            + " was encoded differently in an earlier step: a type must"
-+ " always encode equal values to the same bytes");
+            throw new JobContractException("the key " + KeyText.of(keyType, key, 0, length)
+                    + " was encoded differently in an earlier step: a type must"
+                    + " always encode equal values to the same bytes");
         }
         if (previousKey.length < length) {
             previousKey = new byte[Math.max(length, key.length)];

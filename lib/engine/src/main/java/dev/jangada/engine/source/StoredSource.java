@@ -31,7 +31,7 @@ record StoredSource(List<SourceKind.Stored> kinds) implements RecordSource {
                     .findFirst()
                     .orElseThrow(() -> new JobDefinitionException("the job loads '" + kind.name()
                             + "' on the worker but did not when it was submitted:"
-+ " define must depend only on its arguments"));
+                            + " define must depend only on its arguments"));
             DataSetInput.Found found = DataSetInput.Found.of(input, environment);
             found.snapshot().as(Schemas.of(kind.types()));
             dataSets.add(found);

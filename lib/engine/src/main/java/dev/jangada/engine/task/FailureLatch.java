@@ -49,17 +49,15 @@ public final class FailureLatch implements AutoCloseable {
     private EngineFailure reject(Thread thread) {
         FailureLatch current = OF_THREAD.get();
         if (current == null) {
-            return record(new JobContractException(
-                    "the job's code used an emitter, a counter or the"
-+ " values of a key from another thread ("
-                            + thread.getName()
-                            + "): return the results from that thread, and emit them"
-+ " in the thread that called the function"));
+            return record(new JobContractException("the job's code used an emitter, a counter or the"
+                    + " values of a key from another thread ("
+                    + thread.getName()
+                    + "): return the results from that thread, and emit them"
+                    + " in the thread that called the function"));
         }
-        return current.record(new JobContractException(
-                "the job's code used an emitter, a counter or values from an"
-+ " earlier call or attempt: use only the objects passed to the"
-+ " current call, and do not store them in a static field"));
+        return current.record(new JobContractException("the job's code used an emitter, a counter or values from an"
+                + " earlier call or attempt: use only the objects passed to the"
+                + " current call, and do not store them in a static field"));
     }
 
     /** Records a failure unless one is already recorded. Returns the exception to throw through user code. */

@@ -42,8 +42,7 @@ public final class UserCodeException extends TaskException {
      */
     public static UserCodeException atRecord(String failed, long position, String where, Throwable cause) {
         String hint = cause instanceof StackOverflowError
-                ? "; if a regular expression caused this, match with"
-+ " Utf8.find, which uses a larger stack"
+                ? "; if a regular expression caused this, match with" + " Utf8.find, which uses a larger stack"
                 : "";
         Object what = cause instanceof JobDefinitionException ? cause.getMessage() : Throwables.describe(cause);
         return new UserCodeException(

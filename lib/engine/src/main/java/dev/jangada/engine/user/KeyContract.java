@@ -17,7 +17,7 @@ public final class KeyContract {
         if (key.equals(previous)) {
             throw new JobDefinitionException(
                     "the key equals the previous key but has a different encoding: equal keys must"
-+ " encode to the same bytes, so equals() must compare every encoded field");
+                            + " encode to the same bytes, so equals() must compare every encoded field");
         }
     }
 }

@@ -79,8 +79,8 @@ public final class TypedValues {
         public Iterator<Object> iterator() {
             checkUse();
             if (iterated) {
-                throw new IllegalStateException("the values of a key can be iterated only once:"
-+ " copy them to a list to read them again");
+                throw new IllegalStateException(
+                        "the values of a key can be iterated only once:" + " copy them to a list to read them again");
             }
             iterated = true;
             return new Cursor(this);
@@ -89,9 +89,8 @@ public final class TypedValues {
         private void checkUse() {
             latch.checkThread();
             if (current != this) {
-                throw new IllegalStateException(
-                        "the values of a key are available only during the call that"
-+ " receives them: copy them to a list to use them later");
+                throw new IllegalStateException("the values of a key are available only during the call that"
+                        + " receives them: copy them to a list to use them later");
             }
         }
     }

@@ -101,8 +101,8 @@ public abstract sealed class BroadcastValue<T> implements Broadcast<T> {
     /** Returns the exception for a function that reads a value outside its scope. */
     public static IllegalStateException notAvailable() {
         return new IllegalStateException("the broadcast variable is not available here: only functions"
-+ " that are defined after it can read it, and a variable from the"
-+ " body of iterate(...) exists only in that body");
+                + " that are defined after it can read it, and a variable from the"
+                + " body of iterate(...) exists only in that body");
     }
 
     /** The run-time state from which broadcast values are read. */
@@ -131,8 +131,7 @@ public abstract sealed class BroadcastValue<T> implements Broadcast<T> {
     Context context() {
         if (context == null) {
             throw new IllegalStateException(
-                    "a broadcast variable has no value while the job is"
-+ " being defined: read it inside a function");
+                    "a broadcast variable has no value while the job is" + " being defined: read it inside a function");
         }
         return context;
     }
@@ -174,8 +173,8 @@ public abstract sealed class BroadcastValue<T> implements Broadcast<T> {
         @Override
         public byte[] create(String name, byte[] content) {
             if (content.length > MAX_BYTES) {
-                throw new JobDefinitionException("the write-once entry " + PrintableText.quoted(name) + " has more than "
-                        + (MAX_BYTES >> 20) + " MiB: split it into several entries");
+                throw new JobDefinitionException("the write-once entry " + PrintableText.quoted(name)
+                        + " has more than " + (MAX_BYTES >> 20) + " MiB: split it into several entries");
             }
             return context().writeOnceStore().create(name, content);
         }

@@ -59,7 +59,7 @@ public final class CountingScope implements AutoCloseable {
             throw taskScope.fail("the job's code used counter '" + name + "' from another thread ("
                     + Thread.currentThread().getName()
                     + "): return the results from that thread, and count"
-+ " them in the thread that called the function");
+                    + " them in the thread that called the function");
         } else {
             throw new IllegalStateException("counter '" + name + "' can be added to only while a function processes"
                     + " records, in the thread that called it, and not in define");

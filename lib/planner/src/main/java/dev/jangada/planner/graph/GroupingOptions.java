@@ -14,7 +14,7 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The options that {@code partitionBy}, {@code totalOrder}, {@code sortedBy} and {@code combine} set for the next
+ * The options that {@code partitionBy}, {@code sortedBy} and similar methods set for the next
  * grouping. Immutable.
  *
  * @param partitioning how keys are assigned to partitions
@@ -30,16 +30,16 @@ public record GroupingOptions(
 
     public GroupingOptions partitionedBy(Partitioning other) {
         if (!(partitioning instanceof Partitioning.ByHash)) {
-            throw new JobDefinitionException("a grouping can have only one partitioning: call partitionBy or totalOrder once");
+            throw new JobDefinitionException(
+                    "a grouping can have only one partitioning: call partitionBy or totalOrder once");
         }
         return new GroupingOptions(other, isOrdered, combiner);
     }
 
     public GroupingOptions ordered() {
         if (isOrdered) {
-            throw new JobDefinitionException(
-                    "values can have only one order: call sortedBy once, with a"
-+ " record as the sort key to sort by several fields");
+            throw new JobDefinitionException("values can have only one order: call sortedBy once, with a"
+                    + " record as the sort key to sort by several fields");
         }
         return new GroupingOptions(partitioning, true, combiner);
     }
@@ -75,15 +75,15 @@ public record GroupingOptions(
 
     public void requireNoOrder(String method) {
         if (isOrdered) {
-            throw new JobDefinitionException(method + "() does not depend on the order of values: remove sortedBy(...)");
+            throw new JobDefinitionException(
+                    method + "() does not depend on the order of values: remove sortedBy(...)");
         }
     }
 
     public void requireDefault() {
         if (!equals(DEFAULT)) {
-            throw new JobDefinitionException(
-                    "a join does its own grouping: remove partitionBy,"
-+ " totalOrder, sortedBy and combine before it");
+            throw new JobDefinitionException("a join does its own grouping: remove partitionBy,"
+                    + " totalOrder, sortedBy and combine before it");
         }
     }
 

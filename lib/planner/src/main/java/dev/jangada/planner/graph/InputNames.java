@@ -97,7 +97,8 @@ public record InputNames(Set<String> names, boolean readsUnnamed) {
     private String unread(String job, String input) {
         return userVisibleNames().isEmpty()
                 ? job + " reads no input: remove " + input
-                : job + " reads " + list() + ", and " + input + " has none of these names: put the name before the path, as in "
+                : job + " reads " + list() + ", and " + input
+                        + " has none of these names: put the name before the path, as in "
                         + userVisibleNames().get(0) + "=PATH";
     }
 

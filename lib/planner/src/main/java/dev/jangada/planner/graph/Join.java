@@ -51,8 +51,8 @@ public final class Join {
         boolean isSame = keys == buildKeys
                 || (keys.getClass() == buildKeys.getClass() && keys.name().equals(buildKeys.name()));
         if (!isSame) {
-            throw new JobDefinitionException("both sides of a join need the same key type, but the left side has " + keys.name()
-                    + " and the right side has " + buildKeys.name() + ": convert the keys of one side");
+            throw new JobDefinitionException("both sides of a join need the same key type, but the left side has "
+                    + keys.name() + " and the right side has " + buildKeys.name() + ": convert the keys of one side");
         }
         Type<Object> sides = Erasure.erase(Type.of(Boolean.class));
         this.spec = new ShuffleSpec(
@@ -198,7 +198,7 @@ public final class Join {
                     throw new JobDefinitionException(
                             "the right side of the join has more than " + (MAX_BUILD_BYTES_PER_KEY >> 20)
                                     + " MiB of values for this key, and they must fit in memory: swap"
-+ " the two sides of the join, or filter the values first");
+                                    + " the two sides of the join, or filter the values first");
                 }
                 build.add(next.value());
             }
@@ -208,8 +208,8 @@ public final class Join {
         @Override
         public Iterator<Object> iterator() {
             if (isIterated) {
-                throw new IllegalStateException("the values of a key can be iterated only once:"
-+ " copy them to a list to read them again");
+                throw new IllegalStateException(
+                        "the values of a key can be iterated only once:" + " copy them to a list to read them again");
             }
             isIterated = true;
             return new Iterator<>() {

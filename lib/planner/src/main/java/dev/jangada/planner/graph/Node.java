@@ -72,7 +72,13 @@ public sealed interface Node {
 
         @Override
         public String id() {
-            return String.join(" ", "group", spec.keyType().name(), spec.valueType().name(), spec.partitioning().id(), reduction.id());
+            return String.join(
+                    " ",
+                    "group",
+                    spec.keyType().name(),
+                    spec.valueType().name(),
+                    spec.partitioning().id(),
+                    reduction.id());
         }
     }
 

@@ -51,7 +51,7 @@ public final class NodeTable {
             if (chain > MAX_CHAIN) {
                 throw new JobDefinitionException(call + " creates a chain of more than " + MAX_CHAIN
                         + " operations without a grouping: repeat the work"
-+ " inside one function, or use iterate(...)");
+                        + " inside one function, or use iterate(...)");
             }
             entries.put(node, new Entry(inOrder.size(), chain, keyType, valueType, call, new ArrayList<>()));
             inOrder.add(node);
@@ -81,7 +81,8 @@ public final class NodeTable {
     private Entry entry(Node node) {
         Entry entry = entries.get(node);
         if (entry == null) {
-            throw new IllegalArgumentException("the data set belongs to another job: create all data sets in the same call of define");
+            throw new IllegalArgumentException(
+                    "the data set belongs to another job: create all data sets in the same call of define");
         }
         return entry;
     }

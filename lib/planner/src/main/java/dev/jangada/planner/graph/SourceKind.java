@@ -1,8 +1,8 @@
 package dev.jangada.planner.graph;
 
-import dev.jangada.api.internal.KeyBytes;
 import dev.jangada.api.format.ReadFormat;
 import dev.jangada.api.internal.ElementTypes;
+import dev.jangada.api.internal.KeyBytes;
 import dev.jangada.api.text.Utf8;
 import dev.jangada.formats.FixedLengthFormat;
 import dev.jangada.formats.TextFormat;
@@ -71,10 +71,14 @@ public sealed interface SourceKind {
 
         @Override
         public String id() {
-            if (keys.isEmpty()) { return "data-set " + name; }
-long hash = 0;
-for (Utf8 key : keys.get()) { hash = 31 * hash + KeyBytes.hash(key.bytes(), key.offset(), key.length()); }
-return "data-set " + name + " keys " + Long.toHexString(hash);
+            if (keys.isEmpty()) {
+                return "data-set " + name;
+            }
+            long hash = 0;
+            for (Utf8 key : keys.get()) {
+                hash = 31 * hash + KeyBytes.hash(key.bytes(), key.offset(), key.length());
+            }
+            return "data-set " + name + " keys " + Long.toHexString(hash);
         }
     }
 

@@ -30,10 +30,9 @@ public final class TableSink {
      */
     public static SinkNode of(NodeTable nodes, SinkNode sink, List<BroadcastValue<?>> values) {
         if (!sink.output().equals(OutputSpec.TEXT) && !sink.output().equals(OutputSpec.DATA_SET)) {
-            throw new JobDefinitionException(
-                    "the job ends with " + sink.callSite()
-                            + ", but only a single output of pairs or lines can be stored as a data"
-+ " set: write to a directory, or end the job with save(name)");
+            throw new JobDefinitionException("the job ends with " + sink.callSite()
+                    + ", but only a single output of pairs or lines can be stored as a data"
+                    + " set: write to a directory, or end the job with save(name)");
         }
         Node pairs = sink.types().orElseThrow().keyType().isPresent() ? sink.input() : byFirstColumn(nodes, sink);
         ElementTypes types = nodes.types(pairs);
@@ -70,10 +69,9 @@ public final class TableSink {
             boolean isLine = schema.render(Utf8.wrap(encoded.bytes(), 0, encoded.length()), true, rendered);
             Utf8 line = Utf8.wrap(rendered.bytes(), 0, rendered.length());
             if (!isLine) {
-                throw new JobDefinitionException(
-                        PrintableText.quoted(line.toString())
-                                + " would be read back as different lines or columns: give the"
-+ " records a key with keyBy, so that they are saved unchanged");
+                throw new JobDefinitionException(PrintableText.quoted(line.toString())
+                        + " would be read back as different lines or columns: give the"
+                        + " records a key with keyBy, so that they are saved unchanged");
             }
             int tab = line.indexOf('\t');
             out.emit(tab < 0 ? line : line.slice(0, tab), line.slice(tab < 0 ? line.length() : tab + 1));

@@ -16,19 +16,17 @@ public final class LinkageAdvice {
             // "Could not initialize class x.Y" and "x/Y (wrong name: ...)" refer to classes that do exist.
             boolean isName = message.indexOf(' ') < 0;
             if (isName && (t instanceof NoClassDefFoundError || t instanceof ClassNotFoundException)) {
-                return Optional.of(
-                        "the job's jars have no class " + message.replace('/', '.')
-                                + ": bundle its library in the job's jar, or add the"
-+ " library's jar (--library FILE, Job.library)");
+                return Optional.of("the job's jars have no class " + message.replace('/', '.')
+                        + ": bundle its library in the job's jar, or add the"
+                        + " library's jar (--library FILE, Job.library)");
             }
             if (t instanceof IncompatibleClassChangeError) {
                 return Optional.of("the job's jars contain a different version of this class than the"
-+ " code was compiled with: remove the outdated version");
+                        + " code was compiled with: remove the outdated version");
             }
             if (t instanceof SecurityException && message.contains("sign")) {
-                return Optional.of(
-                        "a jar contains the signature files of a bundled library:"
-+ " exclude META-INF/*.SF, *.RSA and *.DSA from the jar");
+                return Optional.of("a jar contains the signature files of a bundled library:"
+                        + " exclude META-INF/*.SF, *.RSA and *.DSA from the jar");
             }
         }
         return Optional.empty();

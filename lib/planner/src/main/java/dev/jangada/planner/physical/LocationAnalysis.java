@@ -84,7 +84,8 @@ public final class LocationAnalysis {
     public ElementTypes resultTypes(Node node, Map<Integer, String> producers) {
         Node producer = node;
         while (producer instanceof Node.IterationInput || producer instanceof Node.Loop) {
-            boolean isLaterIteration = producer instanceof Node.IterationInput && producers.containsKey(nodes.number(producer));
+            boolean isLaterIteration =
+                    producer instanceof Node.IterationInput && producers.containsKey(nodes.number(producer));
             producer = sources(producer).get(isLaterIteration ? 1 : 0);
         }
         ElementTypes types = nodes.types(node);

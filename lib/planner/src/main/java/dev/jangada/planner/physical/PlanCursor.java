@@ -165,7 +165,8 @@ public record PlanCursor(
             if (in.read() >= 0) {
                 throw new IllegalArgumentException("the plan cursor has trailing bytes");
             }
-            return new PlanCursor(partitions, inputs, versions, fingerprint, entry, iteration, results, loopOutputs, counts);
+            return new PlanCursor(
+                    partitions, inputs, versions, fingerprint, entry, iteration, results, loopOutputs, counts);
         } catch (IOException e) {
             throw new IllegalArgumentException("the plan cursor is truncated", e);
         }

@@ -167,7 +167,8 @@ public final class StepCompiler {
     }
 
     /** Adds the branches that read or compute a node and then apply the given transforms and function. */
-    private void add(Node node, List<Transform> transforms, Optional<PairFlatMapFunction<Object, Object, Object>> function) {
+    private void add(
+            Node node, List<Transform> transforms, Optional<PairFlatMapFunction<Object, Object, Object>> function) {
         // A build side that was materialized but is too large to broadcast must not be computed again.
         boolean isComputed = plan.preparesBroadcastJoin(node) && producers.containsKey(nodes.number(node));
         if ((!plan.isOrigin(node) && !isComputed) || (node instanceof Node.Read && !plan.isMaterialized(node))) {
@@ -230,7 +231,9 @@ public final class StepCompiler {
      */
     public static int resultKey(NodeTable nodes, Node node, Map<Integer, String> producers) {
         boolean isFirstIteration = node instanceof Node.IterationInput && !producers.containsKey(nodes.number(node));
-        return isFirstIteration ? resultKey(nodes, ((Node.IterationInput) node).start(), producers) : nodes.number(node);
+        return isFirstIteration
+                ? resultKey(nodes, ((Node.IterationInput) node).start(), producers)
+                : nodes.number(node);
     }
 
     /**

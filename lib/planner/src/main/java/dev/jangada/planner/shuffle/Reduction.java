@@ -53,7 +53,12 @@ public sealed interface Reduction {
 
         @Override
         public String id() {
-            return switch (aggregator) { case SUM -> "sum"; case MIN -> "min"; case MAX -> "max"; case COUNT -> "count"; };
+            return switch (aggregator) {
+                case SUM -> "sum";
+                case MIN -> "min";
+                case MAX -> "max";
+                case COUNT -> "count";
+            };
         }
     }
 

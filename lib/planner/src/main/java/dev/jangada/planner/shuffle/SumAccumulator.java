@@ -67,8 +67,7 @@ public final class SumAccumulator {
         try {
             longSums[component] = Math.addExact(longSums[component], number);
         } catch (ArithmeticException e) {
-            throw new JobDefinitionException(
-                    "the sum overflows a long: add smaller numbers, or use another type", e);
+            throw new JobDefinitionException("the sum overflows a long: add smaller numbers, or use another type", e);
         }
     }
 

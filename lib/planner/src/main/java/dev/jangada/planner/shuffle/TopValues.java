@@ -56,8 +56,10 @@ public final class TopValues {
             Ranked least = greatest.peek();
             boolean hasRoom = greatest.size() < limit;
             if (hasRoom
-                    || (least != null && least.compareTo(new Ranked(encoded.bytes(), orderLength, encoded.length())) < 0)) {
-                greatest.add(new Ranked(Arrays.copyOf(encoded.bytes(), encoded.length()), orderLength, encoded.length()));
+                    || (least != null
+                            && least.compareTo(new Ranked(encoded.bytes(), orderLength, encoded.length())) < 0)) {
+                greatest.add(
+                        new Ranked(Arrays.copyOf(encoded.bytes(), encoded.length()), orderLength, encoded.length()));
             }
             if (greatest.size() > limit) {
                 greatest.remove();

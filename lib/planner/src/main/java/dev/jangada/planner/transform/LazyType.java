@@ -47,7 +47,8 @@ public final class LazyType {
             try {
                 return Type.of(values);
             } catch (JobDefinitionException e) {
-                throw new JobDefinitionException(line + " creates records that are grouped or written, but " + e.getMessage(), e);
+                throw new JobDefinitionException(
+                        line + " creates records that are grouped or written, but " + e.getMessage(), e);
             }
         });
     }

@@ -36,7 +36,7 @@ public record Pair(Object key, Object value) {
         if (key == null || value == null) {
             throw new IllegalArgumentException("a function returned null for a " + (key == null ? "key" : "value")
                     + ": use filter or flatMap to drop the record, or use"
-+ " a record with an Optional component");
+                    + " a record with an Optional component");
         }
     }
 }

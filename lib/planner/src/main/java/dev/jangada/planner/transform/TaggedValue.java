@@ -31,9 +31,8 @@ public record TaggedValue(Utf8 tag, Object value) {
         return pair -> {
             Object result = order.map(((Pair) pair).value());
             if (result == null) {
-                throw new IllegalArgumentException(
-                        "the order function returned null: return a sort key,"
-+ " or remove the record with filter first");
+                throw new IllegalArgumentException("the order function returned null: return a sort key,"
+                        + " or remove the record with filter first");
             }
             return Encoding.encode(type, result);
         };

@@ -34,7 +34,10 @@ class GraphFingerprintTest {
                 .union(job.generate(2).flatMap(n -> List.of("n" + n)))
                 .filter(word -> known.get().containsKey(word))
                 .count()
-                .iterate(3, (counts, loop) -> counts.partitionBy((word, partitions) -> 0).reduce(Long::sum))
+                .iterate(
+                        3,
+                        (counts, loop) ->
+                                counts.partitionBy((word, partitions) -> 0).reduce(Long::sum))
                 .values()
                 .top(5, n -> n)
                 .sortedBy(n -> n)
@@ -50,7 +53,8 @@ class GraphFingerprintTest {
     @Test
     void functionsAreNotPartOfTheFingerprint() {
         assertThat(fingerprint(job -> job.readText().filter(line -> true).writeText()))
-                .isEqualTo(fingerprint(job -> job.readText().filter(line -> false).writeText()));
+                .isEqualTo(
+                        fingerprint(job -> job.readText().filter(line -> false).writeText()));
     }
 
     @Test
@@ -68,8 +72,12 @@ class GraphFingerprintTest {
                 job -> job.generate(2).writeText(),
                 job -> job.generate(1).filter(n -> true).writeText(),
                 job -> job.generate(1).map(n -> n).writeText(),
-                job -> job.generate(1).iterate(2, (all, loop) -> all.map(n -> n)).writeText(),
-                job -> job.generate(1).iterate(3, (all, loop) -> all.map(n -> n)).writeText(),
+                job -> job.generate(1)
+                        .iterate(2, (all, loop) -> all.map(n -> n))
+                        .writeText(),
+                job -> job.generate(1)
+                        .iterate(3, (all, loop) -> all.map(n -> n))
+                        .writeText(),
                 job -> load(job, "a").writeText(),
                 job -> load(job, "b").writeText(),
                 job -> load(job, "a").sum().writeText(),
