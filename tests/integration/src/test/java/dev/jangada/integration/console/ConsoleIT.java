@@ -79,7 +79,7 @@ class ConsoleIT {
         browser.sees("#attempts", "map/3/0");
         String selected = browser.script(
                 "getSelection().selectAllChildren(document.querySelector('dd')); return String(getSelection())");
-        assertThat(selected).contains("NightJobs");
+        assertThat(selected).contains("IncidentJobs");
         assertThat(browser.errors()).isEmpty();
 
         cluster.kill(leader);

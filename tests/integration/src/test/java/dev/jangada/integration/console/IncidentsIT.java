@@ -173,7 +173,7 @@ class IncidentsIT {
         JobHandle job = cluster.client().submit(IncidentJobs.prices(cluster, "sum"));
         wakeUp("prices.csv, byte offset 5", "NumberFormatException", "--skip-records");
         browser.click(job.id() + "/map/0/");
-        browser.sees("pre", "reading n/a", "NightJobs.java");
+        browser.sees("pre", "reading n/a", "IncidentJobs.java");
         assertThat(browser.clicks()).isEqualTo(1);
         allAgree("bad-record", 0, "byte offset 5", "JangadaJobFailed", Map.of());
     }
