@@ -21,6 +21,10 @@ import java.util.stream.Collectors;
 /** Checks the health of a cluster through the client API. Thread-safe. */
 public final class HealthProbe {
     private static final Duration CALL_TIMEOUT = Duration.ofMillis(1_500);
+
+    /** Each health check opens a new TLS connection, which can take seconds on a busy machine. */
+    private static final Duration HEALTH_TIMEOUT = Duration.ofSeconds(6);
+
     private static final long POLL_MILLIS = 250;
     private static final Set<String> ACTIVE_ROLES = Set.of("LEADER", "FOLLOWER");
 
@@ -41,9 +45,8 @@ public final class HealthProbe {
         this.workers = List.copyOf(workers);
     }
 
-    /** Opens a client with a short timeout. */
     private Jangada connect() {
-        return Jangada.connect(MasterAddresses.parse(addresses), CALL_TIMEOUT, CALL_TIMEOUT);
+        return Jangada.connect(MasterAddresses.parse(addresses), HEALTH_TIMEOUT, HEALTH_TIMEOUT);
     }
 
     /**

@@ -328,7 +328,7 @@ class EverydayJobsIT {
                 .token("every night");
         try (Jangada jangada = Jangada.connect(masters)) {
             assertThat(jangada.submit(job).id()).isEqualTo(jangada.submit(job).id());
-            jar(ClosesStreams.class, Map.of("built", "anew"));
+            jar(ClosesStreams.class, Map.of("built", "again"));
             assertThatThrownBy(() -> jangada.submit(job))
                     .isInstanceOf(RefusedException.class)
                     .hasMessageContaining("use a new token, or submit exactly the same job again: a rebuilt jar");

@@ -58,7 +58,7 @@ class HdfsFaultsIT extends StorageFaults {
             release(moment);
             server = server.startAgain();
         }
-        job.await(PATIENCE);
+        job.await(TIMEOUT);
         assertOutput("sort", "restarted");
     }
 

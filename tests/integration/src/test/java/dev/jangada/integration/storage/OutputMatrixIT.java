@@ -170,7 +170,7 @@ class OutputMatrixIT {
             servers = ServerGroup.founded(directory, 1, 0);
             if (loss == Loss.RECOVERED) {
                 servers.kill("m1");
-                servers.copyHome("m1", directory.resolve("m1-anew"));
+                servers.copyHome("m1", directory.resolve("m1-recovered"));
                 servers.start("m1");
                 servers.leader();
             }
@@ -191,16 +191,16 @@ class OutputMatrixIT {
             jangada.close();
             servers.kill("w1");
             servers.kill("m1");
-            Path anew = directory.resolve("m1-anew");
-            servers.home("m1", anew);
+            Path recovered = directory.resolve("m1-recovered");
+            servers.home("m1", recovered);
             if (loss == Loss.RECOVERED) {
                 TestTerminal console = new TestTerminal();
-                assertThat(console.run("masters", "recover", "--directory", anew.toString(), "--accept-data-loss"))
+                assertThat(console.run("masters", "recover", "--directory", recovered.toString(), "--accept-data-loss"))
                         .as(console.err())
                         .isZero();
                 servers.start("m1");
             } else {
-                servers.home("w1", directory.resolve("w1-anew"));
+                servers.home("w1", directory.resolve("w1-recovered"));
                 servers.start("m1", "--bootstrap");
             }
             servers.leader();

@@ -57,7 +57,7 @@ class S3FaultsIT extends StorageFaults {
     }
 
     @AfterEach
-    void mend() {
+    void healNetwork() {
         GATEWAY.follow(S3Gateway.Rule.PASS);
     }
 
@@ -68,7 +68,7 @@ class S3FaultsIT extends StorageFaults {
 
     @Test
     void throttlingAndLostAnswersAreWaitedOutAndExplained() throws IOException {
-        submit("sort", "slow").await(PATIENCE);
+        submit("sort", "slow").await(TIMEOUT);
         GATEWAY.follow((request, server) -> S3Gateway.error(request, 503, "SlowDown", ""));
         JobHandle job = submit("wordcount", "slow");
         CLUSTER.awaitThat(
@@ -79,7 +79,7 @@ class S3FaultsIT extends StorageFaults {
             byte[] answer = server.call();
             return lost.add(request) ? new byte[0] : answer;
         });
-        job.await(PATIENCE);
+        job.await(TIMEOUT);
         assertOutput("wordcount", "slow");
         assertThat(job.explain().findings())
                 .singleElement()

@@ -41,7 +41,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 @Timeout(400)
 abstract class StorageFaults {
 
-    static final Duration PATIENCE = Duration.ofMinutes(3);
+    static final Duration TIMEOUT = Duration.ofMinutes(3);
     private static final int PARTS = 2;
     private static final int MAX_STEPS = 20;
 
@@ -69,7 +69,7 @@ abstract class StorageFaults {
     void jobRunsEmbeddedAndOnTheCluster(String program) throws Exception {
         commands().succeed("run", program, path("in"), "--output", path(program + "-embedded"));
         assertOutput(program, program + "-embedded");
-        submit(program, program).await(PATIENCE);
+        submit(program, program).await(TIMEOUT);
         assertOutput(program, program);
     }
 
@@ -85,14 +85,14 @@ abstract class StorageFaults {
         new Thread(watcher).start();
         List<String> old;
         try {
-            submit("sort", "led").await(PATIENCE);
+            submit("sort", "led").await(TIMEOUT);
             old = list("led");
             List<Hook> steps =
                     IntStream.rangeClosed(1, MAX_STEPS).mapToObj(this::step).toList();
             steps.forEach(this::hook);
             JobHandle job = submit("wordcount", "led");
             assertThat(killLeaders(job, steps)).isBetween(11, MAX_STEPS - 1);
-            job.await(PATIENCE);
+            job.await(TIMEOUT);
         } finally {
             isOver.set(true);
         }
@@ -129,7 +129,7 @@ abstract class StorageFaults {
 
     @Test
     void publisherThatWakesUpAfterALaterJobChangesNothing() throws Exception {
-        submit("sort", "late").await(PATIENCE);
+        submit("sort", "late").await(TIMEOUT);
         Hook step = step(1);
         hook(step);
         JobHandle job = submit("sort", "late");
@@ -138,8 +138,8 @@ abstract class StorageFaults {
         cluster().hook(late, end);
         cluster().pause(late);
         release(step);
-        job.await(PATIENCE);
-        submit("wordcount", "late").await(PATIENCE);
+        job.await(TIMEOUT);
+        submit("wordcount", "late").await(TIMEOUT);
         cluster().resume(late);
         cluster().awaitReached(late, end);
         assertOutput("wordcount", "late");
@@ -186,7 +186,7 @@ abstract class StorageFaults {
                             .arg("delay", "0"));
             cluster().restart(awaitHeld(fetched));
             release(fetched);
-            job.await(PATIENCE);
+            job.await(TIMEOUT);
             assertThat(lines("crawl/pages")).hasSize(3);
             assertThat(requests).containsExactly("/robots.txt", "/", "/a", "/b");
         } finally {

@@ -38,7 +38,7 @@ public record OperatorSession(JangadaCluster cluster) {
             HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
 
     public static ConditionFactory soon() {
-        return await().atMost(Duration.ofSeconds(Long.getLong("patience", 90)))
+        return await().atMost(Duration.ofSeconds(Long.getLong("timeout.seconds", 90)))
                 .pollInterval(Duration.ofMillis(250))
                 .pollDelay(Duration.ZERO)
                 .pollInSameThread();
