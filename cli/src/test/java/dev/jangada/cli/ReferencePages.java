@@ -167,9 +167,9 @@ final class ReferencePages {
         return Stream.of(cells).collect(Collectors.joining(" | ", "| ", " |\n"));
     }
 
-    /** Formats code for a table cell. Alternatives get separate spans, because renderers disagree about pipes. */
+    /** Formats code for a table cell. Replaces pipes, because Markdown renderers escape them differently. */
     private static String code(String text) {
-        return text.isEmpty() ? "" : "`" + text.replace("|", text.startsWith("-") ? " or " : "` / `") + "`";
+        return text.isEmpty() ? "" : "`" + text.replace("|", " or ") + "`";
     }
 
     /** Converts help text to Markdown, with flags, variables and quoted commands as code. */
