@@ -11,8 +11,15 @@ import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The arguments of a job, names with values. Getters give clear errors, and remember what was asked for, so that an
- * argument that the job does not know can be reported. Used by one thread.
+ * The named arguments of a job, given with {@code --arg name=value} or {@code Job.arg}.
+ *
+ * <pre>{@code
+ * String pattern = job.arguments().required("pattern", "REGEX");
+ * int limit = job.arguments().intValue("limit", 10);
+ * }</pre>
+ *
+ * <p>Read all arguments in {@link JobDefinition#define}, not in functions. A job is rejected if it is given an argument
+ * that {@code define} does not read, so a misspelled name does not go unnoticed. This class is not thread-safe.
  */
 public final class Arguments {
 
@@ -23,27 +30,52 @@ public final class Arguments {
         this.values = values;
     }
 
-    /** No arguments. */
+    /**
+     * Creates an empty set of arguments.
+     *
+     * @return a new instance
+     */
     public static Arguments none() {
         return new Arguments(new TreeMap<>());
     }
 
-    /** Arguments by name. */
+    /**
+     * Creates arguments from a map.
+     *
+     * @param values the value of each argument, by name; the map is copied
+     * @return a new instance
+     */
     public static Arguments of(Map<String, String> values) {
         return new Arguments(new TreeMap<>(values));
     }
 
-    /** All arguments, sorted by name. */
+    /**
+     * Returns all arguments. This does not count as reading them.
+     *
+     * @return an unmodifiable map, sorted by name
+     */
     public SortedMap<String, String> asMap() {
         return Collections.unmodifiableSortedMap(values);
     }
 
-    /** Whether an argument was given. */
+    /**
+     * Tests whether an argument was given. This counts as reading the argument.
+     *
+     * @param name the name of the argument
+     * @return true if the argument was given
+     */
     public boolean contains(String name) {
         return find(name) != null;
     }
 
-    /** A required text; the message when it is missing shows an example, such as {@code REGEX}. */
+    /**
+     * Returns a required string argument.
+     *
+     * @param name the name of the argument
+     * @param example a placeholder for the value, such as {@code REGEX}, which the error message shows
+     * @return the value
+     * @throws JobDefinitionException if the argument is missing
+     */
     public String required(String name, String example) {
         String value = find(name);
         if (value == null) {
@@ -52,43 +84,96 @@ public final class Arguments {
         return value;
     }
 
-    /** A required text. */
+    /**
+     * Returns a required string argument.
+     *
+     * @param name the name of the argument
+     * @return the value
+     * @throws JobDefinitionException if the argument is missing
+     */
     public String string(String name) {
         return required(name, "TEXT");
     }
 
-    /** A text with a default. */
+    /**
+     * Returns an optional string argument.
+     *
+     * @param name the name of the argument
+     * @param defaultValue the result if the argument is missing
+     * @return the value or the default
+     */
     public String string(String name, String defaultValue) {
         String value = find(name);
         return value == null ? defaultValue : value;
     }
 
-    /** A required whole number. */
+    /**
+     * Returns a required {@code int} argument.
+     *
+     * @param name the name of the argument
+     * @return the value
+     * @throws JobDefinitionException if the argument is missing or is not an {@code int}
+     */
     public int intValue(String name) {
         return (int) parse(name, required(name, "NUMBER"), Integer.MIN_VALUE, Integer.MAX_VALUE);
     }
 
-    /** A whole number with a default. */
+    /**
+     * Returns an optional {@code int} argument.
+     *
+     * @param name the name of the argument
+     * @param defaultValue the result if the argument is missing
+     * @return the value or the default
+     * @throws JobDefinitionException if the argument is not an {@code int}
+     */
     public int intValue(String name, int defaultValue) {
         return contains(name) ? intValue(name) : defaultValue;
     }
 
-    /** A whole number with a default, within bounds. */
+    /**
+     * Returns an optional {@code int} argument within a range.
+     *
+     * @param name the name of the argument
+     * @param defaultValue the result if the argument is missing; it is not checked against the range
+     * @param min the smallest allowed value
+     * @param max the largest allowed value
+     * @return the value or the default
+     * @throws JobDefinitionException if the argument is not an integer in the range
+     */
     public int intValue(String name, int defaultValue, int min, int max) {
         return contains(name) ? (int) parse(name, required(name, "NUMBER"), min, max) : defaultValue;
     }
 
-    /** A required whole number of 64 bits. */
+    /**
+     * Returns a required {@code long} argument.
+     *
+     * @param name the name of the argument
+     * @return the value
+     * @throws JobDefinitionException if the argument is missing or is not a {@code long}
+     */
     public long longValue(String name) {
         return parse(name, required(name, "NUMBER"), Long.MIN_VALUE, Long.MAX_VALUE);
     }
 
-    /** A whole number of 64 bits with a default. */
+    /**
+     * Returns an optional {@code long} argument.
+     *
+     * @param name the name of the argument
+     * @param defaultValue the result if the argument is missing
+     * @return the value or the default
+     * @throws JobDefinitionException if the argument is not a {@code long}
+     */
     public long longValue(String name, long defaultValue) {
         return contains(name) ? longValue(name) : defaultValue;
     }
 
-    /** A required number. */
+    /**
+     * Returns a required {@code double} argument.
+     *
+     * @param name the name of the argument
+     * @return the value
+     * @throws JobDefinitionException if the argument is missing or is not a number
+     */
     public double doubleValue(String name) {
         String value = required(name, "NUMBER");
         try {
@@ -98,12 +183,27 @@ public final class Arguments {
         }
     }
 
-    /** A number with a default. */
+    /**
+     * Returns an optional {@code double} argument.
+     *
+     * @param name the name of the argument
+     * @param defaultValue the result if the argument is missing
+     * @return the value or the default
+     * @throws JobDefinitionException if the argument is not a number
+     */
     public double doubleValue(String name, double defaultValue) {
         return contains(name) ? doubleValue(name) : defaultValue;
     }
 
-    /** A finite number with a default, and not below some other. */
+    /**
+     * Returns an optional, finite {@code double} argument with a lower bound.
+     *
+     * @param name the name of the argument
+     * @param defaultValue the result if the argument is missing; it must satisfy the bound
+     * @param min the smallest allowed value
+     * @return the value or the default
+     * @throws JobDefinitionException if the argument is not a finite number of at least {@code min}
+     */
     public double doubleValue(String name, double defaultValue, double min) {
         double value = doubleValue(name, defaultValue);
         if (!(value >= min && value < Double.POSITIVE_INFINITY)) {
@@ -112,7 +212,13 @@ public final class Arguments {
         return value;
     }
 
-    /** A switch, {@code true} or {@code false}; off when not given. */
+    /**
+     * Returns an optional boolean argument.
+     *
+     * @param name the name of the argument
+     * @return the value, or false if the argument is missing
+     * @throws JobDefinitionException if the argument is neither {@code true} nor {@code false}
+     */
     public boolean flag(String name) {
         String value = string(name, "false");
         if (!value.equals("true") && !value.equals("false")) {
@@ -121,12 +227,15 @@ public final class Arguments {
         return value.equals("true");
     }
 
-    /** The names that were asked for, given or not. */
+    /**
+     * Returns the sorted names that the job has read, whether or not they were given. Called through
+     * {@code EngineAccess}.
+     */
     public Set<String> known() {
         return Collections.unmodifiableSortedSet(known);
     }
 
-    /** The arguments that were given but never asked for, sorted. */
+    /** Returns the sorted names that were given but never read. Called through {@code EngineAccess}. */
     public Set<String> unknown() {
         SortedSet<String> unknown = new TreeSet<>(values.keySet());
         unknown.removeAll(known);

@@ -3,9 +3,9 @@ package dev.jangada.api;
 import dev.jangada.api.text.Utf8;
 
 /**
- * A whole input file.
+ * The name and content of an input file; see {@link JobBuilder#readDocuments}.
  *
- * @param name the name as the user knows it
- * @param content its bytes, valid until the next record
+ * @param name the name of the file, based on the input path as the user gave it
+ * @param content the bytes of the file, as a view that is valid only while this document is processed
  */
 public record Document(String name, Utf8 content) {}

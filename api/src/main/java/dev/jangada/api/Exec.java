@@ -15,8 +15,9 @@ import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Describes a job by the parameters that courses give it, {@code exec({keys, map, reduce, compact, out, memory, rounds})}, over the objects
- * of a named data set. It adds nothing to {@link KeyedDataSet}. Used by one thread.
+ * Defines a job in the style that many distributed systems courses use: {@code exec({keys, map, reduce, compact, out,
+ * memory, rounds})}. The job runs over the entries of a named data set. This class is a thin layer over
+ * {@link KeyedDataSet}, and it is not thread-safe.
  *
  * <pre>{@code
  * Exec.on("dlib")
@@ -30,10 +31,10 @@ import org.jspecify.annotations.Nullable;
  *         .define(job);
  * }</pre>
  *
- * @param <K> the keys of the objects
- * @param <V> their values
- * @param <K2> the keys that the map function emits, and those of the result
- * @param <V2> the values that it emits
+ * @param <K> the key type of the input
+ * @param <V> the value type of the input
+ * @param <K2> the key type of the emitted pairs and of the result
+ * @param <V2> the value type of the emitted pairs
  */
 public final class Exec<K, V, K2, V2> {
     private final Input<K, V> input;
@@ -46,14 +47,33 @@ public final class Exec<K, V, K2, V2> {
     private boolean memory;
     private int rounds = 1;
 
-    /** Maps one object to any number of pairs. */
+    /**
+     * Transforms one entry of a data set into any number of pairs.
+     *
+     * @param <K> the input key type
+     * @param <V> the input value type
+     * @param <K2> the output key type
+     * @param <V2> the output value type
+     */
     @FunctionalInterface
     public interface EntryFunction<K, V, K2, V2> {
-        /** Called once for each object. */
+        /**
+         * Emits the pairs for one entry.
+         *
+         * @param key the key of the entry
+         * @param value the value of the entry
+         * @param out receives the pairs
+         * @throws Exception to fail the attempt
+         */
         void map(K key, V value, Emitter<K2, V2> out) throws Exception;
     }
 
-    /** Selects the objects that the map function gets. */
+    /**
+     * The input of an {@link Exec} job: a named data set, or some of its keys.
+     *
+     * @param <K> the key type
+     * @param <V> the value type
+     */
     public static final class Input<K, V> {
         private final String name;
         private final Class<K> keyClass;
@@ -66,13 +86,27 @@ public final class Exec<K, V, K2, V2> {
             this.valueClass = valueClass;
         }
 
-        /** Only the objects with these keys, instead of all. The job fails and names those that the data set lacks. */
+        /**
+         * Restricts the input to some keys. If any of them are missing from the data set, the job fails and names them.
+         *
+         * @param selected the keys to read
+         * @return this input
+         */
         public Input<K, V> keys(Collection<? extends K> wanted) {
             keys = List.copyOf(wanted);
             return this;
         }
 
-        /** The map function, and the classes of the keys and values that it emits. */
+        /**
+         * Sets the map function.
+         *
+         * @param <K2> the type of the emitted keys
+         * @param <V2> the type of the emitted values
+         * @param emittedKey the class of the emitted keys
+         * @param emittedValue the class of the emitted values
+         * @param function emits the pairs for one entry
+         * @return the job, to which you can add the other parameters
+         */
         public <K2, V2> Exec<K, V, K2, V2> map(
                 Class<K2> emittedKey, Class<V2> emittedValue, EntryFunction<K, V, K2, V2> function) {
             return new Exec<>(this, emittedKey, emittedValue, function);
@@ -83,7 +117,7 @@ public final class Exec<K, V, K2, V2> {
         }
     }
 
-    @SuppressWarnings("unchecked") // entries are neither grouped nor written, so they need no type
+    @SuppressWarnings("unchecked") // The entries are never shuffled or written, so they need no type.
     private Exec(Input<K, V> input, Class<K2> keyClass, Class<V2> valueClass, EntryFunction<K, V, K2, V2> function) {
         this.input = input;
         this.keyClass = keyClass;
@@ -95,58 +129,98 @@ public final class Exec<K, V, K2, V2> {
                         (object, out) -> function.map(object.getKey(), object.getValue(), out));
     }
 
-    /** Begins a job over a data set of texts, such as {@code jangada data put} makes. */
+    /**
+     * Starts a job over a data set with string keys and values, such as one written by {@code jangada data put}.
+     *
+     * @param dataSet the name of the data set
+     * @return the input, on which you call {@code map}
+     */
     public static Input<String, String> on(String dataSet) {
         return on(dataSet, String.class, String.class);
     }
 
-    /** Begins a job over a data set with keys and values of these classes. */
+    /**
+     * Starts a job over a data set with the given key and value classes.
+     *
+     * @param <K> the key type
+     * @param <V> the value type
+     * @param dataSet the name of the data set
+     * @param keyClass the class of the keys
+     * @param valueClass the class of the values
+     * @return the input, on which you call {@code map}
+     */
     public static <K, V> Input<K, V> on(String dataSet, Class<K> keyClass, Class<V> valueClass) {
         return new Input<>(dataSet, keyClass, valueClass);
     }
 
-    /** Makes one value of some that a key has, before they travel. It may run never, once or often, as any combiner. */
+    /**
+     * Sets a combiner, which merges some values of a key before the shuffle. It may run any number of times, including
+     * zero. A job with a combiner also needs a {@link #reduce} function.
+     *
+     * @param function computes one value from a key and some of its values
+     * @return this job
+     */
     public Exec<K, V, K2, V2> compact(BiMapFunction<? super K2, List<V2>, ? extends V2> function) {
         compacting = pairs -> pairs.combine((key, values, out) -> out.emit(function.map(key, list(values))));
         return this;
     }
 
     /**
-     * Makes the result of a key of all its values, which are held in memory; without it, the result is what was emitted.
+     * Sets the reduce function. Without one, the result consists of the emitted pairs.
      *
-     * @param type left out, as in {@link DataSet}
+     * @param <R> the result type
+     * @param function computes the result from a key and all its values, which are held in memory
+     * @param type omit this parameter; see {@link DataSet}
+     * @return this job
      */
-    @SuppressWarnings("unchecked") // an array of R..., which only tells its class
+    @SuppressWarnings("unchecked") // The generic varargs array is never written to.
     public <R> Exec<K, V, K2, V2> reduce(BiMapFunction<? super K2, List<V2>, ? extends R> function, R... type) {
         resultClass = type.getClass().getComponentType();
         reducing = pairs -> pairs.<R>mapGroups((key, values) -> function.map(key, list(values)), type);
         return this;
     }
 
-    /** Saves the result as a data set; without it, the result is lines of key and value in the job's output. */
+    /**
+     * Saves the result as a named data set. By default, the result is written as text to the job's output.
+     *
+     * @param dataSet the name of the data set
+     * @return this job
+     */
     public Exec<K, V, K2, V2> out(String dataSet) {
         ending = result -> result.save(dataSet);
         return this;
     }
 
-    /** Whether to keep what lies between tasks {@link JobBuilder#inMemory in memory}. */
+    /**
+     * Sets whether workers keep intermediate data in memory; see {@link JobBuilder#inMemory}.
+     *
+     * @param inMemory true to keep it in memory
+     * @return this job
+     */
     public Exec<K, V, K2, V2> memory(boolean inMemory) {
         memory = inMemory;
         return this;
     }
 
-    /** Maps and reduces so many times: the result of a round is the objects of the next one, and must be of their classes. */
+    /**
+     * Repeats the map and reduce functions. The result of each round is the input of the next, so it must have the same
+     * key and value classes as the input.
+     *
+     * @param times the number of rounds, at least 1
+     * @return this job
+     */
     public Exec<K, V, K2, V2> rounds(int times) {
         rounds = times;
         return this;
     }
 
     /**
-     * Makes it the job's definition.
+     * Adds this job to a job definition.
      *
-     * @throws JobDefinitionException when the parameters don't fit together
+     * @param job the builder that was passed to {@link JobDefinition#define}
+     * @throws JobDefinitionException if the parameters are inconsistent
      */
-    @SuppressWarnings("unchecked") // the classes are compared
+    @SuppressWarnings("unchecked") // The classes are checked first.
     public void define(JobBuilder job) {
         if (memory) {
             job.inMemory();

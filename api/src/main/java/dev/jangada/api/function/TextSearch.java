@@ -7,23 +7,21 @@ import java.nio.ByteOrder;
 import java.util.Arrays;
 
 /**
- * Looks for a text in others: made once, used often, by any number of threads. As the first filter of lines,
- * {@code job.readText().filter(TextSearch.of("needle"))}, it lets the engine search whole blocks of the input and look at no
- * line that lacks the text.
+ * Searches for a byte sequence. Thread-safe.
  *
- * <p>Two bytes of the text that are rare in others are compared at eight places at a time (SWAR, after Warren, Hacker's
- * Delight, 6-1); only where both fit is the whole text compared.
+ * <p>The search compares the two rarest bytes of the sequence at eight positions at a time (SWAR; see Warren, Hacker's
+ * Delight, 6-1). It compares the whole sequence only where both bytes match.
  */
 public final class TextSearch implements FilterFunction<Utf8> {
 
     private static final VarHandle LONG = MethodHandles.byteArrayViewVarHandle(long[].class, ByteOrder.LITTLE_ENDIAN);
     private static final long EACH = 0x0101010101010101L;
     private static final long HIGH = 0x8080808080808080L;
-    /** The most frequent first; what is not here is rarer than all of it. Letters by Norvig's count of English, 2012. */
+    /** Bytes in descending order of their frequency in English (Norvig, 2012). All other bytes count as rarer. */
     private static final String FREQUENT = " etaoinsrhldcumfpgwybvkxjqz";
 
     private final byte[] wanted;
-    /** Where the two rare bytes are in the text; the same place twice if it has one byte. */
+    /** The indexes of the two rarest bytes. They are equal if the sequence has only one byte. */
     private final int rare;
 
     private final int second;
@@ -68,7 +66,7 @@ public final class TextSearch implements FilterFunction<Utf8> {
         return find(text.bytes(), text.offset(), text.offset() + text.length()) >= 0;
     }
 
-    /** Whether the text looked for contains a byte. */
+    /** Returns whether the sequence contains a byte. */
     public boolean has(byte value) {
         for (byte each : wanted) {
             if (each == value) {
@@ -78,12 +76,12 @@ public final class TextSearch implements FilterFunction<Utf8> {
         return false;
     }
 
-    /** How many bytes the text looked for has. */
+    /** Returns the length of the sequence in bytes. */
     public int length() {
         return wanted.length;
     }
 
-    /** Where the text first begins in {@code bytes[from..to)}, or -1. */
+    /** Returns the index of the first occurrence in {@code bytes[from..to)}, or -1. */
     public int find(byte[] bytes, int from, int to) {
         if (wanted.length == 0) {
             return from;
@@ -109,7 +107,10 @@ public final class TextSearch implements FilterFunction<Utf8> {
         return -1;
     }
 
-    /** Passes over eights of places at which the text does not begin. A loop of its own, whose turns HotSpot can count. */
+    /**
+     * Skips blocks of eight positions without a candidate. This is a separate method so that HotSpot sees a counted
+     * loop.
+     */
     private int skip(byte[] bytes, int from, int end) {
         int at = from;
         while (at < end && candidates(bytes, at) == 0) {
@@ -118,7 +119,9 @@ public final class TextSearch implements FilterFunction<Utf8> {
         return at;
     }
 
-    /** The lowest bit that is set is in the byte of the first of eight places at which both rare bytes fit. */
+    /**
+     * Tests eight positions. The lowest set bit is in the byte of the first position at which both rare bytes match.
+     */
     private long candidates(byte[] bytes, int at) {
         long first = (long) LONG.get(bytes, at + rare) ^ rareEight;
         long word = first | ((long) LONG.get(bytes, at + second) ^ secondEight);

@@ -4,24 +4,24 @@ import dev.jangada.api.error.JobDefinitionException;
 import dev.jangada.api.internal.text.PrintableText;
 import java.util.regex.Pattern;
 
-/** Checks the names of data sets, which become those of directories in any storage. */
+/** Validates the names of data sets. A name becomes a directory name, so it must be valid in every kind of storage. */
 public final class DataSetNames {
-    /** What stands before a name where an input or an output is expected. */
+    /** The prefix that marks an input or output path as the name of a data set. */
     public static final String PREFIX = "data:";
 
     private static final Pattern NAME = Pattern.compile("[A-Za-z0-9][A-Za-z0-9._-]{0,99}");
 
     private DataSetNames() {}
 
-    /** Whether a data set can have this name. */
+    /** Returns whether a name is valid. */
     public static boolean isName(String name) {
         return NAME.matcher(name).matches();
     }
 
     /**
-     * Returns the name.
+     * Validates a name and returns it.
      *
-     * @throws JobDefinitionException when it can't be one
+     * @throws JobDefinitionException if the name is invalid
      */
     public static String check(String name) {
         if (!isName(name)) {

@@ -7,21 +7,21 @@ import dev.jangada.api.text.Utf8;
 import dev.jangada.api.type.Type;
 import java.util.function.Function;
 
-/** Encodes and decodes single values, where they come from a named data set or go there. */
+/** Encodes, decodes and quotes single values, such as the keys and values of a named data set. */
 public final class Encoding {
-    /** What stands for bytes that are not UTF-8. */
+    /** The character that the JDK substitutes for invalid UTF-8. */
     private static final char REPLACEMENT = '\ufffd';
 
     private Encoding() {}
 
-    /** The bytes of a value, which last. */
+    /** Returns the encoding of a value in a new buffer. */
     public static <T> Utf8 encode(Type<T> type, T value) {
         ByteSink bytes = new ByteSink(32);
         type.encode(value, bytes);
         return Utf8.wrap(bytes.bytes(), 0, bytes.length());
     }
 
-    /** Returns an encoded value as messages quote it. */
+    /** Renders and quotes an encoded value for an error message. */
     public static String quote(Type<?> type, Utf8 encoded) {
         ByteSink text = new ByteSink(32);
         type.render(encoded.bytes(), encoded.offset(), encoded.length(), text);
@@ -29,8 +29,9 @@ public final class Encoding {
     }
 
     /**
-     * Decodes values for one thread. Text may have been saved as any bytes, and texts that differ in what is not UTF-8 would become one
-     * {@code String}: for those the function throws {@link JobDefinitionException}.
+     * Returns a decoder for use by one thread. Stored text can contain any bytes, and different invalid sequences would
+     * decode to the same {@code String}. The decoder therefore throws {@link JobDefinitionException} if a string is not
+     * valid UTF-8.
      */
     public static <T> Function<Utf8, T> decoder(Type<T> type) {
         Type.Decoder<T> decoder = type.decoder();

@@ -1,17 +1,17 @@
 package dev.jangada.api.internal;
 
 /**
- * The name of a job, such as {@code job-17}: groups of lower-case letters and digits, joined by hyphens, beginning with a
- * letter, at most 64 characters. So it is safe in paths and addresses.
+ * The id of a job, such as {@code job-17}. It consists of groups of lower-case letters and digits that are separated by
+ * hyphens. It starts with a letter and has at most 64 characters, so it is safe in paths and URLs.
  */
 public record JobId(String value) {
 
     private static final int MAX_LENGTH = 64;
 
     /**
-     * Checks the form.
+     * Validates the id.
      *
-     * @throws IllegalArgumentException when it is not that of a job id
+     * @throws IllegalArgumentException if the id is malformed
      */
     public JobId {
         if (!isWellFormed(value)) {
@@ -19,7 +19,7 @@ public record JobId(String value) {
         }
     }
 
-    /** By hand, since it is done for each id in each message. */
+    /** Avoids a regular expression, because this runs for every id in every message. */
     private static boolean isWellFormed(String value) {
         if (value.isEmpty() || value.length() > MAX_LENGTH || !isLetter(value.charAt(0))) {
             return false;
@@ -44,9 +44,8 @@ public record JobId(String value) {
         return c >= '0' && c <= '9';
     }
 
-    // equals and hashCode are written out, here and in other ids, for they are called all the time, and those that a
-    // record gets from the compiler go through method handles, which take long until they are compiled for the last
-    // time.
+    // Ids define equals and hashCode explicitly because these methods are hot. The generated methods of a record use
+    // method handles, which are slow until the JIT compiler has fully optimized them.
     @Override
     public boolean equals(Object other) {
         return other instanceof JobId job && value.equals(job.value);

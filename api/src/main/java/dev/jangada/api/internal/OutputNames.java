@@ -7,20 +7,23 @@ import java.nio.charset.StandardCharsets;
 import java.util.Optional;
 import java.util.regex.Pattern;
 
-/** Judges the names that a job gives to its outputs. They may be data, and each becomes that of a directory. */
+/** Validates the names of a job's named outputs. A name may come from the data, and it becomes a directory name. */
 public final class OutputNames {
 
-    /** The longest name of a file on the usual file systems, in bytes. */
+    /** The maximum length of a file name on common file systems. */
     private static final int MAX_NAME_BYTES = 255;
 
     private static final Pattern PART = Pattern.compile("part-[mr]-[0-9]+.*", Pattern.DOTALL);
 
-    /** In S3 the job's tag may follow; any other ending, such as {@code .gz}, is somebody else's. */
+    /**
+     * A part's name as the job wrote it. In S3 it may end with the job's tag. Any other suffix, such as {@code .gz},
+     * was added later.
+     */
     private static final Pattern UNMODIFIED_PART = Pattern.compile("part-[mr]-[0-9]+(\\..+-job-[0-9]+)?");
 
     private OutputNames() {}
 
-    /** Why there can't be an output of a name, as the end of a sentence; empty if there can. */
+    /** Returns the reason why a name is invalid, as a clause, or empty if the name is valid. */
     public static Optional<String> problem(String name) {
         if (name.isEmpty()) {
             return Optional.of("it is empty");
@@ -45,14 +48,14 @@ public final class OutputNames {
         }
     }
 
-    /** Whether the file at a path is named as jobs name their parts: then it holds what a job wrote, with no mark and not packed. */
+    /** Returns whether a file is named like an output part. Such a file is uncompressed and has no byte order mark. */
     public static boolean isPart(String path) {
         return UNMODIFIED_PART
                 .matcher(path.substring(path.lastIndexOf('/') + 1))
                 .matches();
     }
 
-    /** The sentence with which a job fails that gives a name which can't be one; empty if it can. */
+    /** Returns the error message for an invalid name, or empty if the name is valid. */
     public static Optional<String> errorMessage(String name) {
         return problem(name)
                 .map(why -> "the job names an output " + PrintableText.quoted(name) + ", which can't be, since " + why

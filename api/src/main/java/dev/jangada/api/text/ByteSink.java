@@ -6,37 +6,58 @@ import java.nio.ByteOrder;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 
-/** A growing array of bytes that types encode and render into. Reused by clearing it. Not thread-safe. */
+/**
+ * A growable byte buffer, into which a {@code Type} encodes and renders values. Call {@link #clear} to reuse it. A
+ * write that would make the buffer larger than 2 GiB throws {@link IllegalArgumentException}. This class is not
+ * thread-safe.
+ */
 public final class ByteSink {
 
     private static final VarHandle LONG = MethodHandles.byteArrayViewVarHandle(long[].class, ByteOrder.BIG_ENDIAN);
-    /** The most that a Java array holds on every JVM. */
+    /** The largest array length that every JVM supports. */
     private static final int MAX_LENGTH = Integer.MAX_VALUE - 8;
 
     private byte[] bytes;
     private int length;
 
-    /** Makes an empty sink with room for some bytes. */
+    /**
+     * Creates an empty buffer.
+     *
+     * @param capacity the initial capacity in bytes
+     */
     public ByteSink(int capacity) {
         this.bytes = new byte[Math.max(capacity, 16)];
     }
 
-    /** The array written so far, of which the first {@link #length()} bytes count; valid until the next write. */
+    /**
+     * Returns the underlying array without copying it. The next write may replace the array.
+     *
+     * @return an array whose first {@link #length()} bytes are the content
+     */
     public byte[] bytes() {
         return bytes;
     }
 
-    /** How many bytes were written. */
+    /**
+     * Returns the length of the content.
+     *
+     * @return the number of bytes
+     */
     public int length() {
         return length;
     }
 
-    /** Forgets what was written. */
+    /** Discards the content and keeps the capacity. */
     public void clear() {
         length = 0;
     }
 
-    /** Forgets what was written after a length reached earlier. */
+    /**
+     * Discards the content after a given length.
+     *
+     * @param newLength the number of bytes to keep
+     * @throws IllegalArgumentException if {@code newLength} is negative or greater than {@link #length()}
+     */
     public void truncate(int newLength) {
         if (newLength < 0 || newLength > length) {
             throw new IllegalArgumentException("cannot truncate " + length + " bytes to " + newLength);
@@ -44,27 +65,46 @@ public final class ByteSink {
         length = newLength;
     }
 
-    /** Writes one byte. */
+    /**
+     * Appends one byte.
+     *
+     * @param b the byte
+     */
     public void write(byte b) {
         reserve(1);
         bytes[length++] = b;
     }
 
-    /** Writes a range of an array. */
+    /**
+     * Appends a range of an array.
+     *
+     * @param source the array
+     * @param offset the index of the first byte
+     * @param count the number of bytes
+     */
     public void write(byte[] source, int offset, int count) {
         reserve(count);
         System.arraycopy(source, offset, bytes, length, count);
         length += count;
     }
 
-    /** Writes 8 bytes, the highest first. */
+    /**
+     * Appends a number as 8 big-endian bytes. Negative numbers sort after positive numbers in this form; use
+     * {@code Type.LONG} for an order-preserving encoding.
+     *
+     * @param value the number
+     */
     public void writeLong(long value) {
         reserve(Long.BYTES);
         LONG.set(bytes, length, value);
         length += Long.BYTES;
     }
 
-    /** Writes a number in decimal. */
+    /**
+     * Appends a number as decimal text.
+     *
+     * @param value the number
+     */
     public void writeDecimal(long value) {
         if (value == Long.MIN_VALUE) {
             writeAscii(Long.toString(value));
@@ -87,7 +127,11 @@ public final class ByteSink {
         length += total;
     }
 
-    /** Writes a string of ASCII characters. */
+    /**
+     * Appends a string with one byte for each character.
+     *
+     * @param text a string of ASCII characters, which is not checked
+     */
     public void writeAscii(String text) {
         reserve(text.length());
         for (int i = 0; i < text.length(); i++) {
@@ -96,9 +140,10 @@ public final class ByteSink {
     }
 
     /**
-     * Writes the UTF-8 form of a string.
+     * Appends a string as UTF-8.
      *
-     * @throws IllegalArgumentException when half of a surrogate pair stands alone in it, which has no such form
+     * @param text the string
+     * @throws IllegalArgumentException if the string contains an unpaired surrogate
      */
     public void writeUtf8(String text) {
         int count = text.length();
@@ -115,7 +160,10 @@ public final class ByteSink {
         length += count;
     }
 
-    /** The UTF-8 form of a string. The JDK writes '?' for half a character, and keys that differ would become one. */
+    /**
+     * Encodes a string. Rejects unpaired surrogates, which the JDK would replace by '?', so that different keys stay
+     * different.
+     */
     static byte[] utf8(String text) {
         for (int i = 0; i < text.length(); i++) {
             char c = text.charAt(i);
@@ -129,7 +177,10 @@ public final class ByteSink {
         return text.getBytes(StandardCharsets.UTF_8);
     }
 
-    /** Nobody can tell a stray byte from the second half of some characters. */
+    /**
+     * An escaped byte at index 0 could also be the second half of a split pair, so the message then mentions both
+     * causes.
+     */
     private static IllegalArgumentException unpairedSurrogate(char half, int index) {
         String cut = "cut it between characters, as text.offsetByCodePoints finds them";
         int stray = SurrogateEscapes.byteOf(half);
@@ -144,8 +195,9 @@ public final class ByteSink {
     }
 
     /**
-     * Eight characters from a position on, the last one again where the text has ended; or -1 if one is not ASCII. Without a
-     * branch that depends on the length: a processor guesses that wrong for most words, which costs more than all the rest.
+     * Packs eight characters into a word, or returns -1 if one is not ASCII. Past the end of the text, the last
+     * character is repeated. This avoids a branch on the length, whose mispredictions would cost more than the rest of
+     * the method.
      */
     private static long eightAscii(String text, int at) {
         int last = text.length() - 1;
@@ -165,7 +217,11 @@ public final class ByteSink {
         return (long) high << Integer.SIZE | low;
     }
 
-    /** Makes room for more bytes, so that {@link #bytes()} does not move while they are written. */
+    /**
+     * Ensures capacity, so that the next writes do not replace the array that {@link #bytes()} returns.
+     *
+     * @param more the number of bytes that will be appended
+     */
     public void reserve(int more) {
         if (more > bytes.length - length) {
             grow(more);

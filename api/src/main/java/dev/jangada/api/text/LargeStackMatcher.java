@@ -7,8 +7,9 @@ import java.util.concurrent.ExecutionException;
 import java.util.regex.Pattern;
 
 /**
- * Matches regular expressions in a thread with a large stack. Java's matcher calls itself for each repetition of a group, so a long
- * text exhausts the stack of an ordinary thread. Memory is taken only for as much of the stack as is used, until the thread ends.
+ * Matches a regular expression in a new thread with a large stack. Java's matcher recurses for each repetition of a
+ * group, so a long text overflows an ordinary stack. Only the part of the stack that is used takes memory, and only
+ * until the thread ends.
  */
 final class LargeStackMatcher {
     private static final long STACK_BYTES = 128L << 20;
@@ -37,7 +38,7 @@ final class LargeStackMatcher {
             thread.interrupt();
             Thread.currentThread().interrupt();
             throw new IllegalStateException("interrupted while a long text was matched", e);
-        } catch (ExecutionException | OutOfMemoryError e) { // the latter if there can be no such thread
+        } catch (ExecutionException | OutOfMemoryError e) { // The error means that the thread could not start.
             throw new JobDefinitionException(
                     "the pattern '" + PrintableText.ofLine(pattern.pattern()) + "' exhausts the stack on a text of "
                             + text.length()
@@ -48,7 +49,7 @@ final class LargeStackMatcher {
         }
     }
 
-    /** Ends the match, which knows of no interrupts, when the thread is interrupted. */
+    /** Aborts the match when the thread is interrupted, because the matcher itself ignores interrupts. */
     private record InterruptibleText(CharSequence text, int from, int to) implements CharSequence {
         @Override
         public int length() {

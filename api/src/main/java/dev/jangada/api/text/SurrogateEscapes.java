@@ -5,9 +5,11 @@ import java.nio.CharBuffer;
 import java.nio.charset.CharsetDecoder;
 import java.nio.charset.StandardCharsets;
 
-/** Escapes the bytes of a text that are not UTF-8 as lone surrogates, which no text has (PEP 383, "surrogateescape"). */
+/**
+ * Represents invalid UTF-8 bytes as unpaired surrogates, which never occur in valid text (PEP 383, "surrogateescape").
+ */
 public final class SurrogateEscapes {
-    /** What the JDK puts for all of them alike. */
+    /** The character that the JDK substitutes for any invalid sequence. */
     public static final char REPLACEMENT = '\ufffd';
 
     private static final int BASE = 0xdc00;
@@ -24,7 +26,7 @@ public final class SurrogateEscapes {
         return out.flip().toString();
     }
 
-    /** The byte that a lone surrogate stands for, or -1. */
+    /** Returns the byte that an unpaired surrogate represents, or -1. */
     static int byteOf(char surrogate) {
         return surrogate >= BASE + 0x80 && surrogate <= BASE + 0xff ? surrogate - BASE : -1;
     }

@@ -7,18 +7,18 @@ import java.nio.charset.StandardCharsets;
 import java.util.Iterator;
 import java.util.NoSuchElementException;
 
-/** One-pass iterators over the pieces of a byte range. */
+/** The tokenizers and hash functions behind {@link Utf8} and {@link Utf8Set}. */
 final class Tokenizers {
 
     private static final VarHandle LONG = MethodHandles.byteArrayViewVarHandle(long[].class, ByteOrder.LITTLE_ENDIAN);
     private static final long EACH = 0x0101010101010101L;
     private static final long HIGH = 0x8080808080808080L;
 
-    private static final long MIX = 0x9E3779B97F4A7C15L; // 2^64 / golden ratio
+    private static final long MIX = 0x9E3779B97F4A7C15L; // 2^64 divided by the golden ratio
 
     private Tokenizers() {}
 
-    /** A hash of bytes, eight at a time. */
+    /** Hashes a range, eight bytes at a time. */
     static int hash(byte[] bytes, int offset, int length) {
         long hash = length;
         int at = offset;
@@ -32,17 +32,20 @@ final class Tokenizers {
         return (int) (hash ^ (hash >>> Integer.SIZE));
     }
 
-    /** A hash of two words. */
+    /** Hashes two words. */
     static long hash(long first, long second) {
         long hash = ((first * MIX) ^ Long.rotateLeft(second * MIX, Integer.SIZE)) * MIX;
         return hash ^ (hash >>> Integer.SIZE);
     }
 
-    /** The first 0 to 8 bytes of a range, the first one lowest, and zeros above them; 0 if there are less than none. */
+    /**
+     * Returns the first 0 to 8 bytes of a range as a little-endian word, padded with zeros. A negative length counts as
+     * 0.
+     */
     static long word(byte[] bytes, int offset, int length) {
         int count = Math.max(0, Math.min(length, Long.BYTES));
         if (offset + Long.BYTES <= bytes.length) {
-            // In two steps because a shift by 64 would be one by 0.
+            // Shift twice, because Java treats a shift by 64 as a shift by 0.
             return (long) LONG.get(bytes, offset) & ~((-1L << (4 * count)) << (4 * count));
         }
         long word = 0;
@@ -53,27 +56,32 @@ final class Tokenizers {
     }
 
     /**
-     * Maximal runs of bytes that are not space, tab, LF, VT, FF or CR. Separators are looked for in 64 bytes at once, eight at a
-     * time (SWAR, after Warren, Hacker's Delight, 6-1), and kept as a bit each. Where a word starts and ends is then a count of
-     * zeros: no branch depends on how long words are.
+     * Iterates over the runs of bytes between whitespace. It classifies a block of 64 bytes, eight at a time (SWAR; see
+     * Warren, Hacker's Delight, 6-1), into a bit mask. It finds word boundaries by counting zeros in the mask, so no
+     * branch depends on the length of a word.
      */
     static final class Words implements Iterator<Utf8> {
         private static final int BLOCK = Long.SIZE;
         private static final long LOW_SEVEN = 0x7f * EACH;
         private static final long SPACES = ' ' * EACH;
-        /** Added to seven bits, these reach the eighth from tab on, and from beyond CR on. */
+        /**
+         * Adding these to a 7-bit value sets its high bit if the value is at least tab, or greater than CR,
+         * respectively.
+         */
         private static final long FROM_TAB = (0x80 - '\t') * EACH;
 
         private static final long BEYOND_CR = (0x80 - '\r' - 1) * EACH;
-        /** Moves the lowest bits of eight bytes next to each other, into the highest byte. */
+        /** Multiplying by this gathers the lowest bit of each byte into the highest byte. */
         private static final long GATHER = 0x0102040810204080L;
 
         private final Utf8 text;
         private final byte[] bytes;
         private final int end;
-        /** Where the 64 bytes begin that {@link #separators} tells of. */
+        /** The start of the block that {@link #separators} describes. */
         private int block;
-        /** The lowest bit stands for the first byte. What lies beyond the end counts as separators. */
+        /**
+         * One bit for each byte of the block, starting with the lowest bit. Positions past the end count as separators.
+         */
         private long separators;
         /** The start of the next word, or the end. */
         private int at;
@@ -112,7 +120,7 @@ final class Tokenizers {
             return word;
         }
 
-        /** The first byte from a place in the block on that is no separator, or the end. */
+        /** Returns the index of the first non-separator at or after a position in the block, or the end. */
         private int wordFrom(int place) {
             int from = place;
             long words = ~separators >>> (from - block);
@@ -142,7 +150,7 @@ final class Tokenizers {
             return count == BLOCK ? found : found | (-1L << count);
         }
 
-        /** The high bit of each byte that is a separator; exact for every byte. */
+        /** Sets the high bit of each byte that is a separator, without false positives. */
         private static long separators(long word) {
             long other = word ^ SPACES;
             long notSpace = ((other & LOW_SEVEN) + LOW_SEVEN) | other;
@@ -151,13 +159,13 @@ final class Tokenizers {
             return (~notSpace | control) & HIGH;
         }
 
-        /** Space or 9 (tab) to 13 (CR). Bytes from 128 on are negative here and belong to words. */
+        /** Tests for space, or tab (9) to CR (13). Bytes above 127 are negative here, and belong to words. */
         private static boolean isSeparator(byte b) {
             return b <= ' ' && (b == ' ' || (b >= '\t' && b <= '\r'));
         }
     }
 
-    /** The pieces between separators, empty ones included. */
+    /** Iterates over the fields between separators, including empty fields. */
     static final class Fields implements Iterator<Utf8> {
         private final Utf8 text;
         private final byte[] bytes;
@@ -193,7 +201,7 @@ final class Tokenizers {
         }
     }
 
-    /** ASCII bytes as characters, for regular expressions. */
+    /** Presents ASCII bytes as characters, so that a regular expression can match them without decoding. */
     static final class AsciiSequence implements CharSequence {
         private final byte[] bytes;
         private final int offset;

@@ -10,30 +10,38 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A view of bytes that are usually UTF-8 text: a line, a word, a field.
+ * A read-only view of a range of bytes, usually UTF-8 text such as a line, a word or a field. It corresponds to
+ * {@code Text} in Hadoop, and it lets a job process text without decoding or copying it.
  *
- * <p>A record that the engine hands out looks at a buffer that will be used again, so it <b>ends with the next record</b>, and all
- * parts of it do: what looks at their bytes then throws {@link IllegalStateException}. {@link #copy()} makes one that lasts. Nothing
- * requires the bytes to be valid UTF-8: every operation but {@link #toString()} works on bytes. Equality, hash code and order are
- * those of the bytes (unsigned). Not thread-safe.
+ * <pre>{@code
+ * job.readText().filter(line -> line.startsWith("GET ")).flatMap(Utf8::words).count().writeText();
+ * }</pre>
+ *
+ * <p><b>A view of an input record expires when the next record is read</b>, because the engine reuses its buffer.
+ * Words, fields and slices of the view expire with it. Reading an expired view throws {@link IllegalStateException} and
+ * fails the job, even if the exception is caught. Call {@link #copy()} or {@link #toString()} to keep the text longer.
+ * The keys and values that a reduce or combine function receives do not expire.
+ *
+ * <p>The bytes need not be valid UTF-8. Lengths and indexes count bytes, not characters. Views are equal if their bytes
+ * are equal, and they are ordered by their unsigned bytes. This class is not thread-safe.
  */
 public final class Utf8 implements Comparable<Utf8> {
 
     private static final byte[] EMPTY = new byte[0];
-    /** What a view looks at once its record has ended. */
+    /** The marker that replaces the array of an expired view. */
     private static final byte[] EXPIRED = new byte[0];
 
-    /** Set in threads that have used what ended; nobody else has a value. */
+    /** The exception from the last use of an expired view in each thread. */
     private static final ThreadLocal<@Nullable IllegalStateException> MISUSE = new ThreadLocal<>();
 
-    /** The record that this is a part of, or this view itself: its array is that of its parts. */
+    /** The view that holds the array: this view itself, or the view from which it was sliced. */
     private final Utf8 owner;
 
     private byte[] bytes;
     private final int offset;
     private final int length;
 
-    /** An empty text. */
+    /** Creates an empty text. */
     public Utf8() {
         this(EMPTY, 0, 0);
     }
@@ -45,7 +53,7 @@ public final class Utf8 implements Comparable<Utf8> {
         this.length = length;
     }
 
-    /** A part of another view, which ends with it. */
+    /** Creates a slice of another view, which expires together with that view. */
     Utf8(Utf8 of, int offset, int length) {
         this.owner = of.owner;
         this.bytes = EMPTY;
@@ -54,24 +62,35 @@ public final class Utf8 implements Comparable<Utf8> {
     }
 
     /**
-     * Encodes a string.
+     * Encodes a string as UTF-8.
      *
-     * @throws IllegalArgumentException when half of a surrogate pair stands alone in it
+     * @param text the string
+     * @return a view of a new array
+     * @throws IllegalArgumentException if the string contains an unpaired surrogate
      */
     public static Utf8 of(String text) {
         byte[] encoded = ByteSink.utf8(text);
         return new Utf8(encoded, 0, encoded.length);
     }
 
-    /** Views all of an array without copying it. */
+    /**
+     * Creates a view of an array without copying it.
+     *
+     * @param bytes the array, which must not change while the view is in use
+     * @return the view
+     */
     public static Utf8 wrap(byte[] bytes) {
         return new Utf8(bytes, 0, bytes.length);
     }
 
     /**
-     * Views a part of an array without copying it.
+     * Creates a view of a range of an array without copying it.
      *
-     * @throws IndexOutOfBoundsException when the range does not lie in the array
+     * @param bytes the array, whose range must not change while the view is in use
+     * @param offset the index of the first byte
+     * @param length the number of bytes
+     * @return the view
+     * @throws IndexOutOfBoundsException if the range is not within the array
      */
     public static Utf8 wrap(byte[] bytes, int offset, int length) {
         if ((offset | length | (bytes.length - offset - length)) < 0) {
@@ -81,15 +100,17 @@ public final class Utf8 implements Comparable<Utf8> {
         return new Utf8(bytes, offset, length);
     }
 
-    /** Ends the record that this belongs to, since its bytes will be others; readers do so when they go to the next one. */
+    /** Expires this view and all views that share its owner. Called through {@code EngineAccess}. */
     public void end() {
         owner.bytes = EXPIRED;
     }
 
     /**
-     * The array that this view looks at; the view covers {@link #length()} bytes from {@link #offset()}.
+     * Returns the underlying array without copying it. The view covers {@link #length()} bytes, starting at
+     * {@link #offset()}. Do not modify the array.
      *
-     * @throws IllegalStateException when the record that it belongs to has ended, as every method does that looks at bytes
+     * @return the array
+     * @throws IllegalStateException if the view has expired
      */
     public byte[] bytes() {
         byte[] now = owner.bytes;
@@ -107,10 +128,7 @@ public final class Utf8 implements Comparable<Utf8> {
         return misuse;
     }
 
-    /**
-     * What was thrown in this thread, since the last call, because a text was used whose record had ended; null if nothing. Engines
-     * ask when user code has done its work, as that may have caught it.
-     */
+    /** Returns and clears this thread's last use of an expired view. Called through {@code EngineAccess}. */
     public static @Nullable IllegalStateException takeMisuse() {
         IllegalStateException misuse = MISUSE.get();
         if (misuse != null) {
@@ -119,25 +137,39 @@ public final class Utf8 implements Comparable<Utf8> {
         return misuse;
     }
 
-    /** Where the view starts in {@link #bytes()}. */
+    /**
+     * Returns the start of this view.
+     *
+     * @return the index of the first byte in {@link #bytes()}
+     */
     public int offset() {
         return offset;
     }
 
-    /** The number of bytes. */
+    /**
+     * Returns the length of this view.
+     *
+     * @return the number of bytes
+     */
     public int length() {
         return length;
     }
 
-    /** Whether there are no bytes. */
+    /**
+     * Tests whether this view is empty.
+     *
+     * @return true if the length is 0
+     */
     public boolean isEmpty() {
         return length == 0;
     }
 
     /**
-     * The byte at an index.
+     * Returns one byte.
      *
-     * @throws IndexOutOfBoundsException when the index is negative or not below {@link #length()}
+     * @param index the index within this view
+     * @return the byte
+     * @throws IndexOutOfBoundsException if the index is negative or not less than {@link #length()}
      */
     public byte byteAt(int index) {
         if (index < 0 || index >= length) {
@@ -147,19 +179,31 @@ public final class Utf8 implements Comparable<Utf8> {
     }
 
     /**
-     * The words: maximal runs of bytes that are not space, tab, CR, LF, FF or VT. They are views, valid as long as this
-     * one.
+     * Splits the text into words at whitespace: space, tab, CR, LF, FF and VT.
+     *
+     * @return the non-empty words, as views that expire with this view
      */
     public Iterable<Utf8> words() {
         return () -> new Tokenizers.Words(this);
     }
 
-    /** The pieces between separators, including empty ones: n separators give n + 1 pieces. They are views, too. */
+    /**
+     * Splits the text at a separator. Empty fields are included, so n separators yield n + 1 fields.
+     *
+     * @param separator the separator byte
+     * @return the fields, as views that expire with this view
+     */
     public Iterable<Utf8> split(byte separator) {
         return () -> new Tokenizers.Fields(this, separator);
     }
 
-    /** The same for an ASCII character, such as {@code split('\t')}. */
+    /**
+     * Splits the text at an ASCII character, like {@link #split(byte)}.
+     *
+     * @param separator the separator, such as {@code '\t'}
+     * @return the fields, as views that expire with this view
+     * @throws IllegalArgumentException if the separator is not ASCII
+     */
     public Iterable<Utf8> split(char separator) {
         if (separator > 127) {
             throw new IllegalArgumentException("split needs an ASCII character, not '" + separator + "'");
@@ -168,9 +212,10 @@ public final class Utf8 implements Comparable<Utf8> {
     }
 
     /**
-     * The decimal number that these bytes spell, with an optional sign.
+     * Parses the text as a decimal integer with an optional sign.
      *
-     * @throws NumberFormatException when they are not a number or it does not fit a long
+     * @return the number
+     * @throws NumberFormatException if the text is not an integer or does not fit in a {@code long}
      */
     public long parseLong() {
         byte[] digits = bytes();
@@ -184,7 +229,7 @@ public final class Utf8 implements Comparable<Utf8> {
             throw notANumber();
         }
         long limit = negative ? Long.MIN_VALUE : -Long.MAX_VALUE;
-        long result = 0; // kept negative: Long.MIN_VALUE has no positive counterpart
+        long result = 0; // Accumulated as a negative number, so that Long.MIN_VALUE fits.
         while (at < end) {
             int digit = digits[at++] - '0';
             if (digit < 0 || digit > 9 || result < limit / 10) {
@@ -204,7 +249,12 @@ public final class Utf8 implements Comparable<Utf8> {
                 "not a whole number of 64 bits: '" + PrintableText.ofLine(toString(StandardCharsets.UTF_8)) + "'");
     }
 
-    /** Whether the bytes begin with those of another view. */
+    /**
+     * Tests whether the text starts with a prefix.
+     *
+     * @param prefix the prefix
+     * @return true if the first bytes equal the prefix
+     */
     public boolean startsWith(Utf8 prefix) {
         return prefix.length <= length
                 && Arrays.equals(
@@ -216,22 +266,43 @@ public final class Utf8 implements Comparable<Utf8> {
                         prefix.offset + prefix.length);
     }
 
-    /** Whether the bytes begin with the UTF-8 form of a string. */
+    /**
+     * Tests whether the text starts with a string.
+     *
+     * @param prefix the prefix, which is encoded as UTF-8 on each call
+     * @return true if the first bytes equal the prefix
+     */
     public boolean startsWith(String prefix) {
         return startsWith(of(prefix));
     }
 
-    /** The index of the first such byte, or -1. */
+    /**
+     * Finds the first occurrence of a byte.
+     *
+     * @param target the byte to find
+     * @return its index, or -1
+     */
     public int indexOf(byte target) {
         return indexOf(target, 0);
     }
 
-    /** The index of the first such ASCII character, or -1. */
+    /**
+     * Finds the first occurrence of an ASCII character.
+     *
+     * @param target the character to find
+     * @return its index, or -1 if it does not occur or is not ASCII
+     */
     public int indexOf(char target) {
         return target > 127 ? -1 : indexOf((byte) target, 0);
     }
 
-    /** The index of the first such byte at or after an index, or -1. */
+    /**
+     * Finds the first occurrence of a byte at or after an index.
+     *
+     * @param target the byte to find
+     * @param from the index at which the search starts
+     * @return its index, or -1
+     */
     public int indexOf(byte target, int from) {
         byte[] searched = bytes();
         int end = offset + length;
@@ -243,17 +314,25 @@ public final class Utf8 implements Comparable<Utf8> {
         return -1;
     }
 
-    /** The index where the bytes of another view first occur, or -1. To look for them again and again, use {@link TextSearch}. */
+    /**
+     * Finds the first occurrence of another text. To search for the same text in many records, {@code TextSearch} is
+     * faster.
+     *
+     * @param target the text to find
+     * @return the index of its first byte, or -1
+     */
     public int indexOf(Utf8 target) {
         int found = TextSearch.of(target).find(bytes(), offset, offset + length);
         return found < 0 ? -1 : found - offset;
     }
 
     /**
-     * Whether the text matches a regular expression somewhere. ASCII text is matched without decoding it. Texts of millions of
-     * characters can be matched: where Java's matcher exhausts the stack, it is given a larger one.
+     * Tests whether a regular expression matches anywhere in the text. ASCII text is matched without decoding it. If
+     * the match overflows the stack, it is repeated with a 128 MiB stack.
      *
-     * @throws JobDefinitionException when that is not enough either
+     * @param pattern the regular expression
+     * @return true if there is a match
+     * @throws JobDefinitionException if the larger stack also overflows
      */
     public boolean find(Pattern pattern) {
         CharSequence text =
@@ -275,15 +354,24 @@ public final class Utf8 implements Comparable<Utf8> {
         return true;
     }
 
-    /** A new view of the bytes from an index to the end. */
+    /**
+     * Returns a view of the bytes from an index to the end.
+     *
+     * @param from the index of the first byte
+     * @return a view that expires with this view
+     * @throws IndexOutOfBoundsException unless {@code 0 <= from <= length()}
+     */
     public Utf8 slice(int from) {
         return slice(from, length);
     }
 
     /**
-     * A new view of the bytes from one index up to another; shares the array.
+     * Returns a view of a range of the bytes.
      *
-     * @throws IndexOutOfBoundsException when not {@code 0 <= from <= to <= length()}
+     * @param from the index of the first byte
+     * @param to the index after the last byte
+     * @return a view that expires with this view
+     * @throws IndexOutOfBoundsException unless {@code 0 <= from <= to <= length()}
      */
     public Utf8 slice(int from, int to) {
         if (from < 0 || to < from || to > length) {
@@ -292,20 +380,31 @@ public final class Utf8 implements Comparable<Utf8> {
         return new Utf8(this, offset + from, to - from);
     }
 
-    /** A view of a copy of these bytes, which lasts. */
+    /**
+     * Copies the text, so that it can be kept.
+     *
+     * @return a view of a new array, which does not expire
+     */
     public Utf8 copy() {
         byte[] copied = toByteArray();
         return new Utf8(copied, 0, copied.length);
     }
 
-    /** A copy of these bytes. */
+    /**
+     * Copies the bytes.
+     *
+     * @return a new array
+     */
     public byte[] toByteArray() {
         return Arrays.copyOfRange(bytes(), offset, offset + length);
     }
 
     /**
-     * Decodes as UTF-8. A byte that is not UTF-8 becomes the lone surrogate U+DC00 plus its value (as in Python's PEP 383), so texts that
-     * differ stay different, and a job fails that emits or writes the part of the string that has one.
+     * Decodes the text as UTF-8. An invalid byte becomes the unpaired surrogate U+DC00 plus the byte's value, as in
+     * Python (PEP 383). Different texts therefore yield different strings. A job fails if it shuffles or writes a
+     * string with such a surrogate.
+     *
+     * @return the string
      */
     @Override
     public String toString() {
@@ -313,7 +412,13 @@ public final class Utf8 implements Comparable<Utf8> {
         return text.indexOf(SurrogateEscapes.REPLACEMENT) < 0 ? text : SurrogateEscapes.decode(bytes(), offset, length);
     }
 
-    /** Decodes text in a charset. What is not valid there becomes U+FFFD, so texts that differ only in that become equal. */
+    /**
+     * Decodes the text with a given charset. Invalid sequences become U+FFFD, so different texts can yield the same
+     * string.
+     *
+     * @param charset the charset of the bytes
+     * @return the string
+     */
     public String toString(Charset charset) {
         return new String(bytes(), offset, length, charset);
     }

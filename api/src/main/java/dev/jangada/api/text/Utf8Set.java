@@ -3,23 +3,26 @@ package dev.jangada.api.text;
 import java.util.Arrays;
 
 /**
- * A set of texts that keeps a copy of their bytes in memory of its own, so views can be added as they are. A text costs 32 to 64
- * bytes, and if it has more than 15, its own besides. It is for what a map function must know of one record, such as the words that
- * a document has shown already. Used by one thread.
+ * A hash set of texts that creates no objects for its elements. It copies the bytes of each text, so you can add views
+ * directly. Use it to remove duplicates within one record, such as the repeated words of a document.
  *
- * <p>A text of up to 15 bytes is all in its slot, so that to look for it costs one cache miss.
+ * <p>An element takes 32 to 64 bytes. A text of up to 15 bytes is stored inline, so a lookup costs one cache miss; a
+ * longer text also takes its own length. This class is not thread-safe.
  */
 public final class Utf8Set {
 
     private static final int INITIAL_CAPACITY = 1 << 6;
     private static final int MAX_ARRAY_LENGTH = Integer.MAX_VALUE - 8;
-    /** Longs in a slot. */
+    /** The number of longs in a slot. */
     private static final int SLOT = 2;
 
     private static final int INLINE = SLOT * Long.BYTES - 1;
-    /** Where the length of a short text is in its second long, plus one. */
+    /** The position, in the second long of a slot, of an inline text's length plus one. */
     private static final int LENGTH_SHIFT = Long.SIZE - Byte.SIZE;
-    /** There for a longer text, whose number is below it, from 1 on; its first long is its hash. */
+    /**
+     * Replaces the length for a longer text. The lower bits hold the text's number, from 1, and the first long holds
+     * its hash.
+     */
     private static final long OUT_OF_LINE = 0xffL << LENGTH_SHIFT;
 
     /** Open addressing. The second long of a free slot is 0. */
@@ -27,18 +30,19 @@ public final class Utf8Set {
 
     private int size;
 
-    /** Longer texts one after the other. */
+    /** The concatenated bytes of the longer texts. */
     private byte[] bytes = new byte[INITIAL_CAPACITY];
-    /** Where each of them ends; the next one begins there. */
+    /** The end of each longer text, which is also the start of the next. */
     private int[] ends = new int[INITIAL_CAPACITY];
 
     private int outOfLineCount;
 
     /**
-     * Adds a text.
+     * Adds a copy of a text.
      *
-     * @return whether it was not there yet
-     * @throws IllegalStateException when texts longer than 15 bytes have 2 GiB together
+     * @param text the text
+     * @return true if the set did not already contain it
+     * @throws IllegalStateException if the texts longer than 15 bytes exceed 2 GiB in total
      */
     public boolean add(Utf8 text) {
         boolean inline = text.length() <= INLINE;
@@ -56,18 +60,27 @@ public final class Utf8Set {
         return true;
     }
 
-    /** Whether a text was added. */
+    /**
+     * Tests whether the set contains a text.
+     *
+     * @param text the text
+     * @return true if it has been added
+     */
     public boolean contains(Utf8 text) {
         int slot = text.length() <= INLINE ? find(word(text, 0), second(text)) : find(text, text.hashCode());
         return slots[slot + 1] != 0;
     }
 
-    /** How many texts there are. */
+    /**
+     * Returns the size of the set.
+     *
+     * @return the number of texts
+     */
     public int size() {
         return size;
     }
 
-    /** Removes all texts and keeps the memory for others. */
+    /** Removes all texts and keeps the allocated memory. */
     public void clear() {
         Arrays.fill(slots, 0);
         size = 0;
@@ -82,7 +95,7 @@ public final class Utf8Set {
         return word(text, Long.BYTES) | (text.length() + 1L) << LENGTH_SHIFT;
     }
 
-    /** The slot of a short text, or the free one that it would take. */
+    /** Returns the slot of an inline text, or the free slot where it belongs. */
     private int find(long first, long second) {
         int slot = home(first, second);
         while (slots[slot + 1] != 0 && (slots[slot] != first || slots[slot + 1] != second)) {
@@ -91,7 +104,7 @@ public final class Utf8Set {
         return slot;
     }
 
-    /** The slot of a longer text, or the free one that it would take. */
+    /** Returns the slot of a longer text, or the free slot where it belongs. */
     private int find(Utf8 text, long hash) {
         int slot = home(hash, OUT_OF_LINE);
         while (slots[slot + 1] != 0
@@ -122,7 +135,7 @@ public final class Utf8Set {
         return number == 1 ? 0 : ends[number - 2];
     }
 
-    /** Copies a longer text; returns its number. */
+    /** Copies a longer text and returns its number. */
     private int append(Utf8 text) {
         int start = start(outOfLineCount + 1);
         long end = (long) start + text.length();

@@ -9,9 +9,9 @@ import java.util.Map;
 import java.util.function.ToIntFunction;
 
 /**
- * Encodes the number of a constant, in two bytes: a class can't have more of them.
+ * The type of an enum. It encodes the ordinal in two bytes, which is enough for any Java enum.
  *
- * @param <T> the constants, or their names where the class is not at hand
+ * @param <T> the enum class, or {@code String} for the names of the constants if the class is not available
  */
 public final class EnumType<T> extends ScalarType<T> {
     private static final int MAX_SHOWN = 10;

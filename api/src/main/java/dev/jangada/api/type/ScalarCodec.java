@@ -10,18 +10,18 @@ import dev.jangada.api.text.ByteSink;
 import dev.jangada.api.text.Utf8;
 
 /**
- * Encodes a component that is one column in text, by the type of its values. A record, since the compiler trusts the fields of those
- * to stay as they are, see {@code RecordHandles}.
+ * Encodes a record component with a {@link ScalarType}. This is a record because the JIT compiler treats the fields of
+ * records as constants; see {@code RecordAccess}.
  *
- * @param typeName the type as it is declared
+ * @param typeName the declared type of the component
  * @param type the type of the values
- * @param decoder of that type: one is enough for all threads, since those of these types have no state
- * @param isEscaped whether it is text that others follow, so that its end has to be seen
+ * @param decoder the type's decoder, which is stateless and shared by all threads
+ * @param isEscaped whether the value has a variable length and is followed by other data, so that it needs a terminator
  */
 public record ScalarCodec(String typeName, ScalarType<Object> type, Type.Decoder<Object> decoder, boolean isEscaped)
         implements FieldCodec {
 
-    /** A coding is used only with values of the class that it is chosen for. */
+    /** Creates a codec. The caller must use it only with values of the given type. */
     @SuppressWarnings("unchecked")
     public static ScalarCodec of(String typeName, ScalarType<?> type, boolean isLast) {
         ScalarType<Object> erased = (ScalarType<Object>) type;

@@ -29,7 +29,7 @@ class ByteSinkTest {
         }
     }
 
-    /** The JDK writes a question mark for each, so that words which differ would be counted as one. */
+    /** The JDK would write a question mark for each, so different words would be counted as the same word. */
     @Test
     void rejectsUnpairedSurrogates() {
         ByteSink sink = new ByteSink(1);
@@ -46,7 +46,7 @@ class ByteSinkTest {
         assertThat(sink.length()).isEqualTo(4);
     }
 
-    /** Mostly ASCII; else with a character of any other kind somewhere. */
+    /** Returns ASCII text, sometimes with one other character. */
     private static String text(Random random) {
         StringBuilder text = new StringBuilder();
         int length = random.nextInt(random.nextBoolean() ? 10 : 40);

@@ -164,7 +164,7 @@ class Utf8Test {
         }
     }
 
-    /** Java's matcher calls itself for each repetition, which a thread with an ordinary stack bears about 5,000 times. */
+    /** Java's matcher recurses for each repetition, and an ordinary stack allows about 5,000 of them. */
     @Test
     void patternsThatRepeatGroupsAreMatchedOnLongLines() {
         Pattern pattern = Pattern.compile("^(a|b)*$");

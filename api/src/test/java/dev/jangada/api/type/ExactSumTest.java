@@ -14,7 +14,7 @@ import java.util.List;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
 
-/** Sums are those of BigDecimal, rounded once, in whatever order and groups their numbers come. */
+/** Checks that sums equal the BigDecimal sum rounded once, for any order and grouping of the numbers. */
 class ExactSumTest {
     private static final long SEED = 1997;
     private static final double MOST = Double.MAX_VALUE;
@@ -28,7 +28,7 @@ class ExactSumTest {
         return sum.value();
     }
 
-    /** In random groups, some of them encoded on the way. */
+    /** Adds the numbers in random groups, and encodes and decodes some partial sums. */
     private static ExactSum grouped(List<Double> numbers, Random random) {
         List<ExactSum> parts = new ArrayList<>(List.of(ExactSum.ZERO));
         for (double number : numbers) {
@@ -57,7 +57,7 @@ class ExactSumTest {
         return numbers.stream().map(BigDecimal::new).reduce(BigDecimal.ZERO, BigDecimal::add);
     }
 
-    /** Numbers of any size, of a few sizes, or such that most of them cancel each other out. */
+    /** Returns numbers of arbitrary magnitude, of a few magnitudes, or numbers that mostly cancel. */
     private static List<Double> numbers(Random random) {
         int kind = random.nextInt(4);
         List<Double> numbers = new ArrayList<>();

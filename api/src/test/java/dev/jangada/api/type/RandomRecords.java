@@ -13,7 +13,7 @@ import java.util.Random;
 import javax.tools.JavaCompiler;
 import javax.tools.ToolProvider;
 
-/** Writes and compiles classes of records with random components, some of which are records before them. */
+/** Generates and compiles record classes with random components, which may include earlier generated classes. */
 final class RandomRecords {
     private static final String[] PLAIN = {"long", "int", "double", "boolean"};
     private static final String[] SINGLE = {

@@ -13,7 +13,10 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
 
-/** Makes values of declared types, few different ones of each, and compares them as the types promise, by the values alone. */
+/**
+ * Generates values of declared types from small domains, and compares them in the documented order without encoding
+ * them.
+ */
 final class RandomValues {
     private static final byte[] ALPHABET = {0, 1, 2, 'a', '\t', (byte) 0xfe, (byte) 0xff};
     private static final String[] CHARACTERS = {"\0", "\1", "a", "\u00ff", "\u20ac", "\ud83d\ude00", "\t", "\r"};
@@ -39,7 +42,7 @@ final class RandomValues {
         return plain.isRecord() ? like(plain, Optional.empty()) : single(plain);
     }
 
-    /** A record that has most of its components from another one. */
+    /** Returns a record that shares most of its components with another record. */
     Object like(Class<?> type, Optional<Object> other) {
         RecordComponent[] components = type.getRecordComponents();
         Object[] values = new Object[components.length];

@@ -14,7 +14,7 @@ import java.util.Random;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Records of random classes: their encodings compare as they do, and both these and lines of text give them back. */
+/** Checks for random record classes that encodings preserve order, and that encodings and text lines round-trip. */
 class RecordTypeSimTest {
     private static final long SEED = 20261222;
     private static final int CLASSES = 60;
@@ -57,7 +57,7 @@ class RecordTypeSimTest {
         assertThat(lines).as("records that text can show").isGreaterThan(CLASSES * PAIRS / 10);
     }
 
-    /** So that records of the class are encoded and made in the way that is for many. */
+    /** Encodes enough records to switch the class to its generated code. */
     private static void seeMany(RecordType<Record> type, Object value) {
         for (int i = 0; i < 2_000; i++) {
             encoded(type, value);
@@ -72,7 +72,7 @@ class RecordTypeSimTest {
                 .isEqualTo(Integer.signum(RandomValues.compare(record, a, b)));
     }
 
-    /** Whether text can show the record, too. */
+    /** Checks the round trips, and returns whether the record also has an unambiguous text form. */
     private static boolean assertComesBack(RecordType<Record> type, Class<?> record, Object value) {
         byte[] encoded = encoded(type, value);
         Object decoded = type.decoder().decode(encoded, 0, encoded.length);
@@ -89,7 +89,7 @@ class RecordTypeSimTest {
         int columns = type.renderColumns(encoded, 0, encoded.length, line);
         String text = new String(line.bytes(), 0, line.length(), StandardCharsets.ISO_8859_1);
         if (columns != text.chars().filter(c -> c == '\t').count() + 1 || text.endsWith("\r")) {
-            return false; // The engine refuses the first, and the second is how lines from Windows end.
+            return false; // The engine rejects the first case, and a final CR is read as a line ending.
         }
         Object read = type.parse(Utf8.wrap(line.bytes(), 0, line.length()));
         assertThat(RandomValues.compare(record, read, value))
@@ -98,7 +98,7 @@ class RecordTypeSimTest {
         return true;
     }
 
-    /** Whatever the bytes are: they are some record, or are refused. */
+    /** Checks that corrupt bytes either decode to some record or are rejected with a known message. */
     private static void damage(RecordType<Record> type, byte[] encoded, Random random) {
         byte[] damaged = Arrays.copyOf(encoded, random.nextInt(encoded.length + 2));
         if (damaged.length > 0) {

@@ -26,13 +26,13 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Records survive encoding, and their encodings compare as their components do in turn. */
+/** Checks that records round-trip, that their encodings preserve order, and that unsupported records are rejected. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class RecordTypeTest {
     private static final long SEED = 4711;
     private static final int PAIRS = 20_000;
 
-    @SuppressWarnings("ArrayRecordComponent") // what is tested
+    @SuppressWarnings("ArrayRecordComponent") // Array components are under test.
     private record All(String text, byte[] bytes, long number, int small, double real, boolean flag, Utf8 rest) {}
 
     private record Visit(String user, long time) {}
@@ -53,7 +53,10 @@ class RecordTypeTest {
         return Arrays.copyOf(sink.bytes(), sink.length());
     }
 
-    /** Short texts of few different bytes, so that beginnings are shared and 0x00, 0x01 and 0xFF are frequent. */
+    /**
+     * Returns short texts over a small alphabet, so that common prefixes and the bytes 0x00, 0x01 and 0xFF are
+     * frequent.
+     */
     private static byte[] bytes(Random random) {
         byte[] alphabet = {0, 1, 2, 'a', (byte) 0xfe, (byte) 0xff};
         byte[] bytes = new byte[random.nextInt(4)];
@@ -98,7 +101,7 @@ class RecordTypeTest {
         }
     }
 
-    /** Workers of two versions share a job while a cluster is upgraded. */
+    /** Named data sets store these encodings, and workers of two versions exchange them during an upgrade. */
     @Test
     void encodingsAreStable() {
         All all = new All("a\0", new byte[] {1}, -1, 1, -2.0, true, Utf8.of("b\0"));

@@ -17,7 +17,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Lines with tabs between their columns are the records that they show, or are refused with a sentence. */
+/** Checks that tab-separated lines parse into records, and that malformed lines are rejected with a clear message. */
 class TsvLineTest {
 
     enum Method {

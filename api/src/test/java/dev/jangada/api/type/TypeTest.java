@@ -77,7 +77,7 @@ class TypeTest {
     @Test
     void encodingsOfRandomValuesKeepTheirOrder() {
         Random random = new Random(2026);
-        // Shifted, so that numbers of all lengths and signs come.
+        // The shift produces numbers of all magnitudes.
         Supplier<Long> numbers = () -> random.nextLong() >> random.nextInt(Long.SIZE);
         assertAnyTwoCompare(Type.LONG, numbers, Comparator.naturalOrder());
         assertAnyTwoCompare(
@@ -88,7 +88,7 @@ class TypeTest {
                 .filter(point -> point < Character.MIN_SURROGATE || point > Character.MAX_SURROGATE)
                 .collect(StringBuilder::new, StringBuilder::appendCodePoint, StringBuilder::append)
                 .toString();
-        // UTF-8 sorts by code points, and String.compareTo by UTF-16.
+        // UTF-8 sorts by code point, but String.compareTo sorts by UTF-16 unit.
         assertAnyTwoCompare(
                 Type.STRING,
                 texts,
@@ -185,7 +185,7 @@ class TypeTest {
                 .withMessage("2147483648 is no int");
     }
 
-    /** As keys they are one group, then, as people expect who compare them with ==. */
+    /** Both zeros are the same key, which matches the == operator. */
     @Test
     void bothZerosAreEncodedAlikeAndSoAreAllNaNs() {
         assertThat(encode(Type.DOUBLE, -0.0)).isEqualTo(encode(Type.DOUBLE, 0.0));

@@ -7,13 +7,16 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Names the columns that lines of text have for records of a class, or says why there can be no such lines. */
+/**
+ * The names of the text columns of a record class, or the reason why the class has no text form. It is filled in by
+ * {@link #of} and is read-only afterwards.
+ */
 public final class ColumnLayout {
     private final String record;
     private final List<String> names = new ArrayList<>();
-    /** The List that the last columns belong to. */
+    /** The name of the List component that the last columns belong to, if any. */
     private @Nullable String list;
-    /** How many columns each of its elements has. */
+    /** The number of columns of each element of that List. */
     private int repeated;
 
     private @Nullable String refusal;
@@ -33,14 +36,14 @@ public final class ColumnLayout {
         names.add(name);
     }
 
-    /** The last columns are those of an element of a List, and come as often as it has elements. */
+    /** Declares that the last columns are those of a List element, and repeat for each element. */
     void repeat(String name, int columns) {
         requireNoList();
         list = name;
         repeated = columns;
     }
 
-    /** A List that something follows or surrounds has no end that could be seen. */
+    /** Rejects a List that is followed or enclosed by something else, because a reader could not find its end. */
     void requireNoList() {
         if (list != null) {
             reject(
@@ -65,9 +68,10 @@ public final class ColumnLayout {
     }
 
     /**
-     * Checks that there are columns.
+     * Checks that the records have a text form.
      *
-     * @param endsLine whether nothing follows them
+     * @param endsLine whether the record is the last on its line
+     * @throws JobDefinitionException if they have none
      */
     public void check(boolean endsLine) {
         if (refusal != null) {
@@ -81,9 +85,9 @@ public final class ColumnLayout {
     }
 
     /**
-     * Begins to read a line.
+     * Returns a reader for the columns of a line.
      *
-     * @throws JobDefinitionException when it has more or fewer columns
+     * @throws JobDefinitionException if the line has the wrong number of columns
      */
     public ColumnReader read(Utf8 line) {
         int columns = count(line);
@@ -98,7 +102,7 @@ public final class ColumnLayout {
         return new ColumnReader(line, this);
     }
 
-    /** How many columns a line has. */
+    /** Returns the number of columns in a line. */
     public static int count(Utf8 line) {
         int columns = 1;
         for (int tab = line.indexOf((byte) '\t'); tab >= 0; tab = line.indexOf((byte) '\t', tab + 1)) {
@@ -107,12 +111,12 @@ public final class ColumnLayout {
         return columns;
     }
 
-    /** Then there is one column instead of those of an element. */
+    /** An empty List takes one empty column, however many columns an element has. */
     private boolean isListEmpty(Utf8 line, int more) {
         return more == 1 - repeated && (line.isEmpty() || line.byteAt(line.length() - 1) == '\t');
     }
 
-    /** The refusal of a column that is not what it has to be. */
+    /** Returns the exception for an invalid column, whose number starts at 1. */
     JobDefinitionException invalidColumn(int number, Utf8 column, IllegalArgumentException why) {
         int beyond = number - names.size();
         String name = names.get(beyond <= 0 ? number - 1 : names.size() - repeated + (beyond - 1) % repeated);

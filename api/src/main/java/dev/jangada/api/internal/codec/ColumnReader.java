@@ -3,14 +3,14 @@ package dev.jangada.api.internal.codec;
 import dev.jangada.api.error.JobDefinitionException;
 import dev.jangada.api.text.Utf8;
 
-/** Takes the columns of a line in turn. Used by one thread. */
+/** Reads the tab-separated columns of one line in sequence. Used by one thread. */
 public final class ColumnReader {
     private final Utf8 line;
     private final ColumnLayout names;
     private int at;
     private int taken;
 
-    /** Reads a line whose number of columns is right. */
+    /** Creates a reader for a line whose number of columns has been checked. */
     ColumnReader(Utf8 line, ColumnLayout names) {
         this.line = line;
         this.names = names;
@@ -20,7 +20,7 @@ public final class ColumnReader {
         return at <= line.length();
     }
 
-    /** Whether one empty column is all that is left. */
+    /** Returns whether exactly one empty column remains. */
     boolean endsEmpty() {
         return at == line.length();
     }
@@ -34,7 +34,7 @@ public final class ColumnReader {
         return column;
     }
 
-    /** Passes over the next columns if all of them are empty. */
+    /** Skips the next columns if all of them are empty, and returns whether it did. */
     boolean skipEmpty(int columns) {
         int end = at + columns - 1;
         for (int i = at; i <= end && i < line.length(); i++) {
@@ -47,7 +47,7 @@ public final class ColumnReader {
         return true;
     }
 
-    /** The column that was taken last is not what it has to be. */
+    /** Returns the exception for the column that was read last. */
     public JobDefinitionException invalidColumn(Utf8 column, IllegalArgumentException why) {
         return names.invalidColumn(taken, column, why);
     }

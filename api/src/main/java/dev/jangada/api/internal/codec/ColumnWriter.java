@@ -2,7 +2,7 @@ package dev.jangada.api.internal.codec;
 
 import dev.jangada.api.text.ByteSink;
 
-/** Appends the columns of a record with tabs between them. Used for one record. */
+/** Appends the columns of one record, separated by tabs. Used by one thread. */
 public final class ColumnWriter {
     private final ByteSink out;
     private int columns;
@@ -12,7 +12,7 @@ public final class ColumnWriter {
         this.out = out;
     }
 
-    /** Begins a column, which is what is then appended. */
+    /** Starts a column, and returns the buffer to which the caller appends its text. */
     public ByteSink next() {
         if (columns++ > 0) {
             out.write((byte) '\t');
@@ -20,7 +20,7 @@ public final class ColumnWriter {
         return out;
     }
 
-    /** Leaves columns empty. */
+    /** Appends empty columns. */
     void skip(int empty) {
         for (int i = 0; i < empty; i++) {
             next();
@@ -31,7 +31,10 @@ public final class ColumnWriter {
         return out.length();
     }
 
-    /** Notes whether only empty columns came since a length, where these say that there is nothing. */
+    /**
+     * Marks the record as ambiguous if all columns written since {@code start} are empty, because a reader would treat
+     * the value as absent.
+     */
     void requireText(int start) {
         int at = start;
         while (at < out.length() && out.bytes()[at] == '\t') {
@@ -40,7 +43,7 @@ public final class ColumnWriter {
         isExact &= at < out.length();
     }
 
-    /** How many columns there are; 0 if their reader would take something in them for missing. */
+    /** Returns the number of columns, or 0 if a reader would mistake an empty text for an absent value. */
     public int columns() {
         return isExact ? columns : 0;
     }

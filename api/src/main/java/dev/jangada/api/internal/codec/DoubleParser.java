@@ -3,29 +3,30 @@ package dev.jangada.api.internal.codec;
 import java.math.BigInteger;
 
 /**
- * Reads decimal numbers with up to 19 digits and a small exponent, as most are, a few times as fast as {@link Double#parseDouble}, and
- * rounds them as that does: D. Lemire, "Number parsing at a gigabyte per second" (2021).
+ * Parses decimal numbers with up to 19 digits and a small exponent. It is several times faster than
+ * {@link Double#parseDouble} and rounds in the same way. See D. Lemire, "Number parsing at a gigabyte per second"
+ * (2021).
  */
 public final class DoubleParser {
-    /** What {@link #parse} returns for texts that are no such numbers. */
+    /** The result of {@link #parse} for a text that this class does not handle. */
     static final double UNSUPPORTED = Double.NaN;
 
-    /** So many digits always fit an unsigned {@code long}. */
+    /** The number of digits that always fit in an unsigned {@code long}. */
     private static final int MAX_DIGITS = 19;
-    /** Powers of ten that are exact as a {@code double} have at most this exponent. */
+    /** The exponent of the largest power of ten that a {@code double} represents exactly. */
     private static final int MAX_EXPONENT = 22;
-    /** Below it there would be ties that 128 bits do not tell. */
+    /** Below this exponent, 128 bits are not enough to resolve all ties. */
     private static final int MIN_EXPONENT = -27;
 
     private static final int FRACTION_BITS = 52;
     private static final long HIDDEN_BIT = 1L << FRACTION_BITS;
-    /** Bits of a product below those that are kept, one of which is for rounding. */
+    /** The number of low bits of a product that are discarded. One of the remaining bits is used for rounding. */
     private static final int SPARE_BITS = Long.SIZE - FRACTION_BITS - 3;
 
     private static final int BIAS = 1023;
 
     private static final double[] TENS = new double[MAX_EXPONENT + 1];
-    /** The first 128 bits of 5 to the power of each exponent, as two words. */
+    /** For each exponent, the most significant 128 bits of that power of 5, as two words. */
     private static final long[] FIVES = new long[2 * (MAX_EXPONENT - MIN_EXPONENT + 1)];
 
     static {
@@ -51,7 +52,7 @@ public final class DoubleParser {
 
     private DoubleParser() {}
 
-    /** The number that a text is; {@link #UNSUPPORTED} if it has another form, or needs more care. */
+    /** Parses a number, or returns {@link #UNSUPPORTED} if the text is malformed or needs the JDK's parser. */
     public static double parse(byte[] bytes, int offset, int length) {
         int end = offset + length;
         int at = offset;
@@ -89,7 +90,10 @@ public final class DoubleParser {
         return isNegative ? -number : number;
     }
 
-    /** What follows the digits: an e and a number of at most three digits; otherwise the greatest int. */
+    /**
+     * Parses an {@code e} and an exponent of at most three digits. Returns {@code Integer.MAX_VALUE} for any other
+     * text.
+     */
     private static int exponent(byte[] bytes, int start, int end) {
         int at = start + 1;
         boolean isNegative = at < end && bytes[at] == '-';
@@ -132,12 +136,12 @@ public final class DoubleParser {
         long fraction = high >>> shift;
         boolean isTie = (low == 0 || low == 1) && exponent >= -4 && (fraction & 3) == 1 && fraction << shift == high;
         fraction = isTie ? fraction >>> 1 : (fraction + (fraction & 1)) >>> 1;
-        // The exponent of 10 in powers of two, by log2(10) times 2^16.
+        // Convert the decimal exponent to a binary one; 217,706 is log2(10) times 2^16.
         long binary = ((217_706L * exponent) >> 16) + Long.SIZE - 1 + upper - zeros + BIAS;
         return Double.longBitsToDouble((binary << FRACTION_BITS) + fraction - HIDDEN_BIT);
     }
 
-    /** The upper half of the product of unsigned numbers. */
+    /** Returns the upper 64 bits of the product of two unsigned numbers. */
     private static long multiplyHigh(long a, long b) {
         return Math.multiplyHigh(a, b) + ((a >> (Long.SIZE - 1)) & b) + ((b >> (Long.SIZE - 1)) & a);
     }

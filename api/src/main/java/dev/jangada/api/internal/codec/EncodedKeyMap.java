@@ -14,13 +14,13 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An unmodifiable map that compares keys by their encoding, as grouping and joins do. Arrays with the same content are one key,
- * and so are 0.0 and -0.0. Entries keep the order in which they were given. Thread-safe.
+ * An unmodifiable map that compares keys by their encoding, as groupings and joins do. Arrays with the same content are
+ * therefore the same key, and so are 0.0 and -0.0. Entries keep their insertion order. Thread-safe.
  *
  * <p>A lookup with a key of another type throws {@link ClassCastException}, as in a {@link java.util.TreeMap}.
  *
- * @param <K> the keys
- * @param <V> the values
+ * @param <K> the key type
+ * @param <V> the value type
  */
 public final class EncodedKeyMap<K, V> extends AbstractMap<K, V> {
     private final String keyType;
@@ -28,11 +28,11 @@ public final class EncodedKeyMap<K, V> extends AbstractMap<K, V> {
     private final Map<Utf8, Entry<K, V>> entries = new LinkedHashMap<>();
 
     /**
-     * Copies entries.
+     * Creates a map with a copy of the given entries.
      *
-     * @param keyType the name of the keys' type, for messages
+     * @param keyType the name of the key type, for error messages
      * @param encoder appends the encoding of a key; must be thread-safe
-     * @param onDuplicate is called with the encoding of each key that equals an earlier one; the earlier entry stays
+     * @param onDuplicate receives the encoding of each key that equals an earlier key; the earlier entry is kept
      */
     public EncodedKeyMap(
             String keyType,
@@ -64,7 +64,7 @@ public final class EncodedKeyMap<K, V> extends AbstractMap<K, V> {
             Entry<K, V> entry = entries.get(encode(key));
             return entry == null ? null : entry.getValue();
         } catch (IllegalArgumentException e) {
-            return null; // A key that has no encoding, such as a record with a null in it, is in no map.
+            return null; // A key that cannot be encoded, such as a record with a null component, is absent.
         } catch (ClassCastException e) {
             throw new ClassCastException("a map with keys of type " + keyType + " was asked for a "
                     + key.getClass().getSimpleName() + ", which it can never contain: convert the key first");

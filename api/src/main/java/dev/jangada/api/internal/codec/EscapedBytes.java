@@ -8,14 +8,14 @@ import java.nio.ByteOrder;
 import java.util.Arrays;
 
 /**
- * Makes encodings end by themselves, so that others can follow them: 0x00 becomes 0x00 0x01, and 0x00 0x00 is the end. They
- * compare as before, and none is the beginning of another. For a {@link Type} of one's own that has text and more.
+ * Makes a variable-length encoding self-delimiting, so that other data can follow it. Each 0x00 is escaped as 0x00
+ * 0x01, and 0x00 0x00 terminates the encoding. The order is preserved, and no escaped encoding is a prefix of another.
  */
 public final class EscapedBytes {
     private static final byte ESCAPE = 0;
     private static final byte ESCAPED_ZERO = 1;
     private static final byte END = 0;
-    /** How long the mark at the end is. */
+    /** The length of the terminator. */
     public static final int END_BYTES = 2;
 
     private static final VarHandle LONG = MethodHandles.byteArrayViewVarHandle(long[].class, ByteOrder.LITTLE_ENDIAN);
@@ -24,7 +24,9 @@ public final class EscapedBytes {
 
     private EscapedBytes() {}
 
-    /** The place of the first 0x00, or the end: looks at eight bytes at once (Warren, Hacker's Delight, 6-1). */
+    /**
+     * Returns the index of the first 0x00, or {@code end}. Tests eight bytes at a time (Warren, Hacker's Delight, 6-1).
+     */
     private static int zero(byte[] bytes, int from, int end) {
         int at = from;
         for (; at < end && at + Long.BYTES <= bytes.length; at += Long.BYTES) {
@@ -40,12 +42,12 @@ public final class EscapedBytes {
         return Math.min(at, end);
     }
 
-    /** Whether escaped bytes are as they were, but for the mark at their end. */
+    /** Returns whether the only 0x00 bytes in an escaped range are those of the terminator. */
     public static boolean hasNoEscapes(byte[] bytes, int from, int to) {
         return zero(bytes, from, to) == to - END_BYTES;
     }
 
-    /** Escapes what was written to a sink from a length on, and ends it. */
+    /** Escapes the bytes of a sink from index {@code start}, and appends the terminator. */
     public static void escape(ByteSink out, int start) {
         int zero = zero(out.bytes(), start, out.length());
         if (zero < out.length()) {
@@ -62,7 +64,10 @@ public final class EscapedBytes {
         out.write(END);
     }
 
-    /** Where the escaped bytes that begin at {@code at} end, behind their mark; -1 if there is none before {@code end}. */
+    /**
+     * Returns the index after the terminator of the encoding that starts at {@code at}, or -1 if there is none before
+     * {@code end}.
+     */
     public static int end(byte[] bytes, int at, int end) {
         for (int zero = zero(bytes, at, end); zero + 1 < end; zero = zero(bytes, zero + END_BYTES, end)) {
             if (bytes[zero + 1] == END) {
@@ -72,7 +77,7 @@ public final class EscapedBytes {
         return -1;
     }
 
-    /** The bytes as they were before; {@code to} is the end that {@link #end} finds. */
+    /** Returns the original bytes of an escaped range; {@code to} is the result of {@link #end}. */
     public static byte[] unescape(byte[] bytes, int from, int to) {
         if (hasNoEscapes(bytes, from, to)) {
             return Arrays.copyOfRange(bytes, from, to - END_BYTES);

@@ -6,21 +6,22 @@ import dev.jangada.api.type.Type;
 import java.util.Arrays;
 
 /**
- * Adds up {@code double}s without rounding, so that their order and grouping do not matter; the sum is rounded once, when it is asked
- * for. Mutable, and used by one thread; {@link ExactSum} is what it gives to others.
+ * Adds {@code double} values without rounding, so the result does not depend on their order or grouping. Used by one
+ * thread.
  *
- * <p>The sum is held as a whole number of 2<sup>-1074</sup>, the least {@code double}, in digits of 32 bits that are carried late:
- * the small superaccumulator of R. M. Neal, "Fast exact summation using small and large superaccumulators" (2015).
+ * <p>The sum is stored as an integer multiple of 2<sup>-1074</sup>, the smallest positive {@code double}, in 32-bit
+ * digits with deferred carries. This is the small superaccumulator of R. M. Neal, "Fast exact summation using small and
+ * large superaccumulators" (2015).
  *
- * <p>Infinities and NaN give what they give in any order: both infinities together are NaN. -0.0 counts as 0.0. Sums on the way may
- * leave the range of a {@code double}.
+ * <p>Infinities and NaN propagate as in ordinary addition, and -0.0 counts as 0.0. Intermediate sums may exceed the
+ * range of a {@code double}.
  */
 public final class ExactAccumulator {
     private static final int DIGIT_BITS = 32;
     private static final long DIGIT = (1L << DIGIT_BITS) - 1;
-    /** For 2,098 bits of one number, and more than 60 for how many there are. */
+    /** Enough for the 2,098 bits of one number, plus more than 60 bits for carries. */
     private static final int DIGITS = 68;
-    /** So many numbers leave room in a digit. */
+    /** The number of additions after which carries are propagated, well before a digit could overflow. */
     private static final int MAX_UNCARRIED = 1 << 20;
 
     private static final int FRACTION_BITS = 52;
@@ -29,12 +30,12 @@ public final class ExactAccumulator {
     private static final int MIN_EXPONENT = -1074;
 
     private final long[] digits = new long[DIGITS];
-    /** All digits from {@link #high} on are zero, and all below {@link #low}. */
+    /** Only digits from {@link #low}, inclusive, to {@link #high}, exclusive, can be nonzero. */
     private int low = DIGITS;
 
     private int high;
     private int uncarried;
-    /** The sum of what is not finite, or 0. */
+    /** The sum of all infinities and NaNs, or 0 if there were none. */
     private double notFinite;
 
     /** Adds a number. */
@@ -69,17 +70,17 @@ public final class ExactAccumulator {
         sum.addTo(this);
     }
 
-    /** Adds a number that {@link Type#DOUBLE} has encoded. */
+    /** Adds a number that {@link OrderedNumbers#writeDouble} has encoded. */
     public void addEncoded(byte[] bytes, int offset) {
         add(PrimitiveTypes.readDouble(bytes, offset));
     }
 
-    /** The sum, rounded to the nearest {@code double}, of two equally near ones to the even one. */
+    /** Returns the sum, rounded to the nearest {@code double}, with ties to even. */
     public double value() {
         return notFinite == 0 ? rounded() : notFinite;
     }
 
-    /** The sum without any rounding. This object begins anew with 0. */
+    /** Returns the exact sum as the terms that {@link #takeNext} produces, and resets the sum to 0. */
     public ExactSum takeExact() {
         double[] parts = new double[2];
         int count = 0;
@@ -93,8 +94,8 @@ public final class ExactAccumulator {
     }
 
     /**
-     * The sum, rounded to a finite number if it is one itself; what that lacks is left. So the numbers that this returns in turn until
-     * it returns 0 are the exact sum, and always the same ones for it.
+     * Subtracts the rounded sum and returns it. A finite sum is clamped to the range of a {@code double}. Calling this
+     * method until it returns 0 yields a unique sequence of terms that add up to the exact sum.
      */
     public double takeNext() {
         if (notFinite != 0) {
@@ -111,7 +112,7 @@ public final class ExactAccumulator {
         return next;
     }
 
-    /** Begins anew with 0. */
+    /** Resets the sum to 0. */
     public void clear() {
         Arrays.fill(digits, Math.min(low, high), high, 0);
         low = DIGITS;
@@ -120,7 +121,9 @@ public final class ExactAccumulator {
         notFinite = 0;
     }
 
-    /** Leaves digits from 0 on that are less than 2<sup>32</sup>, but for the highest one, which has the sign. */
+    /**
+     * Propagates carries. Afterwards each digit is from 0 to 2<sup>32</sup> - 1, except the highest, which is signed.
+     */
     private void carry() {
         long carried = 0;
         for (int i = low; i < high; i++) {
@@ -131,7 +134,7 @@ public final class ExactAccumulator {
         if (carried != 0 && high < DIGITS) {
             digits[high++] = carried;
         }
-        // A digit of only ones below a sign is the sign itself.
+        // Drop leading digits that only extend the sign.
         while (high > low + 1 && (digits[high - 1] == 0 || digits[high - 1] == -1)) {
             high--;
             digits[high - 1] += digits[high] << DIGIT_BITS;
@@ -141,8 +144,8 @@ public final class ExactAccumulator {
     }
 
     /**
-     * Takes the highest 62 bits and marks with one more whether others follow: that is enough to round right, since a {@code double}
-     * has 53. A number with fewer bits than that is exact, and so is one too small for 53 bits.
+     * Rounds the sum from its highest 62 bits and a sticky bit, which is enough for the 53 bits of a {@code double}. A
+     * subnormal result needs no second rounding, because the sum is a multiple of the smallest {@code double}.
      */
     private double rounded() {
         if (high == 0) {

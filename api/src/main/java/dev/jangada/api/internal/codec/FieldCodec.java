@@ -3,34 +3,42 @@ package dev.jangada.api.internal.codec;
 import dev.jangada.api.text.ByteSink;
 import dev.jangada.api.type.RecordType;
 
-/** Encodes one component of a {@link RecordType} so that encodings compare as unsigned bytes as values do. */
+/**
+ * Encodes one component of a record, and converts it to and from text columns. Encodings compare as unsigned bytes in
+ * the same way as the values compare. Implementations are thread-safe.
+ */
 public interface FieldCodec {
-    /** Says that an Optional is empty, or that a List has no more elements: a shorter one comes first. */
+    /**
+     * Marks an empty Optional or the end of a List. It is less than {@link #PRESENT}, so a shorter List sorts first.
+     */
     byte ABSENT = 0;
-    /** Says that an element follows. */
+    /** Marks that an element follows. */
     byte PRESENT = 1;
 
-    /** The type as it is declared, without packages. */
+    /** Returns the declared type of the component, without package names. */
     String typeName();
 
     /** Appends the encoding of a value. */
     void encode(Object value, ByteSink out);
 
-    /** Where the component that begins at {@code at} ends; -1 or more than {@code end} if it does not. */
+    /**
+     * Returns the end of the encoding that starts at {@code at}. If it is truncated, returns -1 or an index beyond
+     * {@code end}.
+     */
     int end(byte[] bytes, int at, int end);
 
-    /** Takes the value from the bytes that come next. It stays what it is when they change. */
+    /** Decodes the next value. The result is never a view of the reader's bytes. */
     Object decode(FieldReader in);
 
-    /** How many columns text has for it when it is empty: always so many, unless there is a List in it. */
+    /** Returns the number of text columns. A List counts as one column, as it does when it is empty. */
     int columns();
 
-    /** Tells the names of these columns. */
+    /** Adds the names of the text columns to a layout. */
     void nameColumns(String name, ColumnLayout names);
 
     /** Appends the columns of an encoded value. */
     void writeColumns(byte[] bytes, int from, int to, ColumnWriter out);
 
-    /** The value of the next columns of a line. */
+    /** Parses a value from the next columns of a line. */
     Object read(ColumnReader line);
 }

@@ -1,6 +1,6 @@
 package dev.jangada.api.internal.codec;
 
-/** Takes the components of an encoded record in turn. Used by one thread. */
+/** A cursor over the components of an encoded record. Used by one thread. */
 public final class FieldReader {
     private final byte[] bytes;
     private final int end;
@@ -16,17 +16,17 @@ public final class FieldReader {
         return bytes;
     }
 
-    /** Where the bytes end. */
+    /** Returns the index after the last byte of the record. */
     public int end() {
         return end;
     }
 
-    /** Where those begin that nobody has taken. */
+    /** Returns the index of the first unread byte. */
     public int position() {
         return position;
     }
 
-    /** Goes on behind a component, and returns where it begins; -1 says that it has no end. */
+    /** Moves to the end of a component and returns its start. Throws if {@code next} is -1 or beyond the record. */
     public int advanceTo(int next) {
         if (next < position || next > end) {
             throw new IllegalArgumentException("the bytes of a record end too early");
@@ -36,7 +36,7 @@ public final class FieldReader {
         return from;
     }
 
-    /** Takes a mark, such as that an element follows. */
+    /** Reads a {@link FieldCodec#PRESENT} or {@link FieldCodec#ABSENT} marker. */
     byte readMarker() {
         return bytes[advanceTo(position + 1)];
     }

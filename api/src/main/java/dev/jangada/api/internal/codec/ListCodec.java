@@ -7,7 +7,7 @@ import java.util.Collection;
 import java.util.Collections;
 import java.util.List;
 
-/** Encodes a List as a mark before each element, and another one at its end. */
+/** Encodes a List with a marker before each element and another marker at its end. */
 public class ListCodec implements FieldCodec {
     private final String typeName;
     private final ComponentCodecs component;
@@ -55,12 +55,12 @@ public class ListCodec implements FieldCodec {
         return of(elements);
     }
 
-    /** The value that has these elements. It can't be changed, as records can't be. */
+    /** Returns the value for the decoded elements. It is unmodifiable, like the record that contains it. */
     Object of(List<Object> elements) {
         return Collections.unmodifiableList(elements);
     }
 
-    /** An empty one has a column, too. */
+    /** Returns 1, because an empty List is written as one empty column. */
     @Override
     public final int columns() {
         return 1;

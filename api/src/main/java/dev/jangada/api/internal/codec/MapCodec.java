@@ -11,12 +11,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** Encodes a Map as the List of its entries, sorted by their encoded keys: so equal maps are encoded alike. */
+/** Encodes a Map as the List of its entries, sorted by encoded key, so that equal maps have equal encodings. */
 public final class MapCodec extends ListCodec {
     private final ComponentCodecs component;
     private final FieldCodec key;
 
-    /** Whether keys are equal exactly if their encodings are, so that a plain hash map finds them. */
+    /** Whether keys are equal exactly when their encodings are equal, so that an ordinary hash map can be used. */
     private final boolean equalsFollowsEncoding;
 
     private record Entry(Object key, Object value) {}
@@ -47,14 +47,14 @@ public final class MapCodec extends ListCodec {
         super.encode(sorted.values(), out);
     }
 
-    /** In the order of the keys, so that what user code makes of them is the same each time. */
+    /** Returns a map that iterates in key order, so that user code behaves deterministically. */
     @Override
     Object of(List<Object> elements) {
         if (!equalsFollowsEncoding) {
             List<Map.Entry<Object, Object>> entries = elements.stream()
                     .map(element -> Map.entry(((Entry) element).key(), ((Entry) element).value()))
                     .toList();
-            // encode has refused duplicates.
+            // There are no duplicates, because encode rejects them.
             return new EncodedKeyMap<>(key.typeName(), key::encode, entries, duplicate -> {});
         }
         Map<Object, Object> map = new LinkedHashMap<>();

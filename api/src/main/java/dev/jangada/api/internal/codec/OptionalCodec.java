@@ -4,7 +4,7 @@ import dev.jangada.api.text.ByteSink;
 import java.util.Optional;
 
 /**
- * Encodes an Optional as a mark, and its value if there is one.
+ * Encodes an Optional as a marker, followed by its value if present.
  *
  * @param element encodes the value
  */
@@ -44,7 +44,7 @@ public record OptionalCodec(FieldCodec element) implements FieldCodec {
         return element.columns();
     }
 
-    /** Whether a List in it is missing or empty could not be seen. */
+    /** Rejects a List inside the Optional, because an absent List and an empty List would look the same. */
     @Override
     public void nameColumns(String name, ColumnLayout names) {
         element.nameColumns(name, names);

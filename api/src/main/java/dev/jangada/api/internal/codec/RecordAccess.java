@@ -11,23 +11,24 @@ import java.util.List;
 import java.util.Objects;
 
 /**
- * Takes records of one class apart and makes them. The compiler sees through a method handle only if it is a constant, so there is a
- * copy of {@link RecordHandles} for each class of records, in which the handles of that class are constants.
+ * Specialized code that encodes, decodes and parses the records of one class. The JIT compiler inlines a method handle
+ * only if it is a constant. Each record class therefore gets its own copy of {@link RecordHandles}, which holds the
+ * handles in static final fields.
  */
 interface RecordAccess {
-    /** The handles that a copy of {@link RecordHandles} has. */
+    /** The class data of one copy of {@link RecordHandles}. */
     record Handles(MethodHandle encode, MethodHandle decode, MethodHandle read) {}
 
     /** Appends the encoding of a record. */
     void encode(Object record, ByteSink out);
 
-    /** Takes a record from its encoding. */
+    /** Decodes a record. */
     Object decode(FieldReader in);
 
-    /** Takes a record from the columns of a line. */
+    /** Parses a record from the columns of a line. */
     Object read(ColumnReader line);
 
-    /** The access to records with these components, for which there is a constructor. */
+    /** Generates the code for a record class with the given fields and canonical constructor. */
     static RecordAccess of(List<RecordField> fields, MethodHandle constructor) {
         MethodHandles.Lookup lookup = MethodHandles.lookup();
         try (InputStream code = Objects.requireNonNull(RecordAccess.class.getResourceAsStream("RecordHandles.class"))) {
@@ -45,7 +46,7 @@ interface RecordAccess {
         }
     }
 
-    /** Encodes one component after the other. */
+    /** Returns a handle that encodes the components in order. */
     private static MethodHandle encode(MethodHandles.Lookup lookup, List<RecordField> fields)
             throws ReflectiveOperationException {
         MethodHandle all = MethodHandles.empty(MethodType.methodType(void.class, Object.class, ByteSink.class));
@@ -60,7 +61,7 @@ interface RecordAccess {
         return all;
     }
 
-    /** Calls the constructor, and then {@link RecordField#checkUnchanged} for each component. */
+    /** Returns a handle that calls the constructor, and then {@link RecordField#checkUnchanged} for each component. */
     private static MethodHandle checked(MethodHandles.Lookup lookup, List<RecordField> fields, MethodHandle constructor)
             throws ReflectiveOperationException {
         MethodHandle make = constructor.asType(constructor.type().changeReturnType(Object.class));
@@ -68,7 +69,7 @@ interface RecordAccess {
                 RecordField.class,
                 "checkUnchanged",
                 MethodType.methodType(void.class, Object.class, Object.class, Object.class));
-        // Takes the record and all components, and returns the record.
+        // This handle receives the record and all components, and returns the record.
         MethodHandle all = MethodHandles.dropArguments(
                 MethodHandles.identity(Object.class), 1, make.type().parameterList());
         for (int i = 0; i < fields.size(); i++) {
@@ -82,7 +83,9 @@ interface RecordAccess {
         return MethodHandles.foldArguments(all, make);
     }
 
-    /** Calls the constructor with what a method of the codings takes from a source for one component after the other. */
+    /**
+     * Returns a handle that reads each component from a source with the named codec method, and calls the constructor.
+     */
     private static MethodHandle make(
             MethodHandles.Lookup lookup,
             List<RecordField> fields,

@@ -15,23 +15,25 @@ import java.util.List;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/** Encodes a record as its components in turn. */
+/** Encodes a record as the concatenation of its components. */
 public final class RecordCodec implements FieldCodec {
-    /** So many records pay for a {@link RecordAccess} of their own, which takes some milliseconds to make. */
+    /** The number of records after which a {@link RecordAccess} is generated, which takes several milliseconds. */
     private static final int SPECIALIZE_AFTER_RECORDS = 2_000;
-    /** The most components for which there is one: the code for all of them is compiled as a whole. */
+    /**
+     * Wider records get no {@link RecordAccess}, because the JIT compiler compiles the code for all fields as one unit.
+     */
     private static final int MAX_FIELDS = 32;
 
     private final String typeName;
     private final List<RecordField> fields;
-    /** Of the components. */
+    /** The canonical constructor. */
     private final MethodHandle constructor;
 
     private final MethodHandle spread;
     private final int columns;
-    /** A rough count, as several threads may write it. */
+    /** The number of records so far. It is approximate, because threads update it without synchronization. */
     private int seen;
-    /** Null until there were many records. */
+    /** Null until {@link #SPECIALIZE_AFTER_RECORDS} is reached. */
     private @Nullable RecordAccess access;
 
     private RecordCodec(String typeName, List<RecordField> fields, MethodHandle constructor) {
@@ -66,7 +68,7 @@ public final class RecordCodec implements FieldCodec {
         return new RecordCodec(record.getSimpleName(), fields, constructor(record, components));
     }
 
-    /** For records whose class is not at hand: they are arrays of their components. */
+    /** Returns a codec that represents a record as an array of its components, for use without the record's class. */
     public static RecordCodec ofArrays(List<String> names, List<FieldCodec> codecs) {
         List<RecordField> fields = new ArrayList<>();
         for (int i = 0; i < names.size(); i++) {
@@ -113,14 +115,14 @@ public final class RecordCodec implements FieldCodec {
         return typeName;
     }
 
-    /** The class and its components, as in its declaration. */
+    /** Returns the name and components of the class, such as {@code Visit(String user, long time)}. */
     public String declaration() {
         return fields.stream()
                 .map(field -> field.codec().typeName() + " " + field.name())
                 .collect(Collectors.joining(", ", typeName + "(", ")"));
     }
 
-    /** Counts a record, and returns how to get at it if there were many. */
+    /** Counts a record, and returns the specialized code if it has been generated. */
     private @Nullable RecordAccess access() {
         if (access == null && ++seen == SPECIALIZE_AFTER_RECORDS && fields.size() <= MAX_FIELDS) {
             access = RecordAccess.of(fields, constructor);
@@ -176,7 +178,7 @@ public final class RecordCodec implements FieldCodec {
         }
     }
 
-    /** Where something ends, if it does. */
+    /** Checks that the end of a component is within the record. */
     private int checked(int next, int end) {
         if (next < 0 || next > end) {
             throw new IllegalArgumentException("the bytes of a " + typeName + " end too early");

@@ -8,15 +8,15 @@ import java.lang.invoke.MethodHandle;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Names a component of a record.
+ * The name, accessor and codec of one record component.
  *
- * @param name its name
- * @param getter takes it from a record, both as {@code Object}
- * @param codec how it is encoded
+ * @param name the name of the component
+ * @param getter the accessor, with the type {@code (Object)Object}
+ * @param codec encodes the component
  */
 record RecordField(String name, MethodHandle getter, FieldCodec codec) {
 
-    /** The component of a record. */
+    /** Returns this component of a record. */
     @Nullable
     Object get(Object record) {
         try {
@@ -29,11 +29,12 @@ record RecordField(String name, MethodHandle getter, FieldCodec codec) {
     }
 
     /**
-     * Checks that a record that was just decoded has the component that its constructor was given. Records are decoded a number of
-     * times that depends on the plan, so a constructor or accessor that changed them would make the result depend on it too.
+     * Checks that a decoded record returns the component that was passed to its constructor. The number of times that a
+     * record is decoded depends on the plan. A constructor or accessor that changes the value would therefore make the
+     * result depend on the plan too.
      *
-     * @param actual what the accessor returns
-     * @throws JobDefinitionException if the two have different encodings
+     * @param actual the value that the accessor returns
+     * @throws JobDefinitionException if the two values have different encodings
      */
     void checkUnchanged(@Nullable Object actual, Object record, Object given) {
         if (actual != given && !given.equals(actual)) {
@@ -57,7 +58,7 @@ record RecordField(String name, MethodHandle getter, FieldCodec codec) {
         return Utf8.wrap(bytes.bytes(), 0, bytes.length());
     }
 
-    /** Appends the encoding of the component that was taken from a record. */
+    /** Appends the encoding of a component; {@code record} is used only in the error message. */
     void encode(@Nullable Object value, Object record, ByteSink out) {
         if (value == null) {
             throw new IllegalArgumentException("component " + name + " of " + record + " is null");

@@ -4,7 +4,10 @@ import dev.jangada.api.text.ByteSink;
 import java.lang.invoke.MethodHandle;
 import java.lang.invoke.MethodHandles;
 
-/** Calls the handles of one class of records: this class itself is never used, only the copies that {@link RecordAccess} makes of it. */
+/**
+ * The template from which {@link RecordAccess#of} defines one hidden class per record class. The template itself is
+ * never initialized.
+ */
 final class RecordHandles implements RecordAccess {
     private static final Handles HANDLES = handles();
     private static final MethodHandle ENCODE = HANDLES.encode();

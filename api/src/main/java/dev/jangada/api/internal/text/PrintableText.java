@@ -3,33 +3,33 @@ package dev.jangada.api.internal.text;
 import java.nio.charset.StandardCharsets;
 
 /**
- * Shows text that holds data, such as keys in messages, so that it can't command a terminal: control characters, and those that
- * turn the direction of what follows, appear as Java writes them in a literal.
+ * Escapes untrusted text, such as keys in error messages, so that it cannot control a terminal. Control characters and
+ * bidirectional formatting characters are written as Java escape sequences.
  */
 public final class PrintableText {
-    /** Of what is quoted. */
+    /** Quoted text is truncated after this number of characters. */
     private static final int MAX_QUOTED_CHARS = 100;
 
     private PrintableText() {}
 
-    /** The text on one line: line ends and tabs are shown, too. */
+    /** Escapes a text, including its line breaks and tabs. */
     public static String ofLine(CharSequence text) {
         return escape(text, false);
     }
 
-    /** The text with its lines and tabs as they are. */
+    /** Escapes a text, but keeps its line breaks and tabs. */
     public static String ofLines(CharSequence text) {
         return escape(text, true);
     }
 
-    /** A range of UTF-8 as messages quote it: on one line, and shortened when it is long. */
+    /** Returns a range of UTF-8 bytes for an error message: escaped, truncated if it is long, and in single quotes. */
     public static String quoted(byte[] text, int from, int to) {
         String begin = new String(text, from, Math.min(to - from, 4 * MAX_QUOTED_CHARS), StandardCharsets.UTF_8);
         String shown = begin.length() <= MAX_QUOTED_CHARS ? begin : begin.substring(0, MAX_QUOTED_CHARS) + "...";
         return "'" + ofLine(shown) + "'";
     }
 
-    /** A short text as messages quote it. */
+    /** Returns a string for an error message: escaped, truncated if it is long, and in single quotes. */
     public static String quoted(String text) {
         byte[] bytes = text.getBytes(StandardCharsets.UTF_8);
         return quoted(bytes, 0, bytes.length);
@@ -50,7 +50,7 @@ public final class PrintableText {
         return shown == null ? text.toString() : shown.toString();
     }
 
-    /** A CR there only ends a line as Windows does. */
+    /** A CR before an LF is a harmless Windows line ending. */
     private static boolean isBeforeNewline(CharSequence text, int i) {
         return text.charAt(i) == '\r' && i + 1 < text.length() && text.charAt(i + 1) == '\n';
     }
@@ -61,7 +61,7 @@ public final class PrintableText {
                 || c == 0x061c // Arabic letter mark
                 || c == 0x200e // left-to-right and right-to-left mark
                 || c == 0x200f
-                || (c >= 0x2028 && c <= 0x202e) // separators of lines and paragraphs, embeddings, overrides
+                || (c >= 0x2028 && c <= 0x202e) // line and paragraph separators, embeddings, overrides
                 || (c >= 0x2066 && c <= 0x2069) // isolates
                 || c == 0xfeff; // byte order mark
     }

@@ -41,7 +41,7 @@ class DoubleParserTest {
             long digits = random.nextLong() >>> random.nextInt(64);
             read += check(String.valueOf(random.nextBoolean() ? number : -number));
             read += check(digits + "e" + (random.nextInt(48) - 26));
-            // Halfway between two numbers, or nearly so.
+            // Numbers at or near the midpoint between two doubles.
             long half = (1L << 53) + 1 + 2L * random.nextInt(1 << 30);
             int more = random.nextInt(10);
             read += check((half << more) + random.nextInt(3) - 1 + ".0");
