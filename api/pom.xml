@@ -10,10 +10,52 @@
 
   <artifactId>jangada-api</artifactId>
   <name>Jangada API</name>
-  <description>What users write and submit</description>
+  <description>The API that jobs are compiled against</description>
 
   <properties>
-    <!-- Nearly all other modules wait for its tests. -->
+    <!-- Nearly all other modules wait for the tests of this module. -->
     <forkCount>2</forkCount>
+    <javadoc-plugin.version>3.12.0</javadoc-plugin.version>
   </properties>
+
+  <build>
+    <plugins>
+      <plugin>
+        <artifactId>maven-compiler-plugin</artifactId>
+        <executions>
+          <execution>
+            <id>default-compile</id>
+            <configuration>
+              <!-- Every build checks the Javadoc of the public API, including missing tags. -->
+              <compilerArgs combine.children="append">
+                <arg>-Xdoclint:all/protected</arg>
+                <arg>-Xdoclint/package:-dev.jangada.api.internal,-dev.jangada.api.internal.*</arg>
+              </compilerArgs>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
+      <!-- mvn -pl api javadoc:javadoc writes target/reports/apidocs. -->
+      <plugin>
+        <artifactId>maven-javadoc-plugin</artifactId>
+        <version>${javadoc-plugin.version}</version>
+        <configuration>
+          <doctitle>Jangada API</doctitle>
+          <windowtitle>Jangada API</windowtitle>
+          <doclint>all</doclint>
+          <failOnWarnings>true</failOnWarnings>
+          <excludePackageNames>dev.jangada.api.internal,dev.jangada.api.internal.*</excludePackageNames>
+          <!-- The javadoc tool links to the JDK by itself, without network access. -->
+          <detectJavaApiLink>false</detectJavaApiLink>
+          <detectOfflineLinks>false</detectOfflineLinks>
+          <nodeprecatedlist>true</nodeprecatedlist>
+          <nohelp>true</nohelp>
+          <notimestamp>true</notimestamp>
+          <notree>true</notree>
+          <use>false</use>
+          <quiet>true</quiet>
+        </configuration>
+      </plugin>
+    </plugins>
+  </build>
 </project>

@@ -179,7 +179,7 @@ public final class Arguments {
         try {
             return Double.parseDouble(value);
         } catch (NumberFormatException e) {
-            throw wrong(name, value, "a number", e);
+            throw invalid(name, value, "a number", e);
         }
     }
 
@@ -207,7 +207,7 @@ public final class Arguments {
     public double doubleValue(String name, double defaultValue, double min) {
         double value = doubleValue(name, defaultValue);
         if (!(value >= min && value < Double.POSITIVE_INFINITY)) {
-            throw wrong(name, required(name, "NUMBER"), "a number from " + min + " on", null);
+            throw invalid(name, required(name, "NUMBER"), "a finite number of at least " + min, null);
         }
         return value;
     }
@@ -222,7 +222,7 @@ public final class Arguments {
     public boolean flag(String name) {
         String value = string(name, "false");
         if (!value.equals("true") && !value.equals("false")) {
-            throw wrong(name, value, "true or false", null);
+            throw invalid(name, value, "true or false", null);
         }
         return value.equals("true");
     }
@@ -231,15 +231,8 @@ public final class Arguments {
      * Returns the sorted names that the job has read, whether or not they were given. Called through
      * {@code EngineAccess}.
      */
-    public Set<String> known() {
+    Set<String> known() {
         return Collections.unmodifiableSortedSet(known);
-    }
-
-    /** Returns the sorted names that were given but never read. Called through {@code EngineAccess}. */
-    public Set<String> unknown() {
-        SortedSet<String> unknown = new TreeSet<>(values.keySet());
-        unknown.removeAll(known);
-        return unknown;
     }
 
     private @Nullable String find(String name) {
@@ -252,15 +245,16 @@ public final class Arguments {
         try {
             number = Long.parseLong(value);
         } catch (NumberFormatException e) {
-            throw wrong(name, value, "a whole number", e);
+            throw invalid(name, value, "a whole number", e);
         }
         if (number < min || number > max) {
-            throw wrong(name, value, "a whole number from " + min + " to " + max, null);
+            throw invalid(name, value, "a whole number from " + min + " to " + max, null);
         }
         return number;
     }
 
-    private static JobDefinitionException wrong(String name, String value, String expected, @Nullable Throwable cause) {
+    private static JobDefinitionException invalid(
+            String name, String value, String expected, @Nullable Throwable cause) {
         String message = "argument '" + name + "' is '" + value + "', but must be " + expected;
         return cause == null ? new JobDefinitionException(message) : new JobDefinitionException(message, cause);
     }

@@ -43,7 +43,7 @@ public final class Exec<K, V, K2, V2> {
     private UnaryOperator<KeyedDataSet<K2, V2>> compacting = pairs -> pairs;
     private Function<KeyedDataSet<K2, V2>, KeyedDataSet<K2, ?>> reducing = pairs -> pairs;
     private Class<?> resultClass;
-    private Consumer<KeyedDataSet<?, ?>> ending = KeyedDataSet::writeText;
+    private Consumer<KeyedDataSet<?, ?>> sink = KeyedDataSet::writeText;
     private boolean memory;
     private int rounds = 1;
 
@@ -92,8 +92,8 @@ public final class Exec<K, V, K2, V2> {
          * @param selected the keys to read
          * @return this input
          */
-        public Input<K, V> keys(Collection<? extends K> wanted) {
-            keys = List.copyOf(wanted);
+        public Input<K, V> keys(Collection<? extends K> selected) {
+            keys = List.copyOf(selected);
             return this;
         }
 
@@ -187,7 +187,7 @@ public final class Exec<K, V, K2, V2> {
      * @return this job
      */
     public Exec<K, V, K2, V2> out(String dataSet) {
-        ending = result -> result.save(dataSet);
+        sink = result -> result.save(dataSet);
         return this;
     }
 
@@ -226,15 +226,15 @@ public final class Exec<K, V, K2, V2> {
             job.inMemory();
         }
         if (rounds > 1 && (keyClass != input.keyClass || resultClass != input.valueClass)) {
-            throw new JobDefinitionException("with rounds(" + rounds + ") the map function gets what a round has made, "
-                    + keyClass.getSimpleName() + " and " + resultClass.getSimpleName() + ", but it takes "
-                    + input.keyClass.getSimpleName() + " and " + input.valueClass.getSimpleName()
-                    + ": let both be the same");
+            throw new JobDefinitionException(
+                    "rounds(" + rounds + ") needs a result with the same classes as the input, but the result has "
+                            + keyClass.getSimpleName() + " and " + resultClass.getSimpleName() + ", and the input has "
+                            + input.keyClass.getSimpleName() + " and " + input.valueClass.getSimpleName());
         }
         Function<KeyedDataSet<K, V>, KeyedDataSet<K2, ?>> round =
                 now -> reducing.apply(compacting.apply(mapping.apply(now)));
         KeyedDataSet<K, V> objects = input.load(job);
-        ending.accept(
+        sink.accept(
                 rounds == 1
                         ? round.apply(objects)
                         : objects.iterate(rounds, (now, loop) -> (KeyedDataSet<K, V>) round.apply(now)));

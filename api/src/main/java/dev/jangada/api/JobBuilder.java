@@ -1,5 +1,6 @@
 package dev.jangada.api;
 
+import dev.jangada.api.error.JobDefinitionException;
 import dev.jangada.api.format.Newline;
 import dev.jangada.api.format.ReadFormat;
 import dev.jangada.api.text.Utf8;

@@ -1,5 +1,7 @@
 package dev.jangada.api;
 
+import dev.jangada.api.error.JobDefinitionException;
+
 /**
  * A job. Implement this interface in a class that has a constructor without parameters. A nested class must be
  * static.

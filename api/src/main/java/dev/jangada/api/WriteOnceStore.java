@@ -1,5 +1,6 @@
 package dev.jangada.api;
 
+import dev.jangada.api.error.JobDefinitionException;
 import java.util.Optional;
 
 /**

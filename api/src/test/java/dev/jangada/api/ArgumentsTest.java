@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 import dev.jangada.api.error.JobDefinitionException;
+import dev.jangada.api.internal.EngineAccess;
 import dev.jangada.api.internal.JobId;
 import java.util.Map;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
@@ -51,8 +52,8 @@ class ArgumentsTest {
         Arguments given = Arguments.of(Map.of("a", "1", "typo", "2"));
         given.string("a");
         given.string("other", "");
-        assertThat(given.unknown()).containsExactly("typo");
-        assertThat(given.known()).containsExactly("a", "other");
+        assertThat(EngineAccess.unknownArguments(given)).containsExactly("typo");
+        assertThat(EngineAccess.knownArguments(given)).containsExactly("a", "other");
     }
 
     @Test

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.jangada.api.Arguments;
 import dev.jangada.api.JobDefinition;
 import dev.jangada.api.error.JobDefinitionException;
+import dev.jangada.api.internal.EngineAccess;
 import dev.jangada.api.text.ByteSink;
 import dev.jangada.api.text.Utf8;
 import dev.jangada.examples.web.Crawl;
@@ -51,7 +52,7 @@ class BuiltInJobsTest {
             PhysicalStep plan = PhysicalStep.of(Class.forName(job.className()), arguments);
 
             assertThat(job.description()).isNotEmpty();
-            for (String known : arguments.known()) {
+            for (String known : EngineAccess.knownArguments(arguments)) {
                 assertThat(job.arguments()).as(job.name()).contains("--arg " + known + "=");
             }
             assertThat(plan.deterministic()).isTrue();
@@ -71,9 +72,9 @@ class BuiltInJobsTest {
         assertRefused(new Noop(), Map.of("tasks", "0"), "1 to 1000000 tasks");
         assertRefused(new TopUrls(), Map.of("top", "0"), "'top' is '0', but must be a whole number from 1 to 100000");
         assertRefused(new TermVector(), Map.of("top", "many"), "must be a whole number");
-        assertRefused(new PageRank(), Map.of("tolerance", "NaN"), "must be a number from 0.0 on");
+        assertRefused(new PageRank(), Map.of("tolerance", "NaN"), "must be a finite number of at least 0.0");
         assertRefused(new PageRank(), Map.of("rounds", "0"), "must be a whole number from 1");
-        assertRefused(new Crawl(), Map.of("delay", "-1"), "must be a number from 0.0 on");
+        assertRefused(new Crawl(), Map.of("delay", "-1"), "must be a finite number of at least 0.0");
         assertRefused(new KMeans(), Map.of("rounds", "0"), "must be a whole number from 1");
         assertRefused(new WordCount(), Map.of("pattern", "x"), "unknown job argument 'pattern'");
     }

@@ -25,9 +25,9 @@ public final class DataSetNames {
      */
     public static String check(String name) {
         if (!isName(name)) {
-            throw new JobDefinitionException(
-                    PrintableText.quoted(name)
-                            + " can't be the name of a data set: use 1 to 100 of A-Z, a-z, 0-9, '.', '-' and '_', and begin with a letter or a digit");
+            throw new JobDefinitionException(PrintableText.quoted(name)
+                    + " is not a valid data set name: use 1 to 100 of A-Z, a-z, 0-9, '.', '-' and '_',"
+                    + " and start with a letter or a digit");
         }
         return name;
     }

@@ -15,7 +15,7 @@ public record JobId(String value) {
      */
     public JobId {
         if (!isWellFormed(value)) {
-            throw new IllegalArgumentException("'" + value + "' is not a job id: one looks like job-17");
+            throw new IllegalArgumentException("'" + value + "' is not a job id: expected an id like job-17");
         }
     }
 

@@ -28,12 +28,11 @@ public final class OutputNames {
         if (name.isEmpty()) {
             return Optional.of("it is empty");
         } else if (name.startsWith(".") || name.startsWith("_")) {
-            return Optional.of(
-                    "it begins with '" + name.charAt(0) + "', and whoever reads the output leaves such names out");
+            return Optional.of("it begins with '" + name.charAt(0) + "', and readers ignore such names");
         } else if (name.chars().anyMatch(c -> c == '/' || c == '\\' || Character.isISOControl(c))) {
             return Optional.of("it has a slash, a backslash or a control character");
         } else if (PART.matcher(name).matches()) {
-            return Optional.of("parts are named like that");
+            return Optional.of("it looks like the name of a part file");
         }
         try {
             int bytes = StandardCharsets.UTF_8
@@ -41,10 +40,10 @@ public final class OutputNames {
                     .encode(CharBuffer.wrap(name))
                     .remaining();
             return bytes > MAX_NAME_BYTES
-                    ? Optional.of("it takes " + bytes + " bytes, and a name at most " + MAX_NAME_BYTES)
+                    ? Optional.of("it has " + bytes + " bytes, and the limit is " + MAX_NAME_BYTES)
                     : Optional.empty();
         } catch (CharacterCodingException e) {
-            return Optional.of("it has half of a character, which no name can hold");
+            return Optional.of("it has an unpaired surrogate");
         }
     }
 
@@ -58,7 +57,7 @@ public final class OutputNames {
     /** Returns the error message for an invalid name, or empty if the name is valid. */
     public static Optional<String> errorMessage(String name) {
         return problem(name)
-                .map(why -> "the job names an output " + PrintableText.quoted(name) + ", which can't be, since " + why
-                        + ": let the function that gives the names replace it, or filter such records out");
+                .map(reason -> "the output name " + PrintableText.quoted(name) + " is invalid because " + reason
+                        + ": choose another name, or filter out such records");
     }
 }

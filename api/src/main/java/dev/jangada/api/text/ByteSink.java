@@ -181,17 +181,18 @@ public final class ByteSink {
      * An escaped byte at index 0 could also be the second half of a split pair, so the message then mentions both
      * causes.
      */
-    private static IllegalArgumentException unpairedSurrogate(char half, int index) {
-        String cut = "cut it between characters, as text.offsetByCodePoints finds them";
-        int stray = SurrogateEscapes.byteOf(half);
-        if (stray < 0) {
-            return new IllegalArgumentException("the string has half a character (\\u" + Integer.toHexString(half)
-                    + ") at index " + index + ", which can't be written: where it is cut, " + cut);
+    private static IllegalArgumentException unpairedSurrogate(char surrogate, int index) {
+        String advice = "split strings only between code points, for example with offsetByCodePoints";
+        int invalidByte = SurrogateEscapes.byteOf(surrogate);
+        if (invalidByte < 0) {
+            return new IllegalArgumentException(
+                    "the string has an unpaired surrogate (\\u" + Integer.toHexString(surrogate) + ") at index " + index
+                            + ", which UTF-8 cannot encode: " + advice);
         }
-        return new IllegalArgumentException("the string was made of text that is not UTF-8 (byte 0x"
-                + Integer.toHexString(stray) + " at index " + index + "): keep the Utf8, name the charset, as in"
+        return new IllegalArgumentException("the string was decoded from text that is not UTF-8 (byte 0x"
+                + Integer.toHexString(invalidByte) + " at index " + index + "): keep the Utf8, name the charset, as in"
                 + " line.toString(ISO_8859_1), or convert the file with iconv"
-                + (index == 0 ? "; if you have cut the string there, " + cut : ""));
+                + (index == 0 ? "; if this is a substring, " + advice : ""));
     }
 
     /**

@@ -42,9 +42,8 @@ final class LargeStackMatcher {
             throw new JobDefinitionException(
                     "the pattern '" + PrintableText.ofLine(pattern.pattern()) + "' exhausts the stack on a text of "
                             + text.length()
-                            + " characters, since Java's regular expressions go deeper with each repetition of a"
-                            + " group: repeat a set of characters instead, [ab]* for (a|b)*, or make the repetition possessive,"
-                            + " (a|b)*+",
+                            + " characters, because Java recurses for each repetition of a group: use a character class,"
+                            + " such as [ab]* instead of (a|b)*, or a possessive quantifier, such as (a|b)*+",
                     e);
         }
     }

@@ -8,9 +8,9 @@ import java.nio.charset.StandardCharsets;
 /**
  * Represents invalid UTF-8 bytes as unpaired surrogates, which never occur in valid text (PEP 383, "surrogateescape").
  */
-public final class SurrogateEscapes {
+final class SurrogateEscapes {
     /** The character that the JDK substitutes for any invalid sequence. */
-    public static final char REPLACEMENT = '\ufffd';
+    static final char REPLACEMENT = '\ufffd';
 
     private static final int BASE = 0xdc00;
 

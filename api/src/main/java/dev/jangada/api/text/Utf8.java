@@ -1,7 +1,7 @@
 package dev.jangada.api.text;
 
 import dev.jangada.api.error.JobDefinitionException;
-import dev.jangada.api.function.TextSearch;
+import dev.jangada.api.internal.text.ByteSearch;
 import dev.jangada.api.internal.text.PrintableText;
 import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
@@ -101,7 +101,7 @@ public final class Utf8 implements Comparable<Utf8> {
     }
 
     /** Expires this view and all views that share its owner. Called through {@code EngineAccess}. */
-    public void end() {
+    void expire() {
         owner.bytes = EXPIRED;
     }
 
@@ -113,23 +113,22 @@ public final class Utf8 implements Comparable<Utf8> {
      * @throws IllegalStateException if the view has expired
      */
     public byte[] bytes() {
-        byte[] now = owner.bytes;
-        if (now == EXPIRED) {
+        byte[] array = owner.bytes;
+        if (array == EXPIRED) {
             throw expired();
         }
-        return now;
+        return array;
     }
 
     private static IllegalStateException expired() {
         IllegalStateException misuse = new IllegalStateException(
-                "a text of an earlier record was used, whose bytes are others now: keep copy() or"
-                        + " toString() of what is needed later");
+                "a Utf8 view was used after its record had expired: call copy() or toString() to keep the text");
         MISUSE.set(misuse);
         return misuse;
     }
 
     /** Returns and clears this thread's last use of an expired view. Called through {@code EngineAccess}. */
-    public static @Nullable IllegalStateException takeMisuse() {
+    static @Nullable IllegalStateException takeMisuse() {
         IllegalStateException misuse = MISUSE.get();
         if (misuse != null) {
             MISUSE.remove();
@@ -246,7 +245,7 @@ public final class Utf8 implements Comparable<Utf8> {
 
     private NumberFormatException notANumber() {
         return new NumberFormatException(
-                "not a whole number of 64 bits: '" + PrintableText.ofLine(toString(StandardCharsets.UTF_8)) + "'");
+                "not a 64-bit integer: '" + PrintableText.ofLine(toString(StandardCharsets.UTF_8)) + "'");
     }
 
     /**
@@ -322,7 +321,7 @@ public final class Utf8 implements Comparable<Utf8> {
      * @return the index of its first byte, or -1
      */
     public int indexOf(Utf8 target) {
-        int found = TextSearch.of(target).find(bytes(), offset, offset + length);
+        int found = new ByteSearch(target.toByteArray()).find(bytes(), offset, offset + length);
         return found < 0 ? -1 : found - offset;
     }
 
@@ -345,9 +344,9 @@ public final class Utf8 implements Comparable<Utf8> {
     }
 
     private boolean isAscii() {
-        byte[] looked = bytes();
+        byte[] array = bytes();
         for (int at = offset; at < offset + length; at++) {
-            if (looked[at] < 0) {
+            if (array[at] < 0) {
                 return false;
             }
         }

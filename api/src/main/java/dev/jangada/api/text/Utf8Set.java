@@ -37,6 +37,9 @@ public final class Utf8Set {
 
     private int outOfLineCount;
 
+    /** Creates an empty set. */
+    public Utf8Set() {}
+
     /**
      * Adds a copy of a text.
      *

@@ -13,7 +13,7 @@ import java.util.function.ToIntFunction;
  *
  * @param <T> the enum class, or {@code String} for the names of the constants if the class is not available
  */
-public final class EnumType<T> extends ScalarType<T> {
+final class EnumType<T> extends ScalarType<T> {
     private static final int MAX_SHOWN = 10;
 
     private final List<T> constants;
@@ -43,13 +43,13 @@ public final class EnumType<T> extends ScalarType<T> {
                 Enum::ordinal);
     }
 
-    public static EnumType<String> ofNames(List<String> names) {
+    static EnumType<String> ofNames(List<String> names) {
         return new EnumType<>("enum", names, names, names::indexOf);
     }
 
     @Override
-    public String schema() {
-        return "enum(" + String.join(",", names) + ")";
+    Schema schema() {
+        return new Schema.Enumeration(names);
     }
 
     @Override
@@ -78,11 +78,11 @@ public final class EnumType<T> extends ScalarType<T> {
     }
 
     @Override
-    public T parse(Utf8 column) {
+    T parse(Utf8 column) {
         T constant = byName.get(column);
         if (constant == null) {
             String some = String.join(", ", names.subList(0, Math.min(MAX_SHOWN, names.size())));
-            throw new IllegalArgumentException("is none of " + some + (names.size() > MAX_SHOWN ? " ..." : ""));
+            throw new IllegalArgumentException("is not one of " + some + (names.size() > MAX_SHOWN ? " ..." : ""));
         }
         return constant;
     }

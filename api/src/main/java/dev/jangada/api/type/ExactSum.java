@@ -1,14 +1,11 @@
 package dev.jangada.api.type;
 
-import dev.jangada.api.KeyedDataSet;
 import dev.jangada.api.internal.codec.ExactAccumulator;
-import java.math.BigDecimal;
-import java.math.MathContext;
 import java.util.Arrays;
 
 /**
- * A sum of {@code double}s that was never rounded, so it is the same whatever was added first. It may be a component of a record, as
- * where values of a key are merged by a function; in text it is one column, {@link #value()}. Immutable.
+ * An immutable sum of {@code double} values that is never rounded, so it does not depend on the order of the
+ * additions. Use it as a record component if you merge values with your own function:
  *
  * <pre>{@code
  * record Spent(ExactSum euros, long visits) {
@@ -18,79 +15,88 @@ import java.util.Arrays;
  * }
  * }</pre>
  *
- * <p>Where there is nothing to merge but sums, {@link KeyedDataSet#sum()} is shorter and faster. {@link ExactAccumulator} says what becomes of
- * numbers that are not finite.
+ * <p>If all components are sums, {@link dev.jangada.api.KeyedDataSet#sum() KeyedDataSet.sum()} is shorter and
+ * faster. In text, an exact sum is one column with its rounded {@link #value()}.
+ *
+ * <p>Infinities and NaN propagate as in ordinary addition, and -0.0 counts as 0.0. Intermediate sums may exceed
+ * the range of a {@code double}.
  */
 public final class ExactSum implements Comparable<ExactSum> {
-    /** No numbers. */
+    /** The sum of no numbers. */
     public static final ExactSum ZERO = new ExactSum(new double[0]);
 
     /**
-     * The sum, rounded; what that lacks, rounded; and so on, without the 0 at the end. Each sum has one such form, which compares as
-     * sums do.
+     * The rounded sum, then the rounded remainder, and so on until the remainder is 0. Each sum has exactly one such
+     * representation, and representations compare like their sums.
      */
-    private final double[] parts;
+    private final double[] terms;
 
-    public ExactSum(double[] parts) {
-        this.parts = parts;
+    ExactSum(double[] terms) {
+        this.terms = terms;
     }
 
-    /** One number. */
+    /**
+     * Creates a sum of one number.
+     *
+     * @param number the number
+     * @return the sum
+     */
     public static ExactSum of(double number) {
         return number == 0 ? ZERO : new ExactSum(new double[] {number});
     }
 
-    /** The sum of this and a number. */
+    /**
+     * Adds a number.
+     *
+     * @param number the number to add
+     * @return the exact sum of this sum and the number
+     */
     public ExactSum plus(double number) {
         return plus(of(number));
     }
 
-    /** The sum of both. */
+    /**
+     * Adds another sum.
+     *
+     * @param other the sum to add
+     * @return the exact sum of both sums
+     */
     public ExactSum plus(ExactSum other) {
         ExactAccumulator sum = new ExactAccumulator();
-        addTo(sum);
-        other.addTo(sum);
-        return sum.takeExact();
+        sum.addAll(terms);
+        sum.addAll(other.terms);
+        return new ExactSum(sum.takeTerms());
     }
 
-    public void addTo(ExactAccumulator sum) {
-        for (double part : parts) {
-            sum.add(part);
-        }
-    }
-
-    /** Rounded to the nearest {@code double}. */
+    /**
+     * Rounds this sum.
+     *
+     * @return the nearest {@code double}
+     */
     public double value() {
-        if (parts.length == 0) {
-            return 0;
-        } else if (Math.abs(parts[0]) < Double.MAX_VALUE) {
-            return parts[0];
-        }
-        ExactAccumulator sum = new ExactAccumulator(); // which may be beyond the range
-        addTo(sum);
-        return sum.value();
+        return ExactAccumulator.round(terms);
     }
 
-    /** The mean of so many numbers whose sum this is: rounded to 34 digits, and from these to a {@code double}. */
+    /**
+     * Divides this sum, typically to compute a mean.
+     *
+     * @param count the divisor
+     * @return the quotient, rounded first to 34 decimal digits and then to a {@code double}
+     * @throws ArithmeticException if {@code count} is 0 and this sum is finite and not 0
+     */
     public double dividedBy(long count) {
-        if (parts.length == 0 || !Double.isFinite(parts[0])) {
-            return value() / count;
-        }
-        BigDecimal sum = BigDecimal.ZERO;
-        for (double part : parts) {
-            sum = sum.add(new BigDecimal(part));
-        }
-        return sum.divide(BigDecimal.valueOf(count), MathContext.DECIMAL128).doubleValue();
+        return ExactAccumulator.divide(terms, count);
     }
 
-    double[] parts() {
-        return parts;
+    double[] terms() {
+        return terms;
     }
 
+    /** Compares the exact values of two sums. */
     @Override
     public int compareTo(ExactSum other) {
-        for (int i = 0; i < Math.max(parts.length, other.parts.length); i++) {
-            int order = Double.compare(part(i), other.part(i));
+        for (int i = 0; i < Math.max(terms.length, other.terms.length); i++) {
+            int order = Double.compare(term(i), other.term(i));
             if (order != 0) {
                 return order;
             }
@@ -98,21 +104,21 @@ public final class ExactSum implements Comparable<ExactSum> {
         return 0;
     }
 
-    private double part(int index) {
-        return index < parts.length ? parts[index] : 0;
+    private double term(int index) {
+        return index < terms.length ? terms[index] : 0;
     }
 
     @Override
     public boolean equals(Object other) {
-        return other instanceof ExactSum sum && Arrays.equals(parts, sum.parts);
+        return other instanceof ExactSum sum && Arrays.equals(terms, sum.terms);
     }
 
     @Override
     public int hashCode() {
-        return Arrays.hashCode(parts);
+        return Arrays.hashCode(terms);
     }
 
-    /** As a {@code double} is shown. */
+    /** Formats the rounded {@link #value()} as {@link Double#toString(double)} does. */
     @Override
     public String toString() {
         return Double.toString(value());

@@ -1,27 +1,31 @@
 package dev.jangada.api.type;
 
+import dev.jangada.api.internal.codec.OrderedNumbers;
 import dev.jangada.api.text.ByteSink;
 import dev.jangada.api.text.Utf8;
 import java.util.Arrays;
 
 /**
- * Encodes sums as the numbers that they consist of, each as {@link Type#DOUBLE}, and {@link #ZERO}, which stands for the 0 after them
- * and is between what is less and what is more.
+ * The type of {@link ExactSum}. It encodes each term of the sum like {@link Type#DOUBLE}, followed by a terminator
+ * that sorts between negative and positive terms.
  */
 final class ExactSumType extends ScalarType<ExactSum> {
-    /** The first byte of an encoded 0: greater than that of all negative numbers, and the beginning of the least positive ones. */
-    private static final byte ZERO = (byte) 0x80;
+    /**
+     * The first byte of an encoded 0. It is greater than the first byte of any negative number, and a prefix of the
+     * smallest positive numbers.
+     */
+    private static final byte TERMINATOR = (byte) 0x80;
 
     ExactSumType() {
-        super("EXACT_SUM", ANY_LENGTH);
+        super("EXACT_SUM", VARIABLE_LENGTH);
     }
 
     @Override
     public void encode(ExactSum value, ByteSink out) {
-        for (double part : value.parts()) {
-            out.writeLong(PrimitiveTypes.encoded(part));
+        for (double term : value.terms()) {
+            OrderedNumbers.writeDouble(term, out);
         }
-        out.write(ZERO);
+        out.write(TERMINATOR);
     }
 
     @Override
@@ -31,11 +35,11 @@ final class ExactSumType extends ScalarType<ExactSum> {
 
     private static ExactSum read(byte[] bytes, int offset, int length) {
         if (length % Double.BYTES != 1) {
-            throw new IllegalArgumentException("no sum is " + length + " bytes long");
+            throw new IllegalArgumentException("an encoded EXACT_SUM cannot have " + length + " bytes");
         }
-        double[] parts = new double[length / Double.BYTES];
-        Arrays.setAll(parts, i -> PrimitiveTypes.readDouble(bytes, offset + i * Double.BYTES));
-        return new ExactSum(parts);
+        double[] terms = new double[length / Double.BYTES];
+        Arrays.setAll(terms, i -> OrderedNumbers.readDouble(bytes, offset + i * Double.BYTES));
+        return new ExactSum(terms);
     }
 
     @Override
@@ -44,7 +48,7 @@ final class ExactSumType extends ScalarType<ExactSum> {
     }
 
     @Override
-    public ExactSum parse(Utf8 column) {
-        return ExactSum.of(((ScalarType<Double>) Type.DOUBLE).parse(column));
+    ExactSum parse(Utf8 column) {
+        return ExactSum.of(DoubleType.parseDouble(column));
     }
 }

@@ -1,72 +1,148 @@
 package dev.jangada.api.type;
 
-import dev.jangada.api.JobBuilder;
 import dev.jangada.api.error.JobDefinitionException;
 import dev.jangada.api.internal.codec.ColumnLayout;
 import dev.jangada.api.internal.codec.ColumnWriter;
+import dev.jangada.api.internal.codec.FieldCodec;
 import dev.jangada.api.internal.codec.FieldReader;
 import dev.jangada.api.internal.codec.RecordCodec;
 import dev.jangada.api.text.ByteSink;
 import dev.jangada.api.text.Utf8;
-import java.util.List;
 
 /**
- * Java records as keys or values, ordered by their components in turn: the way to group or sort by several things.
+ * The {@link Type} of a Java record. Get an instance from {@link Type#record}. Use a record as a key to group or
+ * sort by several fields.
  *
- * <p>Components are {@code String}, {@link Utf8}, {@code byte[]}, {@code long}, {@code int}, {@code double}, {@code boolean},
- * {@link java.time.Instant}, enums, other records, and {@code List}, {@code Map} and {@code Optional} of any of these; none may
- * be null, and no record may contain itself. A List is ordered by its elements in turn, a shorter one before all that begin
- * with it; a Map as the List of its entries in the order of their keys; an enum by its constants; an empty Optional comes
- * first.
+ * <pre>{@code
+ * record Page(String host, String path) {}
  *
- * <p>Text that another component follows is encoded with 0x00 as 0x00 0x01 and ends with 0x00 0x00, so that a shorter text
- * comes before all that begin with it; numbers are encoded as {@link Type#LONG} and {@link Type#DOUBLE}, {@code boolean} as one
- * byte. A List has 0x01 before each element and 0x00 at its end, an Optional 0x01 before its value, or 0x00.
+ * RecordType<Page> type = Type.record(Page.class);
+ * Page page = type.construct("example.org", "/about");
+ * Object path = type.component(page, 1);
+ * }</pre>
  *
- * <p>Text shows components with tabs between them: those of a record in a record, too, nothing for an empty Optional, and a
- * List, if it is the last of all, as a column for each element. There is no text for a Map, and none for a List elsewhere.
+ * <h2>Components</h2>
  *
- * @param <R> the record
+ * <p>A component is a {@link Schema.Primitive primitive}, an enum, another record, or a {@code List}, {@code Map}
+ * or {@code Optional} of these. No component may be null, and a record cannot contain itself. The record's
+ * constructor runs each time a record is decoded, so it must not change a value that it has already accepted.
+ *
+ * <h2>Order</h2>
+ *
+ * <p>Records are compared component by component. Lists are compared element by element, and a prefix comes before
+ * a longer list. A map is compared as the list of its entries in key order. Enum constants are in declaration
+ * order. An empty {@code Optional} comes first.
+ *
+ * <h2>Encoding</h2>
+ *
+ * <p>The encodings of the components are concatenated. If more data follows a variable-length value, its 0x00
+ * bytes are escaped as 0x00 0x01, and it ends with 0x00 0x00. A list has 0x01 before each element and 0x00 at its
+ * end. An {@code Optional} is 0x01 and its value, or 0x00.
+ *
+ * <h2>Text form</h2>
+ *
+ * <p>Each component is one tab-separated column, and nested records are flattened. An empty {@code Optional}
+ * leaves its columns empty. A list has columns for each element, and must be the last component. A record with a
+ * map, or with a list in another position, has no text form.
+ *
+ * <p>Instances are thread-safe.
+ *
+ * @param <R> the record class
  */
 public final class RecordType<R extends Record> implements Type<R> {
-    /** One for each class, so that what is learnt of it while records pass is there for all tasks. */
-    private static final ClassValue<RecordType<?>> KNOWN = new ClassValue<>() {
+    /** One instance per class, so that all tasks share the code that {@link RecordCodec} generates. */
+    private static final ClassValue<RecordType<?>> INSTANCES = new ClassValue<>() {
         @Override
         protected RecordType<?> computeValue(Class<?> record) {
-            return known(record.asSubclass(Record.class));
+            return new RecordType<>(record.asSubclass(Record.class));
         }
     };
 
     private final Class<R> record;
-    private final RecordCodec coding;
+    private final RecordCodec codec;
     private final ColumnLayout columns;
     private final String name;
 
-    private RecordType(Class<R> record, RecordCodec coding) {
+    private RecordType(Class<R> record) {
         this.record = record;
-        this.coding = coding;
-        this.columns = ColumnLayout.of(coding);
-        this.name = coding.declaration();
+        this.codec = TypeDerivation.recordCodec(record);
+        this.columns = ColumnLayout.of(codec);
+        this.name = codec.declaration();
     }
 
-    @SuppressWarnings("unchecked") // the type of a class makes its records
+    @SuppressWarnings("unchecked") // The cache holds the type of each class.
     static <R extends Record> RecordType<R> of(Class<R> record) {
-        return (RecordType<R>) KNOWN.get(record);
+        return (RecordType<R>) INSTANCES.get(record);
     }
 
-    private static <R extends Record> RecordType<R> known(Class<R> record) {
-        return new RecordType<>(record, RecordCodec.of(record, true, List.of()));
-    }
-
-    /** The class of the records. */
+    /**
+     * Returns the record class.
+     *
+     * @return the class
+     */
     public Class<R> recordClass() {
         return record;
     }
 
-    /** The coding makes records of the class that the type was made for. */
-    @SuppressWarnings("unchecked")
-    private R typed(Object record) {
-        return (R) record;
+    /**
+     * Derives the schema of the records. Call this once, not for each record.
+     *
+     * <p><b>Experimental:</b> this method may change in any release.
+     *
+     * @return a schema with one field for each component, in declaration order
+     */
+    public Schema.Struct schema() {
+        return (Schema.Struct) TypeDerivation.schemaOf(record);
+    }
+
+    /**
+     * Reads one component of a record.
+     *
+     * <p><b>Experimental:</b> this method may change in any release.
+     *
+     * @param value the record
+     * @param index the position of the component in {@link #schema()}, starting at 0
+     * @return the value that the accessor returns, boxed if necessary. To read a nested record, use its own
+     *     {@code RecordType}
+     * @throws IndexOutOfBoundsException if there is no such component
+     * @throws IllegalArgumentException if the component is null
+     */
+    public Object component(R value, int index) {
+        return codec.component(value, index);
+    }
+
+    /**
+     * Creates a record by calling its canonical constructor. Nested records and enum constants are passed as instances
+     * of their own classes, which {@code recordClass().getRecordComponents()} provides.
+     *
+     * <p><b>Experimental:</b> this method may change in any release.
+     *
+     * @param components one value for each component, in declaration order
+     * @return the new record
+     * @throws IllegalArgumentException if the number of values is wrong, or a value is null or not an instance of its
+     *     component's class
+     */
+    public R construct(Object... components) {
+        return cast(codec.constructChecked(components));
+    }
+
+    /**
+     * Parses a record from a tab-separated line, as {@link dev.jangada.api.JobBuilder#readTsv JobBuilder.readTsv}
+     * does.
+     *
+     * @param line the line without its LF; a CR at its end is ignored
+     * @return the record, which stays valid after the line has expired
+     * @throws JobDefinitionException if the line is malformed, or the record class has no text form
+     */
+    public R parse(Utf8 line) {
+        columns.check(true);
+        int end = line.length() - 1;
+        return cast(codec.read(columns.read(end >= 0 && line.byteAt(end) == '\r' ? line.slice(0, end) : line)));
+    }
+
+    @SuppressWarnings("unchecked") // The codec creates instances of the record class.
+    private R cast(Object value) {
+        return (R) value;
     }
 
     @Override
@@ -76,50 +152,31 @@ public final class RecordType<R extends Record> implements Type<R> {
 
     @Override
     public void encode(R value, ByteSink out) {
-        coding.encode(value, out);
+        codec.encode(value, out);
     }
 
     @Override
     public Decoder<R> decoder() {
-        return (bytes, offset, length) -> typed(coding.decode(new FieldReader(bytes, offset, offset + length)));
+        return (bytes, offset, length) -> cast(codec.decode(new FieldReader(bytes, offset, offset + length)));
     }
 
     @Override
     public void render(byte[] bytes, int offset, int length, ByteSink out) {
-        renderColumns(bytes, offset, length, out);
+        codec.writeColumns(bytes, offset, offset + length, new ColumnWriter(out));
     }
 
-    /**
-     * Appends what text shows, as {@link #render} does, and counts the columns, so that tabs in the data can be found.
-     *
-     * @return 0 if {@link #parse} would make something else of them: an Optional or a List with nothing but an empty text in it
-     *     looks as if it were empty itself
-     */
-    public int renderColumns(byte[] bytes, int offset, int length, ByteSink out) {
-        ColumnWriter line = new ColumnWriter(out);
-        coding.writeColumns(bytes, offset, offset + length, line);
-        return line.columns();
+    /** Called through {@code EngineAccess}. */
+    RecordCodec codec() {
+        return codec;
     }
 
-    /**
-     * Checks that lines of text can show these records.
-     *
-     * @param endsLine whether nothing follows them in a line
-     * @throws JobDefinitionException that names the component which prevents it, and says what to do
-     */
-    public void checkText(boolean endsLine) {
-        columns.check(endsLine);
+    /** Called through {@code EngineAccess}. */
+    ColumnLayout columns() {
+        return columns;
     }
 
-    /**
-     * The record that a line shows, as {@link JobBuilder#readTsv} reads it. It lasts longer than the line.
-     *
-     * @param line without its LF; a CR at its end is left out
-     * @throws JobDefinitionException when the line does not fit, with a sentence that names the column
-     */
-    public R parse(Utf8 line) {
-        checkText(true);
-        int end = line.length() - 1;
-        return typed(coding.read(columns.read(end >= 0 && line.byteAt(end) == '\r' ? line.slice(0, end) : line)));
+    /** Called through {@code EngineAccess}. */
+    static FieldCodec codecOf(Schema schema) {
+        return TypeDerivation.codecOf(schema);
     }
 }

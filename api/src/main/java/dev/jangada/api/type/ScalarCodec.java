@@ -1,6 +1,7 @@
 package dev.jangada.api.type;
 
 import dev.jangada.api.internal.codec.ColumnLayout;
+import dev.jangada.api.internal.codec.ColumnParser;
 import dev.jangada.api.internal.codec.ColumnReader;
 import dev.jangada.api.internal.codec.ColumnWriter;
 import dev.jangada.api.internal.codec.EscapedBytes;
@@ -18,14 +19,15 @@ import dev.jangada.api.text.Utf8;
  * @param decoder the type's decoder, which is stateless and shared by all threads
  * @param isEscaped whether the value has a variable length and is followed by other data, so that it needs a terminator
  */
-public record ScalarCodec(String typeName, ScalarType<Object> type, Type.Decoder<Object> decoder, boolean isEscaped)
-        implements FieldCodec {
+record ScalarCodec(String typeName, ScalarType<Object> type, Type.Decoder<Object> decoder, boolean isEscaped)
+        implements FieldCodec, ColumnParser {
 
     /** Creates a codec. The caller must use it only with values of the given type. */
     @SuppressWarnings("unchecked")
-    public static ScalarCodec of(String typeName, ScalarType<?> type, boolean isLast) {
+    static ScalarCodec of(String typeName, ScalarType<?> type, boolean isLast) {
         ScalarType<Object> erased = (ScalarType<Object>) type;
-        return new ScalarCodec(typeName, erased, erased.decoder(), !isLast && type.length() == ScalarType.ANY_LENGTH);
+        return new ScalarCodec(
+                typeName, erased, erased.decoder(), !isLast && type.length() == ScalarType.VARIABLE_LENGTH);
     }
 
     @Override
@@ -42,7 +44,7 @@ public record ScalarCodec(String typeName, ScalarType<Object> type, Type.Decoder
         if (isEscaped) {
             return EscapedBytes.end(bytes, at, end);
         }
-        return type.length() == ScalarType.ANY_LENGTH ? end : at + type.length();
+        return type.length() == ScalarType.VARIABLE_LENGTH ? end : at + type.length();
     }
 
     @Override
@@ -55,8 +57,8 @@ public record ScalarCodec(String typeName, ScalarType<Object> type, Type.Decoder
         } else if (EscapedBytes.hasNoEscapes(bytes, from, next)) {
             return decode(bytes, from, next - EscapedBytes.END_BYTES);
         }
-        byte[] plain = EscapedBytes.unescape(bytes, from, next);
-        return decode(plain, 0, plain.length);
+        byte[] unescaped = EscapedBytes.unescape(bytes, from, next);
+        return decode(unescaped, 0, unescaped.length);
     }
 
     private Object decode(byte[] bytes, int from, int to) {
@@ -77,11 +79,16 @@ public record ScalarCodec(String typeName, ScalarType<Object> type, Type.Decoder
     @Override
     public void writeColumns(byte[] bytes, int from, int to, ColumnWriter out) {
         if (isEscaped) {
-            byte[] plain = EscapedBytes.unescape(bytes, from, to);
-            type.render(plain, 0, plain.length, out.next());
+            byte[] unescaped = EscapedBytes.unescape(bytes, from, to);
+            type.render(unescaped, 0, unescaped.length, out.next());
         } else {
             type.render(bytes, from, to - from, out.next());
         }
+    }
+
+    @Override
+    public Object parse(Utf8 column) {
+        return type.parse(column);
     }
 
     @Override

@@ -1,22 +1,21 @@
 package dev.jangada.api.type;
 
-import dev.jangada.api.internal.SchemaCodec;
 import dev.jangada.api.text.Utf8;
-import java.util.Locale;
 
 /**
- * Encodes single values, each of which is one column in text, and reads them from there.
+ * A type whose values take one column in text: a {@link Schema.Primitive primitive} or an enum. To add a
+ * primitive, extend this class and add a constant to {@link Schema.Primitive}. Decoders must be stateless, because
+ * records share one decoder among all threads.
  *
- * @param <T> the kind of value
+ * @param <T> the class of the values
  */
-public abstract class ScalarType<T> implements Type<T> {
-    /** Of encodings that end only where the record does. */
-    static final int ANY_LENGTH = -1;
+abstract class ScalarType<T> implements Type<T> {
+    /** The {@link #length} of a type whose encodings differ in length. */
+    static final int VARIABLE_LENGTH = -1;
 
     private final String name;
     private final int length;
 
-    /** With the number of bytes that every encoding has, or {@link #ANY_LENGTH}. */
     ScalarType(String name, int length) {
         this.name = name;
         this.length = length;
@@ -27,19 +26,28 @@ public abstract class ScalarType<T> implements Type<T> {
         return name;
     }
 
-    /** How a {@link SchemaCodec} says it. */
-    public String schema() {
-        return name.toLowerCase(Locale.ROOT);
+    /** Returns the schema. The name of a primitive type is the name of its constant. */
+    Schema schema() {
+        return Schema.Primitive.valueOf(name);
     }
 
+    /** Returns the length of every encoding in bytes, or {@link #VARIABLE_LENGTH}. */
     final int length() {
         return length;
     }
 
+    /** Checks the length of an encoding of a fixed-length type. */
+    final void checkLength(int actual) {
+        if (actual != length) {
+            throw new IllegalArgumentException("an encoded " + name + " has " + length + " bytes, not " + actual);
+        }
+    }
+
     /**
-     * The value that text shows as this column; it lasts.
+     * Parses the text that {@link #render} produces. The result must not be a view of the column.
      *
-     * @throws IllegalArgumentException whose message goes on after "column 3", such as "is not a whole number"
+     * @throws IllegalArgumentException if the text is invalid. The message continues a sentence that starts with
+     *     "column 3", such as "is not a number"
      */
-    public abstract T parse(Utf8 column);
+    abstract T parse(Utf8 column);
 }

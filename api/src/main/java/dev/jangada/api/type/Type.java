@@ -5,86 +5,141 @@ import dev.jangada.api.text.ByteSink;
 import dev.jangada.api.text.Utf8;
 
 /**
- * Encodes values of one kind as bytes, and formats them as text.
+ * Encodes values as bytes, decodes them, and renders them as text. It combines the roles of a serializer and a
+ * comparator in Spark or Hadoop.
  *
- * <p>The encoding of a type <b>preserves order</b>: encoded values compare as unsigned bytes the way the values compare.
- * So the engine partitions, sorts, merges and groups bytes, and decodes only what it hands to user code. Equal values must
- * have equal encodings. Implementations are stateless and thread-safe; state belongs into a {@link Decoder}.
+ * <p>Use the constants of this interface, or {@link #of} for any supported class:
  *
- * @param <T> the kind of value
+ * <pre>{@code
+ * job.readTsv(Visit.class).map(Type.STRING, Type.of(Visit.class), (visit, out) -> out.emit(visit.url(), visit));
+ * }</pre>
+ *
+ * <h2>Custom types</h2>
+ *
+ * <p>You can implement this interface for other classes. The engine partitions, sorts and groups encoded bytes,
+ * and decodes only the values that it passes to user code. An implementation must therefore follow these rules:
+ *
+ * <ul>
+ *   <li>Equal values have equal encodings.
+ *   <li>The encoding <b>preserves order</b>: encodings compare as unsigned bytes in the same way as the values
+ *       compare.
+ *   <li>The type is stateless and thread-safe. State belongs in a {@link Decoder}.
+ * </ul>
+ *
+ * <p>A custom type has no {@link Schema}, so it cannot be a record component or be saved in a named data set.
+ *
+ * @param <T> the class of the values
  */
+// The built-in types are package-private, and every path to them initializes this interface first.
+@SuppressWarnings("ClassInitializationDeadlock")
 public interface Type<T> {
+    /** Text as {@link Utf8} views, encoded and rendered as its bytes. This is the fastest type for text. */
+    Type<Utf8> TEXT = new TextType();
 
-    /** Text as views of bytes; encoded and rendered as these bytes. The fastest type for text. */
-    Type<Utf8> TEXT = PrimitiveTypes.text();
+    /** Strings, encoded and rendered as UTF-8, and therefore sorted by code point. */
+    Type<String> STRING = new StringType();
 
-    /** Text as strings; encoded and rendered as UTF-8, so sorted by code point. */
-    Type<String> STRING = PrimitiveTypes.string();
-
-    /** Whole numbers; 8 bytes with the sign bit flipped; rendered in decimal. */
-    Type<Long> LONG = PrimitiveTypes.longs();
+    /** 64-bit integers, encoded as 8 big-endian bytes with the sign bit flipped, and rendered in decimal. */
+    Type<Long> LONG = new LongType();
 
     /**
-     * Numbers; 8 bytes, ordered as {@link Double#compare}, so that NaN is one key and the greatest; rendered as
-     * {@link Double#toString(double)} does. -0.0 becomes 0.0, which it equals.
+     * Floating-point numbers, encoded as 8 bytes and rendered by {@link Double#toString(double)}. They are ordered as
+     * by {@link Double#compare}, so NaN is a single key and the largest. The exception is -0.0, which is encoded as
+     * 0.0.
      */
-    Type<Double> DOUBLE = PrimitiveTypes.doubles();
+    Type<Double> DOUBLE = new DoubleType();
 
-    /** Arrays of bytes; encoded and rendered as they are. */
-    Type<byte[]> BYTES = PrimitiveTypes.bytes();
+    /** Byte arrays, encoded and rendered unchanged. */
+    Type<byte[]> BYTES = new BytesType();
 
     /**
-     * Records of a class, ordered by their components in turn; see {@link RecordType}.
+     * Returns the type of a Java record class.
      *
-     * @throws JobDefinitionException when a component is of a class that has no known order
+     * @param <R> the record class
+     * @param record the record class
+     * @return the type, which is the same instance for each call
+     * @throws JobDefinitionException if the record has no components, contains itself, or has a component of an
+     *     unsupported class
      */
     static <R extends Record> RecordType<R> record(Class<R> record) {
         return RecordType.of(record);
     }
 
     /**
-     * The type of a class of values: {@code String}, {@link Utf8}, {@code Long}, {@code Integer}, {@code Double}, {@code
-     * Boolean}, {@code byte[]}, {@link java.time.Instant}, an enum or a record. A record may have more in it, such as a List.
+     * Returns the type of a class. Supported are the classes listed in {@link Schema.Primitive}, enums, and Java
+     * records. To use a {@code List}, {@code Map} or {@code Optional}, make it a component of a record.
      *
-     * @throws JobDefinitionException when there is none
+     * @param <T> the class of the values
+     * @param valueClass the class of the values
+     * @return the type
+     * @throws JobDefinitionException if the class is not supported
      */
-    static <T> Type<T> of(Class<T> values) {
-        return PrimitiveTypes.of(values);
+    @SuppressWarnings("unchecked") // Each type is looked up by the class of its values.
+    static <T> Type<T> of(Class<T> valueClass) {
+        return (Type<T>) TypeDerivation.typeOf(valueClass);
     }
 
-    /** The name of the type, for messages. */
+    /**
+     * Returns the name of this type. Messages show it, and joins and loops use it to check that two types match.
+     *
+     * @return the name
+     */
     String name();
 
-    /** Appends the encoding of a value. */
+    /**
+     * Appends the encoding of a value.
+     *
+     * @param value the value
+     * @param out the buffer to append to
+     * @throws IllegalArgumentException if the value cannot be encoded
+     */
     void encode(T value, ByteSink out);
 
     /**
-     * Appends the encoding of a number, without boxing it; for {@code emit} with a {@code long} or {@code int}. A type of one's
-     * own overrides it if its values are numbers.
+     * Appends the encoding of a number without boxing it. The overloads of {@code emit} with a {@code long} or
+     * {@code int} call this method. Override it in a custom numeric type.
      *
-     * @throws IllegalArgumentException when values of this type are not made from a {@code long}
+     * @param value the number
+     * @param out the buffer to append to
+     * @throws IllegalArgumentException if this type is not numeric, or the number is out of its range
      */
     default void encodeLong(long value, ByteSink out) {
         throw new IllegalArgumentException(
                 "a number was emitted where the job declares " + name() + ": declare LONG there, or emit a " + name());
     }
 
-    /** Makes a decoder for the use of one thread. */
+    /**
+     * Creates a decoder.
+     *
+     * @return a decoder for use by one thread
+     */
     Decoder<T> decoder();
 
-    /** Appends what a line of text shows for an encoded value. */
+    /**
+     * Appends the text form of an encoded value, as it appears in text output and in messages.
+     *
+     * @param bytes the array that contains the encoding
+     * @param offset the start of the encoding
+     * @param length the length of the encoding in bytes
+     * @param out the buffer to append to
+     */
     void render(byte[] bytes, int offset, int length, ByteSink out);
 
     /**
-     * Turns bytes back into values.
+     * Decodes the values of a {@link Type}. A decoder is used by one thread.
      *
-     * @param <T> the kind of value
+     * @param <T> the class of the values
      */
     @FunctionalInterface
     interface Decoder<T> {
         /**
-         * The value that a range of bytes encodes: a new object each time, since user code may keep it. It may be a view of the
-         * bytes, which then stay as they are.
+         * Decodes one value. A decoder must not reuse a mutable object, because user code may keep the result. The
+         * result may be a view of {@code bytes}.
+         *
+         * @param bytes the array that contains the encoding
+         * @param offset the start of the encoding
+         * @param length the length of the encoding in bytes
+         * @return the value
          */
         T decode(byte[] bytes, int offset, int length);
     }

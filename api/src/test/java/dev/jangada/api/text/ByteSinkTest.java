@@ -37,7 +37,7 @@ class ByteSinkTest {
         for (String text : List.of("\ud83d", "smile \ud83d", "\ude00 smile", "a\ud83d\ud83d\ude00")) {
             assertThatThrownBy(() -> sink.writeUtf8(text))
                     .isInstanceOf(IllegalArgumentException.class)
-                    .hasMessageContaining("half a character (\\ud");
+                    .hasMessageContaining("unpaired surrogate (\\ud");
             assertThatThrownBy(() -> Utf8.of(text)).isInstanceOf(IllegalArgumentException.class);
         }
         assertThat(sink.length()).isZero();

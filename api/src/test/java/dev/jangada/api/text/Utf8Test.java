@@ -184,7 +184,7 @@ class Utf8Test {
 
     @Test
     void parseLongEscapesControlCharactersInItsMessage() {
-        assertThatThrownBy(() -> Utf8.of("12\r").parseLong()).hasMessage("not a whole number of 64 bits: '12\\r'");
+        assertThatThrownBy(() -> Utf8.of("12\r").parseLong()).hasMessage("not a 64-bit integer: '12\\r'");
     }
 
     @Test

@@ -17,8 +17,8 @@ import org.junit.jupiter.api.Test;
 /** Checks that sums equal the BigDecimal sum rounded once, for any order and grouping of the numbers. */
 class ExactSumTest {
     private static final long SEED = 1997;
-    private static final double MOST = Double.MAX_VALUE;
-    private static final double LEAST = Double.MIN_VALUE;
+    private static final double MAX = Double.MAX_VALUE;
+    private static final double MIN = Double.MIN_VALUE;
 
     record Mixed(ExactSum first, String name, ExactSum last) {}
 
@@ -102,7 +102,7 @@ class ExactSumTest {
         for (int i = 0; i < 5_000; i++) {
             List<Double> less = numbers(random);
             List<Double> more = new ArrayList<>(less);
-            more.addAll(random.nextBoolean() ? List.of(random.nextBoolean() ? LEAST : -LEAST) : numbers(random));
+            more.addAll(random.nextBoolean() ? List.of(random.nextBoolean() ? MIN : -MIN) : numbers(random));
             int order = exact(less).compareTo(exact(more));
             ExactSum a = grouped(less, random);
             ExactSum b = grouped(more, random);
@@ -116,11 +116,11 @@ class ExactSumTest {
     @Test
     void infinitiesAndNaNPropagate() {
         double infinity = Double.POSITIVE_INFINITY;
-        assertThat(sum(List.of(1.0, infinity, -MOST))).isEqualTo(infinity);
+        assertThat(sum(List.of(1.0, infinity, -MAX))).isEqualTo(infinity);
         assertThat(sum(List.of(infinity, -infinity, 1.0))).isNaN();
         assertThat(sum(List.of(Double.NaN, infinity))).isNaN();
-        assertThat(sum(List.of(MOST, MOST))).isEqualTo(infinity);
-        assertThat(sum(List.of(MOST, MOST, -MOST, LEAST, -MOST))).isEqualTo(LEAST);
+        assertThat(sum(List.of(MAX, MAX))).isEqualTo(infinity);
+        assertThat(sum(List.of(MAX, MAX, -MAX, MIN, -MAX))).isEqualTo(MIN);
         assertThat(sum(List.of(-0.0, -0.0))).isEqualTo(0.0);
         assertThat(sum(List.of())).isEqualTo(0.0);
         assertThat(ExactSum.of(infinity).plus(-infinity).value()).isNaN();

@@ -19,7 +19,7 @@ final class RandomRecords {
     private static final String[] SINGLE = {
         "String", "Utf8", "Long", "Integer", "Double", "Boolean", "Instant", "Color", "byte[]"
     };
-    private static final int DEEPEST = 2;
+    private static final int MAX_DEPTH = 2;
 
     private final Random random;
     private int written;
@@ -73,7 +73,7 @@ final class RandomRecords {
     }
 
     private String type(int depth) {
-        int kind = random.nextInt(depth == DEEPEST ? 6 : 10);
+        int kind = random.nextInt(depth == MAX_DEPTH ? 6 : 10);
         return switch (kind) {
             case 5 -> written == 0 ? "Long" : "R" + random.nextInt(written);
             case 6 -> "Map<" + key() + ", " + type(depth + 1) + ">";

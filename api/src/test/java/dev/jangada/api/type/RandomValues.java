@@ -22,7 +22,7 @@ final class RandomValues {
     private static final String[] CHARACTERS = {"\0", "\1", "a", "\u00ff", "\u20ac", "\ud83d\ude00", "\t", "\r"};
     private static final long[] NUMBERS = {Long.MIN_VALUE, -256, -1, 0, 1, 255, Long.MAX_VALUE};
     private static final double[] REALS = {Double.NEGATIVE_INFINITY, -1.5, 0.0, 1e-300, 1e300, Double.NaN};
-    private static final int MOST = 3;
+    private static final int SIZE_BOUND = 3;
 
     private final Random random;
 
@@ -69,7 +69,7 @@ final class RandomValues {
 
     private List<Object> list(java.lang.reflect.Type of) {
         List<Object> list = new ArrayList<>();
-        for (int i = random.nextInt(MOST); i > 0; i--) {
+        for (int i = random.nextInt(SIZE_BOUND); i > 0; i--) {
             list.add(any(of));
         }
         return list;
@@ -77,7 +77,7 @@ final class RandomValues {
 
     private Map<Object, Object> map(java.lang.reflect.Type key, java.lang.reflect.Type value) {
         Map<Object, Object> map = new HashMap<>();
-        for (int i = random.nextInt(MOST); i > 0; i--) {
+        for (int i = random.nextInt(SIZE_BOUND); i > 0; i--) {
             map.put(any(key), any(value));
         }
         return map;
@@ -86,7 +86,7 @@ final class RandomValues {
     private Object single(Class<?> type) {
         if (type == String.class) {
             StringBuilder text = new StringBuilder();
-            for (int i = random.nextInt(MOST); i > 0; i--) {
+            for (int i = random.nextInt(SIZE_BOUND); i > 0; i--) {
                 text.append(CHARACTERS[random.nextInt(CHARACTERS.length)]);
             }
             return text.toString();
@@ -109,7 +109,7 @@ final class RandomValues {
     }
 
     private byte[] bytes() {
-        byte[] bytes = new byte[random.nextInt(MOST)];
+        byte[] bytes = new byte[random.nextInt(SIZE_BOUND)];
         for (int i = 0; i < bytes.length; i++) {
             bytes[i] = ALPHABET[random.nextInt(ALPHABET.length)];
         }

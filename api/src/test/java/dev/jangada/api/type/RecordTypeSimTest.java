@@ -3,6 +3,7 @@ package dev.jangada.api.type;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.jangada.api.error.JobDefinitionException;
+import dev.jangada.api.internal.EngineAccess;
 import dev.jangada.api.text.ByteSink;
 import dev.jangada.api.text.Utf8;
 import java.nio.charset.StandardCharsets;
@@ -44,13 +45,13 @@ class RecordTypeSimTest {
         for (Class<? extends Record> each : classes) {
             RecordType<Record> type = type(each);
             if (random.nextBoolean()) {
-                seeMany(type, values.any(each));
+                warmUp(type, values.any(each));
             }
             for (int i = 0; i < PAIRS; i++) {
                 Object a = values.any(each);
                 Object b = values.like(each, Optional.of(a));
                 assertOrder(type, each, a, b);
-                lines += assertComesBack(type, each, a) ? 1 : 0;
+                lines += assertRoundTrips(type, each, a) ? 1 : 0;
                 damage(type, encoded(type, a), random);
             }
         }
@@ -58,7 +59,7 @@ class RecordTypeSimTest {
     }
 
     /** Encodes enough records to switch the class to its generated code. */
-    private static void seeMany(RecordType<Record> type, Object value) {
+    private static void warmUp(RecordType<Record> type, Object value) {
         for (int i = 0; i < 2_000; i++) {
             encoded(type, value);
         }
@@ -73,20 +74,20 @@ class RecordTypeSimTest {
     }
 
     /** Checks the round trips, and returns whether the record also has an unambiguous text form. */
-    private static boolean assertComesBack(RecordType<Record> type, Class<?> record, Object value) {
+    private static boolean assertRoundTrips(RecordType<Record> type, Class<?> record, Object value) {
         byte[] encoded = encoded(type, value);
         Object decoded = type.decoder().decode(encoded, 0, encoded.length);
         assertThat(RandomValues.compare(record, decoded, value))
                 .as("%s: %s from %s", type.name(), decoded, value)
                 .isZero();
         try {
-            type.checkText(true);
+            EngineAccess.checkText(type, true);
         } catch (JobDefinitionException e) {
-            assertThat(e).hasMessageContaining("can't be a line of text: its component c");
+            assertThat(e).hasMessageContaining("has no text form: its component c");
             return false;
         }
         ByteSink line = new ByteSink(16);
-        int columns = type.renderColumns(encoded, 0, encoded.length, line);
+        int columns = EngineAccess.renderColumns(type, encoded, 0, encoded.length, line);
         String text = new String(line.bytes(), 0, line.length(), StandardCharsets.ISO_8859_1);
         if (columns != text.chars().filter(c -> c == '\t').count() + 1 || text.endsWith("\r")) {
             return false; // The engine rejects the first case, and a final CR is read as a line ending.
@@ -108,7 +109,7 @@ class RecordTypeSimTest {
             type.decoder().decode(damaged, 0, damaged.length);
             type.render(damaged, 0, damaged.length, new ByteSink(16));
         } catch (IllegalArgumentException e) {
-            assertThat(e).message().containsPattern("end too early|is no int|has no constant|there is no second");
+            assertThat(e).message().containsPattern("is truncated|range of an int|has no constant|range of an Instant");
         }
     }
 }

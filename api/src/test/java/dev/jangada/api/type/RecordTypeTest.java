@@ -161,19 +161,19 @@ class RecordTypeTest {
 
     private record Egg(Map<String, Hen> hens) {}
 
-    static Stream<Arguments> whatCannotBe() {
+    static Stream<Arguments> unsupportedRecords() {
         return Stream.of(
                 Arguments.of(Odd.class, "component list of record", "Odd: its type java.util.Set", "use String"),
-                Arguments.of(None.class, "None is no record with components", ""),
-                Arguments.of(Bare.class, "component list", "has to say of what it is, such as List<String>"),
-                Arguments.of(Pairs.class, "component first of record", "Pair: its type A has no order that is known"),
-                Arguments.of(Arrayed.class, "component counts", "use Utf8 for its keys"),
-                Arguments.of(Tree.class, "component children", "a Tree would contain others without end"),
-                Arguments.of(Hen.class, "component hens", "a Hen would contain others without end"));
+                Arguments.of(None.class, "None must be a record with at least one component", ""),
+                Arguments.of(Bare.class, "component list", "needs type arguments, such as List<String>"),
+                Arguments.of(Pairs.class, "component first of record", "Pair: its type A is not supported"),
+                Arguments.of(Arrayed.class, "component counts", "cannot be a Map key"),
+                Arguments.of(Tree.class, "component children", "a Tree cannot contain itself"),
+                Arguments.of(Hen.class, "component hens", "a Hen cannot contain itself"));
     }
 
     @ParameterizedTest
-    @MethodSource("whatCannotBe")
+    @MethodSource("unsupportedRecords")
     void unsupportedComponentsAreNamed(Class<? extends Record> record, String component, String reason) {
         assertThatThrownBy(() -> Type.record(record))
                 .isInstanceOf(JobDefinitionException.class)
@@ -194,8 +194,8 @@ class RecordTypeTest {
         assertNamed(
                 new Tagged(visit, Arrays.asList("a", nothing()), Map.of()),
                 "component tags of record",
-                "Tagged has null in it");
-        assertNamed(new Tagged(visit, List.of(), counts), "component counts of record", "Tagged has null in it");
+                "Tagged contains null");
+        assertNamed(new Tagged(visit, List.of(), counts), "component counts of record", "Tagged contains null");
     }
 
     private static void assertNamed(Tagged tagged, String... message) {
@@ -207,7 +207,7 @@ class RecordTypeTest {
     private record Counts(Map<Double, Long> counts) {}
 
     @Test
-    void equalMapsAreEncodedAlikeAndKeysThatBecomeOneAreRefused() {
+    void equalMapsHaveEqualEncodingsAndCollidingKeysAreRejected() {
         Map<Double, Long> counts = new LinkedHashMap<>();
         counts.put(2.0, 1L);
         counts.put(0.0, 2L);
@@ -216,7 +216,7 @@ class RecordTypeTest {
         counts.put(-0.0, 3L);
         assertThatThrownBy(() -> encoded(type, new Counts(counts)))
                 .isInstanceOf(IllegalArgumentException.class)
-                .hasMessageContaining("two keys that are encoded alike");
+                .hasMessageContaining("two keys with the same encoding");
     }
 
     @SuppressWarnings({"NullAway", "TypeParameterUnusedInFormals"})
@@ -225,12 +225,12 @@ class RecordTypeTest {
     }
 
     @Test
-    void aNumberThatIsNoIntIsRefused() {
+    void numberBeyondTheRangeOfAnIntIsRejected() {
         record Small(int number) {}
         byte[] large = encoded(Type.LONG, Integer.MAX_VALUE + 1L);
         assertThatThrownBy(() -> Type.record(Small.class).decoder().decode(large, 0, large.length))
                 .isInstanceOf(IllegalArgumentException.class)
-                .hasMessage("2147483648 is no int");
+                .hasMessage("2147483648 is beyond the range of an int");
     }
 
     @Test
@@ -241,7 +241,7 @@ class RecordTypeTest {
             int cut = length;
             assertThatThrownBy(() -> decoder.decode(whole, 0, cut))
                     .isInstanceOf(IllegalArgumentException.class)
-                    .hasMessageContaining("end too early");
+                    .hasMessageContaining("is truncated");
         }
     }
 }

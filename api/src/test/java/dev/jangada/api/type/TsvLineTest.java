@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 import dev.jangada.api.error.JobDefinitionException;
+import dev.jangada.api.internal.EngineAccess;
 import dev.jangada.api.text.ByteSink;
 import dev.jangada.api.text.Utf8;
 import java.nio.charset.StandardCharsets;
@@ -72,8 +73,8 @@ class TsvLineTest {
         assertRefused(
                 type,
                 "north|Oslo|5|7",
-                "the line has 4 columns, and a Trip has 3, the last 2 again and again, with"
-                        + " tabs between them (name, stops.place, stops.minutes): 'north\\tOslo\\t5\\t7'");
+                "the line has 4 columns, and a Trip has 3, the last 2 repeated,"
+                        + " separated by tabs (name, stops.place, stops.minutes): 'north\\tOslo\\t5\\t7'");
         assertRefused(type, "north|Oslo|5|Rome|x", "column 5 (stops.minutes) of a Trip is not a whole number: 'x'");
     }
 
@@ -83,7 +84,7 @@ class TsvLineTest {
                 .withMessage(message);
     }
 
-    static Stream<Arguments> whatDoesNotFit() {
+    static Stream<Arguments> malformedLines() {
         return Stream.of(
                 Arguments.of("zoe|1|abc", "column 3 (time) of a Visit is not a whole number: 'abc'"),
                 Arguments.of("zoe|1| 5", "column 3 (time) of a Visit is not a whole number: ' 5'"),
@@ -96,21 +97,20 @@ class TsvLineTest {
                         "zoe|2147483648|1", "column 2 (page) of a Visit is beyond the range of an int: '2147483648'"),
                 Arguments.of(
                         "user|page|time",
-                        "column 2 (page) of a Visit is not a whole number: 'page'; leave out the"
-                                + " line with the names of columns, see readTsv in the job guide"),
+                        "column 2 (page) of a Visit is not a whole number: 'page'; if this line is a header,"
+                                + " skip it as the Javadoc of readTsv shows"),
                 Arguments.of(
                         "zoe,1,5",
-                        "the line has 1 column, and a Visit has 3, with tabs between them (user, page, time): 'zoe,1,5'"),
+                        "the line has 1 column, and a Visit has 3, separated by tabs (user, page, time): 'zoe,1,5'"),
                 Arguments.of(
                         "zoe|1|5|",
-                        "the line has 4 columns, and a Visit has 3, with tabs between them"
+                        "the line has 4 columns, and a Visit has 3, separated by tabs"
                                 + " (user, page, time): 'zoe\\t1\\t5\\t'"),
-                Arguments.of(
-                        "", "the line has 1 column, and a Visit has 3, with tabs between them (user, page, time): ''"));
+                Arguments.of("", "the line has 1 column, and a Visit has 3, separated by tabs (user, page, time): ''"));
     }
 
     @ParameterizedTest
-    @MethodSource("whatDoesNotFit")
+    @MethodSource("malformedLines")
     void invalidColumnsAreNamed(String line, String message) {
         assertRefused(Type.record(Visit.class), line, message);
     }
@@ -165,20 +165,20 @@ class TsvLineTest {
 
     record Planned(Trip trip, long time) {}
 
-    static Stream<Arguments> whatHasNoText() {
+    static Stream<Arguments> recordsWithoutATextForm() {
         return Stream.of(
-                Arguments.of(Counts.class, "a Counts can't be a line of text: its component counts is a Map"),
-                Arguments.of(Early.class, "its component tags is a List, which lines can have only as the last"),
+                Arguments.of(Counts.class, "a Counts has no text form: its component counts is a Map"),
+                Arguments.of(Early.class, "its component tags is a List, which must be the last component"),
                 Arguments.of(Hidden.class, "its component tags is a List"),
                 Arguments.of(Table.class, "its component rows is a List"),
-                Arguments.of(Planned.class, "a Planned can't be a line of text: its component trip.stops is a List"));
+                Arguments.of(Planned.class, "a Planned has no text form: its component trip.stops is a List"));
     }
 
     @ParameterizedTest
-    @MethodSource("whatHasNoText")
+    @MethodSource("recordsWithoutATextForm")
     void componentsWithoutATextFormAreNamed(Class<? extends Record> record, String message) {
         assertThatExceptionOfType(JobDefinitionException.class)
-                .isThrownBy(() -> Type.record(record).checkText(true))
+                .isThrownBy(() -> EngineAccess.checkText(Type.record(record), true))
                 .withMessageContaining(message);
     }
 }

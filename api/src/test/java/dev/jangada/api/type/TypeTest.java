@@ -182,7 +182,7 @@ class TypeTest {
         assertThat(type.decoder().decode(sink.bytes(), 0, sink.length())).isEqualTo(7);
         assertThatExceptionOfType(IllegalArgumentException.class)
                 .isThrownBy(() -> type.encodeLong(1L << 31, sink))
-                .withMessage("2147483648 is no int");
+                .withMessage("2147483648 is beyond the range of an int");
     }
 
     /** Both zeros are the same key, which matches the == operator. */

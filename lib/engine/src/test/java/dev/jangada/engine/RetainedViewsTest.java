@@ -95,7 +95,7 @@ class RetainedViewsTest {
                             }
                         })
                         .writeText()))
-                .withMessageContaining("a text of an earlier record was used");
+                .withMessageContaining("a Utf8 view was used after its record had expired");
     }
 
     /** Compares each record with a retained view of the previous one, which is a common bug. */
@@ -111,8 +111,8 @@ class RetainedViewsTest {
                             .writeText();
                 }))
                 .withMessageContaining("byte offset 6")
-                .withMessageContaining("a text of an earlier record was used")
-                .withMessageContaining("keep copy() or toString()");
+                .withMessageContaining("a Utf8 view was used after its record had expired")
+                .withMessageContaining("call copy() or toString()");
     }
 
     @Test

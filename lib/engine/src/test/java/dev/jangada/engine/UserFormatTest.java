@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.jangada.storage.memory.InMemoryStorage;
 import dev.jangada.api.DataSet;
 import dev.jangada.api.JobDefinition;
 import dev.jangada.api.error.JobDefinitionException;
@@ -19,6 +18,7 @@ import dev.jangada.engine.task.Counter;
 import dev.jangada.engine.task.Counters;
 import dev.jangada.engine.task.InputException;
 import dev.jangada.engine.task.UserCodeException;
+import dev.jangada.storage.memory.InMemoryStorage;
 import dev.jangada.testing.LocalRun;
 import dev.jangada.testing.LocalRunException;
 import java.io.ByteArrayOutputStream;

@@ -4,6 +4,7 @@ import dev.jangada.api.format.FormatException;
 import dev.jangada.api.format.InputRange;
 import dev.jangada.api.format.Newline;
 import dev.jangada.api.format.ReadFormat;
+import dev.jangada.api.internal.EngineAccess;
 import dev.jangada.api.text.Utf8;
 import dev.jangada.api.type.Type;
 import java.io.IOException;
@@ -126,7 +127,7 @@ public final class FixedLengthFormat implements ReadFormat<Utf8> {
 
         @Override
         public boolean next() throws IOException {
-            record.end();
+            EngineAccess.expire(record);
             window.drop(consumed);
             consumed = 0;
             if (!window.isInRange()) {
@@ -180,7 +181,7 @@ public final class FixedLengthFormat implements ReadFormat<Utf8> {
 
         @Override
         public void close() {
-            record.end();
+            EngineAccess.expire(record);
         }
     }
 }

@@ -2,6 +2,7 @@ package dev.jangada.formats;
 
 import dev.jangada.api.format.InputRange;
 import dev.jangada.api.format.ReadFormat;
+import dev.jangada.api.internal.EngineAccess;
 import dev.jangada.api.text.Utf8;
 import java.io.IOException;
 
@@ -50,7 +51,7 @@ class LineReader<T> implements ReadFormat.Reader<T> {
 
     @Override
     public final boolean next() throws IOException {
-        line.end();
+        EngineAccess.expire(line);
         window.drop(consumed);
         consumed = 0;
         return window.isInRange() && seek() && readLine();
@@ -107,6 +108,6 @@ class LineReader<T> implements ReadFormat.Reader<T> {
 
     @Override
     public final void close() {
-        line.end();
+        EngineAccess.expire(line);
     }
 }

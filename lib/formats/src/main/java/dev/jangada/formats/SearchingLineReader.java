@@ -2,6 +2,8 @@ package dev.jangada.formats;
 
 import dev.jangada.api.format.InputRange;
 import dev.jangada.api.function.TextSearch;
+import dev.jangada.api.internal.EngineAccess;
+import dev.jangada.api.internal.text.ByteSearch;
 import dev.jangada.api.text.Utf8;
 import java.io.IOException;
 
@@ -11,13 +13,13 @@ import java.io.IOException;
  */
 final class SearchingLineReader extends LineReader<Utf8> {
 
-    private final TextSearch search;
+    private final ByteSearch search;
     private long filteredRecords;
     private long filteredBytes;
 
     SearchingLineReader(TextFormat format, InputRange range, TextSearch search) throws IOException {
         super(format, range);
-        this.search = search;
+        this.search = EngineAccess.searchOf(search);
     }
 
     @Override

@@ -1,6 +1,7 @@
 package dev.jangada.formats;
 
 import dev.jangada.api.format.FormatException;
+import dev.jangada.api.internal.EngineAccess;
 import dev.jangada.api.internal.text.PrintableText;
 import dev.jangada.api.text.ByteSink;
 import dev.jangada.api.type.RecordType;
@@ -46,7 +47,7 @@ record TextColumn(Type<Object> type, boolean isChecked, int columns, boolean isL
         if ((Object) type == Type.TEXT) { // The JIT does not inline type.render once it has seen many types.
             out.write(encoded, offset, length);
         } else if (isChecked && (Object) type instanceof RecordType<?> record) {
-            expected = record.renderColumns(encoded, offset, length, out);
+            expected = EngineAccess.renderColumns(record, encoded, offset, length, out);
             rejectTrailingCr(start, out);
         } else {
             type.render(encoded, offset, length, out);

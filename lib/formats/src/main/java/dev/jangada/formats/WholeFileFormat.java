@@ -5,6 +5,7 @@ import dev.jangada.api.error.JobDefinitionException;
 import dev.jangada.api.format.FormatException;
 import dev.jangada.api.format.InputRange;
 import dev.jangada.api.format.ReadFormat;
+import dev.jangada.api.internal.EngineAccess;
 import dev.jangada.api.text.Utf8;
 import dev.jangada.api.type.Type;
 import java.io.IOException;
@@ -85,7 +86,7 @@ public final class WholeFileFormat implements ReadFormat<Document> {
 
         @Override
         public void close() {
-            document.content().end();
+            EngineAccess.expire(document.content());
         }
     }
 }

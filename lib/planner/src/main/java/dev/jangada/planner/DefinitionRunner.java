@@ -3,6 +3,7 @@ package dev.jangada.planner;
 import dev.jangada.api.Arguments;
 import dev.jangada.api.JobDefinition;
 import dev.jangada.api.error.JobDefinitionException;
+import dev.jangada.api.internal.EngineAccess;
 import dev.jangada.planner.transform.Throwables;
 
 /** Calls the {@code define} method of a job and reports its failures as {@link JobDefinitionException}. */
@@ -19,7 +20,7 @@ final class DefinitionRunner {
             throw Throwables.inDefinition(
                     "the define method of " + definition.getClass().getName() + " failed", e);
         }
-        if (!arguments.unknown().isEmpty()) {
+        if (!EngineAccess.unknownArguments(arguments).isEmpty()) {
             throw new JobDefinitionException(unknownArgument(arguments));
         }
         return builder.graph();
@@ -64,9 +65,9 @@ final class DefinitionRunner {
     }
 
     private static String unknownArgument(Arguments arguments) {
-        String unknown = "'" + String.join("', '", arguments.unknown()) + "'";
+        String unknown = "'" + String.join("', '", EngineAccess.unknownArguments(arguments)) + "'";
         String takes =
-                arguments.known().isEmpty() ? "takes none" : "takes '" + String.join("', '", arguments.known()) + "'";
+                EngineAccess.knownArguments(arguments).isEmpty() ? "takes none" : "takes '" + String.join("', '", EngineAccess.knownArguments(arguments)) + "'";
         return "unknown job argument " + unknown + ": the job " + takes;
     }
 }

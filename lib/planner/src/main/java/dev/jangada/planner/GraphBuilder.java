@@ -17,6 +17,7 @@ import dev.jangada.api.function.MapFunction;
 import dev.jangada.api.internal.DataSetNames;
 import dev.jangada.api.internal.ElementTypes;
 import dev.jangada.api.internal.Encoding;
+import dev.jangada.api.internal.EngineAccess;
 import dev.jangada.api.internal.OutputNames;
 import dev.jangada.api.text.Utf8;
 import dev.jangada.api.type.RecordType;
@@ -121,7 +122,7 @@ final class GraphBuilder implements JobBuilder {
     @Override
     public <R extends Record> DataSet<R> readTsv(Class<R> record, String... inputs) {
         RecordType<R> type = Type.record(record);
-        type.checkText(true);
+        EngineAccess.checkText(type, true);
         return read(new TsvFormat<>(type), inputs);
     }
 

@@ -147,7 +147,7 @@ class PhysicalStepTest {
 
     @Test
     void recordsWithoutTextAreNotWritten() {
-        String map = "a Counts can't be a line of text: its component counts is a Map";
+        String map = "a Counts has no text form: its component counts is a Map";
         assertRefused(job -> job.readTsv(Counts.class).discard(), map);
         assertRefused(
                 job -> job.readText()
@@ -163,14 +163,14 @@ class PhysicalStepTest {
                 map);
         assertRefused(
                 job -> pairs(job, Tagged.class, Long.class).sum().writeText(),
-                "its component tags is a List, which lines can have only at their end, and here a value follows the key");
+                "its component tags is a List, which must end the line, but here the value follows the key");
         Type<Tagged> tagged = Type.of(Tagged.class);
         assertRefused(
                 job -> job.readText()
                         .map(tagged, tagged, (line, out) -> {})
                         .sorted()
                         .writeText(),
-                "a value follows the key");
+                "the value follows the key");
         PhysicalStep.of(job -> job.readText().flatMap(tagged, (line, out) -> {}).writeText(), Arguments.none());
         PhysicalStep.of(job -> pairs(job, Tagged.class, Long.class).sum().writeKeys(), Arguments.none());
         PhysicalStep.of(job -> pairs(job, Long.class, Tagged.class).sorted().writeText(), Arguments.none());

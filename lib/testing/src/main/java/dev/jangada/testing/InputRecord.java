@@ -1,6 +1,7 @@
 package dev.jangada.testing;
 
 import dev.jangada.api.Document;
+import dev.jangada.api.internal.EngineAccess;
 import dev.jangada.api.text.Utf8;
 import java.util.Arrays;
 import java.util.function.Supplier;
@@ -30,7 +31,7 @@ record InputRecord(InputLocation location, Supplier<Object> value, boolean isVie
         Utf8 view = Utf8.wrap(buffer, PADDING, bytes.length());
         Object record = original instanceof Document document ? new Document(document.name(), view) : view;
         return new Lease(() -> record, () -> {
-            view.end();
+            EngineAccess.expire(view);
             Arrays.fill(buffer, poison);
         });
     }

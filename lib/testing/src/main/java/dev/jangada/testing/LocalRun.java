@@ -2,6 +2,7 @@ package dev.jangada.testing;
 
 import dev.jangada.api.JobDefinition;
 import dev.jangada.api.error.JobDefinitionException;
+import dev.jangada.api.internal.EngineAccess;
 import dev.jangada.api.text.Utf8;
 import dev.jangada.planner.graph.InputNames;
 import java.nio.charset.StandardCharsets;
@@ -178,7 +179,7 @@ public final class LocalRun {
     public LocalResult run() {
         ProgramGraph program = new ProgramGraph(definition, arguments);
         checkInputs(program.inputNames());
-        Utf8.takeMisuse(); // Discard any misuse from an earlier run.
+        EngineAccess.takeMisuse(); // Discard any misuse from an earlier run.
         InputReader reader = new InputReader(program.inputNames(), inputs, new StoredObjects(dataSets));
         Interpreter.Outcome first = interpret(program, reader, Variation.NONE);
         Optional<LocalRunException> difference = difference(program, reader, first, Variation.ALL);

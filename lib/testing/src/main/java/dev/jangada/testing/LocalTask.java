@@ -5,7 +5,7 @@ import dev.jangada.api.error.JobDefinitionException;
 import dev.jangada.api.function.Collector;
 import dev.jangada.api.function.Operator;
 import dev.jangada.api.function.TaskContext;
-import dev.jangada.api.text.Utf8;
+import dev.jangada.api.internal.EngineAccess;
 import dev.jangada.planner.JobGraph;
 import dev.jangada.planner.graph.BroadcastValue;
 import dev.jangada.planner.graph.CounterNames;
@@ -114,7 +114,7 @@ final class LocalTask implements TaskContext {
         try {
             count(functions, element);
         } catch (Throwable e) {
-            IllegalStateException misuse = Utf8.takeMisuse();
+            IllegalStateException misuse = EngineAccess.takeMisuse();
             check();
             if (e instanceof LocalRunException known) {
                 throw known;
@@ -127,7 +127,7 @@ final class LocalTask implements TaskContext {
             Object what = cause instanceof JobDefinitionException ? cause.getMessage() : Throwables.describe(cause);
             throw new LocalRunException(prefix + ": " + what + (misuse == null ? "" : usedAt(misuse)), cause);
         }
-        IllegalStateException misuse = Utf8.takeMisuse();
+        IllegalStateException misuse = EngineAccess.takeMisuse();
         if (misuse != null) {
             throw new LocalRunException(
                     "the job's code caught and ignored a fatal exception: " + misuse.getMessage() + usedAt(misuse),

@@ -66,7 +66,7 @@ class LocalRunTest {
         run.input("tom\t../PT\n");
         assertThatExceptionOfType(LocalRunException.class)
                 .isThrownBy(run::run)
-                .withMessageContaining("names an output '../PT', which can't be, since it");
+                .withMessageContaining("the output name '../PT' is invalid because it");
     }
 
     @Test
@@ -148,7 +148,7 @@ class LocalRunTest {
                         .run())
                 .withMessage(
                         "the map function failed at file numbers, byte offset 2: java.lang.NumberFormatException: not a"
-                                + " whole number of 64 bits: 'x'")
+                                + " 64-bit integer: 'x'")
                 .withCauseInstanceOf(NumberFormatException.class);
         assertThatExceptionOfType(LocalRunException.class)
                 .isThrownBy(() -> LocalRun.of(job -> job.readText()

@@ -145,7 +145,7 @@ class MistakesTest {
                 },
                 "a\nb",
                 "the map function failed at file input-1, byte offset 2",
-                "a text of an earlier record was used",
+                "a Utf8 view was used after its record had expired",
                 "MistakesTest.java:");
         assertFails(
                 job -> {

@@ -19,7 +19,7 @@ public final class ColumnLayout {
     /** The number of columns of each element of that List. */
     private int repeated;
 
-    private @Nullable String refusal;
+    private @Nullable String problem;
 
     private ColumnLayout(String record) {
         this.record = record;
@@ -48,23 +48,23 @@ public final class ColumnLayout {
         if (list != null) {
             reject(
                     list,
-                    "List, which lines can have only as the last of all components, not within an Optional or another List:"
+                    "List, which must be the last component and cannot be inside an Optional or another List:"
                             + " move it to the end, or make it a String");
         }
     }
 
     void rejectMap(String name) {
-        reject(name, "Map, for which lines have no columns: make each of its entries a record, or the Map a String");
+        reject(name, "Map: write each entry as a record, or convert the Map to a String");
     }
 
-    private void reject(String name, String why) {
-        if (refusal == null) {
-            refusal = refusal(name, why);
+    private void reject(String name, String reason) {
+        if (problem == null) {
+            problem = problem(name, reason);
         }
     }
 
-    private String refusal(String name, String why) {
-        return "a " + record + " can't be a line of text: its component " + name + " is a " + why;
+    private String problem(String name, String reason) {
+        return "a " + record + " has no text form: its component " + name + " is a " + reason;
     }
 
     /**
@@ -74,13 +74,13 @@ public final class ColumnLayout {
      * @throws JobDefinitionException if they have none
      */
     public void check(boolean endsLine) {
-        if (refusal != null) {
-            throw new JobDefinitionException(refusal);
+        if (problem != null) {
+            throw new JobDefinitionException(problem);
         } else if (!endsLine && list != null) {
-            throw new JobDefinitionException(refusal(
+            throw new JobDefinitionException(problem(
                     list,
-                    "List, which lines can have only at their end, and here a value follows the key:"
-                            + " make the List a part of the value, or write keys only"));
+                    "List, which must end the line, but here the value follows the key:"
+                            + " move the List to the value, or write only the keys"));
         }
     }
 
@@ -92,12 +92,12 @@ public final class ColumnLayout {
     public ColumnReader read(Utf8 line) {
         int columns = count(line);
         int more = columns - names.size();
-        boolean isFit = list == null ? more == 0 : (more >= 0 && more % repeated == 0) || isListEmpty(line, more);
-        if (!isFit) {
-            String repeat = repeated > 1 ? ", the last " + repeated + " again and again" : " or more";
+        boolean isValid = list == null ? more == 0 : (more >= 0 && more % repeated == 0) || isListEmpty(line, more);
+        if (!isValid) {
+            String repeat = repeated > 1 ? ", the last " + repeated + " repeated" : " or more";
             throw new JobDefinitionException("the line has " + columns + (columns == 1 ? " column" : " columns")
                     + ", and a " + record + " has " + names.size() + (list == null ? "" : repeat)
-                    + ", with tabs between them (" + String.join(", ", names) + "): " + quoted(line));
+                    + ", separated by tabs (" + String.join(", ", names) + "): " + quoted(line));
         }
         return new ColumnReader(line, this);
     }
@@ -117,16 +117,14 @@ public final class ColumnLayout {
     }
 
     /** Returns the exception for an invalid column, whose number starts at 1. */
-    JobDefinitionException invalidColumn(int number, Utf8 column, IllegalArgumentException why) {
+    JobDefinitionException invalidColumn(int number, Utf8 column, IllegalArgumentException cause) {
         int beyond = number - names.size();
         String name = names.get(beyond <= 0 ? number - 1 : names.size() - repeated + (beyond - 1) % repeated);
-        boolean isHeading = column.toString().equalsIgnoreCase(name.substring(name.lastIndexOf('.') + 1));
+        boolean isHeader = column.toString().equalsIgnoreCase(name.substring(name.lastIndexOf('.') + 1));
         return new JobDefinitionException(
-                "column " + number + " (" + name + ") of a " + record + " " + why.getMessage() + ": " + quoted(column)
-                        + (isHeading
-                                ? "; leave out the line with the names of columns, see readTsv in the job guide"
-                                : ""),
-                why);
+                "column " + number + " (" + name + ") of a " + record + " " + cause.getMessage() + ": " + quoted(column)
+                        + (isHeader ? "; if this line is a header, skip it as the Javadoc of readTsv shows" : ""),
+                cause);
     }
 
     private static String quoted(Utf8 text) {

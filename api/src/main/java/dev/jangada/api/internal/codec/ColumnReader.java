@@ -48,7 +48,7 @@ public final class ColumnReader {
     }
 
     /** Returns the exception for the column that was read last. */
-    public JobDefinitionException invalidColumn(Utf8 column, IllegalArgumentException why) {
-        return names.invalidColumn(taken, column, why);
+    public JobDefinitionException invalidColumn(Utf8 column, IllegalArgumentException cause) {
+        return names.invalidColumn(taken, column, cause);
     }
 }

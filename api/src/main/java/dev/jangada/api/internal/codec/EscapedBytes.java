@@ -1,7 +1,6 @@
 package dev.jangada.api.internal.codec;
 
 import dev.jangada.api.text.ByteSink;
-import dev.jangada.api.type.Type;
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.VarHandle;
 import java.nio.ByteOrder;

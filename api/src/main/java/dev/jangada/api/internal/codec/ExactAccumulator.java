@@ -1,8 +1,7 @@
 package dev.jangada.api.internal.codec;
 
-import dev.jangada.api.type.ExactSum;
-import dev.jangada.api.type.PrimitiveTypes;
-import dev.jangada.api.type.Type;
+import java.math.BigDecimal;
+import java.math.MathContext;
 import java.util.Arrays;
 
 /**
@@ -65,14 +64,40 @@ public final class ExactAccumulator {
         }
     }
 
-    /** Adds a sum. */
-    public void add(ExactSum sum) {
-        sum.addTo(this);
+    /** Adds several numbers. */
+    public void addAll(double[] numbers) {
+        for (double number : numbers) {
+            add(number);
+        }
+    }
+
+    /** Rounds a sum that {@link #takeTerms} has returned. */
+    public static double round(double[] terms) {
+        if (terms.length == 0) {
+            return 0;
+        } else if (Math.abs(terms[0]) < Double.MAX_VALUE) {
+            return terms[0];
+        }
+        ExactAccumulator sum = new ExactAccumulator(); // The first term may have been clamped.
+        sum.addAll(terms);
+        return sum.value();
+    }
+
+    /** Divides a sum that {@link #takeTerms} has returned, rounding to 34 digits and then to a {@code double}. */
+    public static double divide(double[] terms, long divisor) {
+        if (terms.length == 0 || !Double.isFinite(terms[0])) {
+            return round(terms) / divisor;
+        }
+        BigDecimal sum = BigDecimal.ZERO;
+        for (double term : terms) {
+            sum = sum.add(new BigDecimal(term));
+        }
+        return sum.divide(BigDecimal.valueOf(divisor), MathContext.DECIMAL128).doubleValue();
     }
 
     /** Adds a number that {@link OrderedNumbers#writeDouble} has encoded. */
     public void addEncoded(byte[] bytes, int offset) {
-        add(PrimitiveTypes.readDouble(bytes, offset));
+        add(OrderedNumbers.readDouble(bytes, offset));
     }
 
     /** Returns the sum, rounded to the nearest {@code double}, with ties to even. */
@@ -81,16 +106,16 @@ public final class ExactAccumulator {
     }
 
     /** Returns the exact sum as the terms that {@link #takeNext} produces, and resets the sum to 0. */
-    public ExactSum takeExact() {
-        double[] parts = new double[2];
+    public double[] takeTerms() {
+        double[] terms = new double[2];
         int count = 0;
-        for (double part = takeNext(); part != 0; part = takeNext()) {
-            if (count == parts.length) {
-                parts = Arrays.copyOf(parts, 2 * count);
+        for (double term = takeNext(); term != 0; term = takeNext()) {
+            if (count == terms.length) {
+                terms = Arrays.copyOf(terms, 2 * count);
             }
-            parts[count++] = part;
+            terms[count++] = term;
         }
-        return new ExactSum(Arrays.copyOf(parts, count));
+        return Arrays.copyOf(terms, count);
     }
 
     /**

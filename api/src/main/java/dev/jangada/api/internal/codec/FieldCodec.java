@@ -1,7 +1,6 @@
 package dev.jangada.api.internal.codec;
 
 import dev.jangada.api.text.ByteSink;
-import dev.jangada.api.type.RecordType;
 
 /**
  * Encodes one component of a record, and converts it to and from text columns. Encodings compare as unsigned bytes in

@@ -29,7 +29,7 @@ public final class FieldReader {
     /** Moves to the end of a component and returns its start. Throws if {@code next} is -1 or beyond the record. */
     public int advanceTo(int next) {
         if (next < position || next > end) {
-            throw new IllegalArgumentException("the bytes of a record end too early");
+            throw new IllegalArgumentException("the encoding of a record is truncated");
         }
         int from = position;
         position = next;

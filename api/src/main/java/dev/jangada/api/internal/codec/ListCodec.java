@@ -1,23 +1,25 @@
 package dev.jangada.api.internal.codec;
 
 import dev.jangada.api.text.ByteSink;
-import dev.jangada.api.type.ComponentCodecs;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /** Encodes a List with a marker before each element and another marker at its end. */
 public class ListCodec implements FieldCodec {
     private final String typeName;
-    private final ComponentCodecs component;
+    /** Names the record component in error messages. */
+    final String component;
+
     private final FieldCodec element;
 
-    public ListCodec(ComponentCodecs component, FieldCodec element) {
+    public ListCodec(String component, FieldCodec element) {
         this("List<" + element.typeName() + ">", component, element);
     }
 
-    ListCodec(String typeName, ComponentCodecs component, FieldCodec element) {
+    ListCodec(String typeName, String component, FieldCodec element) {
         this.typeName = typeName;
         this.component = component;
         this.element = element;
@@ -32,9 +34,16 @@ public class ListCodec implements FieldCodec {
     public void encode(Object value, ByteSink out) {
         for (Object each : (Collection<?>) value) {
             out.write(PRESENT);
-            element.encode(component.present(each), out);
+            element.encode(requireElement(each), out);
         }
         out.write(ABSENT);
+    }
+
+    final Object requireElement(@Nullable Object value) {
+        if (value == null) {
+            throw new IllegalArgumentException(component + " contains null");
+        }
+        return value;
     }
 
     @Override

@@ -1,9 +1,6 @@
 package dev.jangada.api.internal.codec;
 
 import dev.jangada.api.text.ByteSink;
-import dev.jangada.api.type.ComponentCodecs;
-import dev.jangada.api.type.ScalarCodec;
-import dev.jangada.api.type.Type;
 import java.util.Arrays;
 import java.util.Collections;
 import java.util.LinkedHashMap;
@@ -13,7 +10,6 @@ import java.util.TreeMap;
 
 /** Encodes a Map as the List of its entries, sorted by encoded key, so that equal maps have equal encodings. */
 public final class MapCodec extends ListCodec {
-    private final ComponentCodecs component;
     private final FieldCodec key;
 
     /** Whether keys are equal exactly when their encodings are equal, so that an ordinary hash map can be used. */
@@ -21,14 +17,13 @@ public final class MapCodec extends ListCodec {
 
     private record Entry(Object key, Object value) {}
 
-    public MapCodec(ComponentCodecs component, FieldCodec key, FieldCodec value) {
+    public MapCodec(String component, FieldCodec key, FieldCodec value, boolean equalsFollowsEncoding) {
         super(
                 "Map<" + key.typeName() + ", " + value.typeName() + ">",
                 component,
                 RecordCodec.of(Entry.class, List.of(key, value)));
-        this.component = component;
         this.key = key;
-        this.equalsFollowsEncoding = key instanceof ScalarCodec single && (Object) single.type() != Type.DOUBLE;
+        this.equalsFollowsEncoding = equalsFollowsEncoding;
     }
 
     @Override
@@ -36,12 +31,12 @@ public final class MapCodec extends ListCodec {
         Map<byte[], Entry> sorted = new TreeMap<>(Arrays::compareUnsigned);
         int start = out.length();
         ((Map<?, ?>) value).forEach((eachKey, eachValue) -> {
-            key.encode(component.present(eachKey), out);
+            key.encode(requireElement(eachKey), out);
             byte[] encoded = Arrays.copyOfRange(out.bytes(), start, out.length());
             out.truncate(start);
-            if (sorted.put(encoded, new Entry(eachKey, component.present(eachValue))) != null) {
+            if (sorted.put(encoded, new Entry(eachKey, requireElement(eachValue))) != null) {
                 throw new IllegalArgumentException(
-                        component + " has two keys that are encoded alike, as 0.0 and -0.0 are: " + eachKey);
+                        component + " has two keys with the same encoding, such as 0.0 and -0.0: " + eachKey);
             }
         });
         super.encode(sorted.values(), out);

@@ -42,7 +42,7 @@ interface RecordAccess {
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         } catch (ReflectiveOperationException e) {
-            throw new IllegalStateException("a class of the program itself can't be copied", e);
+            throw new IllegalStateException("cannot generate the code for a record class", e);
         }
     }
 
@@ -65,7 +65,7 @@ interface RecordAccess {
     private static MethodHandle checked(MethodHandles.Lookup lookup, List<RecordField> fields, MethodHandle constructor)
             throws ReflectiveOperationException {
         MethodHandle make = constructor.asType(constructor.type().changeReturnType(Object.class));
-        MethodHandle checkKept = lookup.findVirtual(
+        MethodHandle checkUnchanged = lookup.findVirtual(
                 RecordField.class,
                 "checkUnchanged",
                 MethodType.methodType(void.class, Object.class, Object.class, Object.class));
@@ -74,7 +74,7 @@ interface RecordAccess {
                 MethodHandles.identity(Object.class), 1, make.type().parameterList());
         for (int i = 0; i < fields.size(); i++) {
             RecordField field = fields.get(i);
-            MethodHandle check = MethodHandles.foldArguments(checkKept.bindTo(field), field.getter())
+            MethodHandle check = MethodHandles.foldArguments(checkUnchanged.bindTo(field), field.getter())
                     .asType(MethodType.methodType(
                             void.class, Object.class, make.type().parameterType(i)));
             all = MethodHandles.foldArguments(

@@ -2,7 +2,6 @@ package dev.jangada.api.internal.codec;
 
 import dev.jangada.api.error.JobDefinitionException;
 import dev.jangada.api.text.ByteSink;
-import dev.jangada.api.type.ComponentCodecs;
 import java.lang.invoke.MethodHandle;
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.MethodType;
@@ -29,6 +28,7 @@ public final class RecordCodec implements FieldCodec {
     /** The canonical constructor. */
     private final MethodHandle constructor;
 
+    private final MethodType boxedTypes;
     private final MethodHandle spread;
     private final int columns;
     /** The number of records so far. It is approximate, because threads update it without synchronization. */
@@ -40,6 +40,7 @@ public final class RecordCodec implements FieldCodec {
         this.typeName = typeName;
         this.fields = List.copyOf(fields);
         this.constructor = constructor;
+        this.boxedTypes = constructor.type().wrap();
         this.spread = constructor
                 .asSpreader(Object[].class, fields.size())
                 .asType(MethodType.methodType(Object.class, Object[].class));
@@ -47,19 +48,8 @@ public final class RecordCodec implements FieldCodec {
                 fields.stream().mapToInt(field -> field.codec().columns()).sum();
     }
 
-    /** The coding of records of a class that is a component of others, from the outermost to the innermost. */
-    public static RecordCodec of(Class<?> record, boolean isLast, List<Class<?>> enclosing) {
-        List<Class<?>> records = new ArrayList<>(enclosing);
-        records.add(record);
-        RecordComponent[] components = components(record);
-        List<FieldCodec> codecs = new ArrayList<>();
-        for (int i = 0; i < components.length; i++) {
-            codecs.add(ComponentCodecs.coding(components[i], records, isLast && i == components.length - 1));
-        }
-        return of(record, codecs);
-    }
-
-    static RecordCodec of(Class<?> record, List<FieldCodec> codecs) {
+    /** Returns the codec of a record class, given one codec for each component. */
+    public static RecordCodec of(Class<?> record, List<FieldCodec> codecs) {
         RecordComponent[] components = components(record);
         List<RecordField> fields = new ArrayList<>();
         for (int i = 0; i < components.length; i++) {
@@ -80,10 +70,11 @@ public final class RecordCodec implements FieldCodec {
                 "record", fields, MethodHandles.identity(Object[].class).asCollector(Object[].class, names.size()));
     }
 
-    private static RecordComponent[] components(Class<?> record) {
+    /** Returns the components of a record class, which must have at least one. */
+    public static RecordComponent[] components(Class<?> record) {
         RecordComponent[] components = record.getRecordComponents();
         if (components == null || components.length == 0) {
-            throw new JobDefinitionException(record.getName() + " is no record with components");
+            throw new JobDefinitionException(record.getName() + " must be a record with at least one component");
         }
         return components;
     }
@@ -94,7 +85,7 @@ public final class RecordCodec implements FieldCodec {
             accessor.setAccessible(true);
             return MethodHandles.lookup().unreflect(accessor).asType(MethodType.methodType(Object.class, Object.class));
         } catch (IllegalAccessException | RuntimeException e) {
-            throw new JobDefinitionException("record " + record.getName() + " cannot be reached: " + e, e);
+            throw new JobDefinitionException("record " + record.getName() + " is not accessible: " + e, e);
         }
     }
 
@@ -106,7 +97,7 @@ public final class RecordCodec implements FieldCodec {
             canonical.setAccessible(true);
             return MethodHandles.lookup().unreflectConstructor(canonical);
         } catch (ReflectiveOperationException | RuntimeException e) {
-            throw new JobDefinitionException("record " + record.getName() + " cannot be made: " + e, e);
+            throw new JobDefinitionException("record " + record.getName() + " has no accessible constructor: " + e, e);
         }
     }
 
@@ -168,20 +159,44 @@ public final class RecordCodec implements FieldCodec {
         return record;
     }
 
+    /** Returns one component of a record, which must not be null. */
+    public Object component(Object record, int index) {
+        RecordField field = fields.get(index);
+        return field.requireValue(field.get(record), record);
+    }
+
+    /** Calls the constructor with values from user code, after checking their number and classes. */
+    public Object constructChecked(Object[] values) {
+        if (values.length != fields.size()) {
+            throw new IllegalArgumentException(
+                    declaration() + " has " + fields.size() + " components, not " + values.length);
+        }
+        for (int i = 0; i < values.length; i++) {
+            if (!boxedTypes.parameterType(i).isInstance(values[i])) {
+                throw new IllegalArgumentException(
+                        "component " + fields.get(i).name() + " of " + declaration() + " cannot be "
+                                + (values[i] == null
+                                        ? "null"
+                                        : "a " + values[i].getClass().getTypeName()));
+            }
+        }
+        return construct(values);
+    }
+
     private Object construct(Object[] values) {
         try {
             return spread.invoke(values);
         } catch (RuntimeException | Error e) {
             throw e;
         } catch (Throwable e) {
-            throw new IllegalArgumentException("a record " + typeName + " cannot be made: " + e, e);
+            throw new IllegalArgumentException("the constructor of record " + typeName + " failed: " + e, e);
         }
     }
 
     /** Checks that the end of a component is within the record. */
     private int checked(int next, int end) {
         if (next < 0 || next > end) {
-            throw new IllegalArgumentException("the bytes of a " + typeName + " end too early");
+            throw new IllegalArgumentException("the encoding of a " + typeName + " is truncated");
         }
         return next;
     }

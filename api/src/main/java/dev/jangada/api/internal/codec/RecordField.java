@@ -60,9 +60,13 @@ record RecordField(String name, MethodHandle getter, FieldCodec codec) {
 
     /** Appends the encoding of a component; {@code record} is used only in the error message. */
     void encode(@Nullable Object value, Object record, ByteSink out) {
+        codec.encode(requireValue(value, record), out);
+    }
+
+    Object requireValue(@Nullable Object value, Object record) {
         if (value == null) {
             throw new IllegalArgumentException("component " + name + " of " + record + " is null");
         }
-        codec.encode(value, out);
+        return value;
     }
 }

@@ -55,6 +55,6 @@ final class RecordHandles implements RecordAccess {
         } else if (thrown instanceof Error error) {
             throw error;
         }
-        return new IllegalArgumentException("a record cannot be made or read: " + thrown, thrown);
+        return new IllegalArgumentException("the constructor or an accessor of a record failed: " + thrown, thrown);
     }
 }

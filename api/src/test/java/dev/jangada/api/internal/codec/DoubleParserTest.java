@@ -5,8 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
 import dev.jangada.api.text.Utf8;
-import dev.jangada.api.type.ScalarType;
-import dev.jangada.api.type.Type;
+import dev.jangada.api.type.Schema;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -100,18 +99,18 @@ class DoubleParserTest {
     }
 
     private static double column(String text) {
-        return ((ScalarType<Double>) Type.DOUBLE).parse(Utf8.of(text));
+        return (Double) Schema.Primitive.DOUBLE.parseValue(Utf8.of(text));
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"1d", "2f", "0x1p3", "1e999", " 1", "1 ", "", ".", "e5"})
-    void columnThatIsNoDecimalNumberIsRefused(String text) {
+    void invalidColumnsAreRejected(String text) {
         assertThatIllegalArgumentException().isThrownBy(() -> column(text));
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"-Infinity", "NaN", "4.9E-324", "+.5e300", "1.", "0.12345678901234567890123"})
-    void columnThatJavaWritesIsRead(String text) {
+    void columnsThatJavaWritesAreParsed(String text) {
         assertThat(Double.valueOf(column(text))).isEqualTo(Double.valueOf(text));
     }
 }

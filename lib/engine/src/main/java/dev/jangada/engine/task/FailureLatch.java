@@ -1,6 +1,6 @@
 package dev.jangada.engine.task;
 
-import dev.jangada.api.text.Utf8;
+import dev.jangada.api.internal.EngineAccess;
 import java.io.IOException;
 import org.jspecify.annotations.Nullable;
 
@@ -32,7 +32,7 @@ public final class FailureLatch implements AutoCloseable {
     /** Opens a latch for the user functions that this thread is about to call. */
     public FailureLatch() {
         if (enclosing == null) {
-            Utf8.takeMisuse(); // Discard any misuse from an earlier attempt.
+            EngineAccess.takeMisuse(); // Discard any misuse from an earlier attempt.
         } else {
             enclosing.owner = null;
         }
@@ -97,7 +97,7 @@ public final class FailureLatch implements AutoCloseable {
      * failure.
      */
     public void end() throws IOException, TaskException {
-        IllegalStateException misuse = Utf8.takeMisuse();
+        IllegalStateException misuse = EngineAccess.takeMisuse();
         if (misuse != null) {
             recordFirst(new JobContractException(
                     "the job's code caught and ignored a fatal exception: " + misuse.getMessage()));

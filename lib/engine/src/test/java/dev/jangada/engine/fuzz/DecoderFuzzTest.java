@@ -179,7 +179,7 @@ class DecoderFuzzTest {
             sink.clear();
             type.encode(visit, sink);
         } catch (IllegalArgumentException e) {
-            assertThat(e).message().containsPattern("end too early|is no int|has no constant|there is no second");
+            assertThat(e).message().containsPattern("is truncated|range of an int|has no constant|range of an Instant");
         }
     }
 }

@@ -5,7 +5,6 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
-import dev.jangada.storage.memory.InMemoryStorage;
 import com.github.luben.zstd.ZstdOutputStream;
 import dev.jangada.api.Document;
 import dev.jangada.api.format.Newline;
@@ -18,6 +17,7 @@ import dev.jangada.formats.Compression;
 import dev.jangada.formats.FixedLengthFormat;
 import dev.jangada.formats.TextFormat;
 import dev.jangada.formats.WholeFileFormat;
+import dev.jangada.storage.memory.InMemoryStorage;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;

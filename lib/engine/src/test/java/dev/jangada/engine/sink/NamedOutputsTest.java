@@ -106,7 +106,7 @@ class NamedOutputsTest {
 
         assertThatThrownBy(() -> run(job -> job.readText().writeTextBy(line -> name), 0))
                 .isInstanceOf(OutputException.class)
-                .hasMessageContaining("names an output '" + name + "', which can't be, since it ");
+                .hasMessageContaining("the output name '" + name + "' is invalid because it ");
         assertThat(storage.parts()).isEmpty();
     }
 

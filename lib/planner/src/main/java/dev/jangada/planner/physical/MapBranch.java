@@ -2,6 +2,7 @@ package dev.jangada.planner.physical;
 
 import dev.jangada.api.function.PairFlatMapFunction;
 import dev.jangada.api.function.TextSearch;
+import dev.jangada.api.internal.EngineAccess;
 import dev.jangada.formats.TextFormat;
 import dev.jangada.planner.graph.SourceKind;
 import dev.jangada.planner.transform.Transform;
@@ -43,8 +44,8 @@ public record MapBranch(
             return Optional.empty();
         }
         return (Object) filter.condition() instanceof TextSearch search
-                        && search.length() > 0
-                        && !search.has((byte) '\n')
+                        && EngineAccess.searchOf(search).length() > 0
+                        && !EngineAccess.searchOf(search).contains((byte) '\n')
                 ? Optional.of(search)
                 : Optional.empty();
     }

@@ -104,6 +104,6 @@ public final class SumAccumulator {
 
     /** Returns the first component divided by the second. */
     double mean() {
-        return doubleSums[0].takeExact().dividedBy(longSums[1]);
+        return ExactAccumulator.divide(doubleSums[0].takeTerms(), longSums[1]);
     }
 }

@@ -1,6 +1,7 @@
 package dev.jangada.planner.transform;
 
 import dev.jangada.api.error.JobDefinitionException;
+import dev.jangada.api.internal.EngineAccess;
 import dev.jangada.api.type.RecordType;
 import dev.jangada.api.type.Type;
 import java.util.function.Supplier;
@@ -70,7 +71,7 @@ public final class LazyType {
      */
     public void checkText(boolean endsLine) {
         if ((Object) type() instanceof RecordType<?> records) {
-            records.checkText(endsLine);
+            EngineAccess.checkText(records, endsLine);
         }
     }
 }

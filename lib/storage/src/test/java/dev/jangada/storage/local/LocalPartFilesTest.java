@@ -221,8 +221,8 @@ class LocalPartFilesTest {
                 "_SUCCESS | begins with '_'",
                 "a/b | slash",
                 "a\\b | slash",
-                "part-r-00007 | parts are named",
-                "part-m-00007.gz | parts are named",
+                "part-r-00007 | name of a part file",
+                "part-m-00007.gz | name of a part file",
             })
     @Tag("scenario:input-path-traversal")
     void invalidNamesAreRefused(String name, String why) {
@@ -234,7 +234,7 @@ class LocalPartFilesTest {
     @Test
     void namesAreMeasuredInBytes() throws IOException {
         assertThat(OutputNames.problem("\0")).get().asString().contains("control character");
-        assertThat(OutputNames.problem("\ud800")).get().asString().contains("half of a character");
+        assertThat(OutputNames.problem("\ud800")).get().asString().contains("unpaired surrogate");
         assertThat(OutputNames.problem("é".repeat(128))).get().asString().contains("256 bytes");
         String longest = "é".repeat(127) + "x";
         publish("job-1", write(0, 1, Map.of(longest, "a\n", " =*?[:'\"$~part-time", "b\n")));

@@ -122,7 +122,7 @@ class InputIT {
 
         Files.writeString(users, "zoe\t../../PT\n");
         assertThat(byCountry(users, output, "--overwrite").err())
-                .contains("names an output '../../PT', which can't be")
+                .contains("the output name '../../PT' is invalid")
                 .doesNotContain("\tat ");
         assertThat(output.resolve("PT/part-m-00000")).hasContent("zoe\tPT");
     }

@@ -238,8 +238,8 @@ class DataSetsIT {
             data get left 1 2 3 | 1 | has no key '1', '3'
             data get left one | 2 | the keys of 'left' are long
             data get nothing | 1 | There is no data set 'nothing' in
-            data rm ../x | 2 | can't be the name of a data set
-            run wordcount data:a/b --output ~no | 2 | can't be the name of a data set
+            data rm ../x | 2 | is not a valid data set name
+            run wordcount data:a/b --output ~no | 2 | is not a valid data set name
             run wordcount data:nothing --output data:no | 1 | There is no data set 'nothing' in
             run wordcount data:left --output ~no --append | 2 | can append only to a named data set
             run by-country data:left --output data:no | 2 | only a single output of pairs or lines can be stored as a data set

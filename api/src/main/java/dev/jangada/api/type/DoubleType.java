@@ -1,0 +1,67 @@
+package dev.jangada.api.type;
+
+import dev.jangada.api.internal.codec.DoubleParser;
+import dev.jangada.api.internal.codec.OrderedNumbers;
+import dev.jangada.api.text.ByteSink;
+import dev.jangada.api.text.Utf8;
+import java.util.regex.Pattern;
+
+/** Implements {@link Type#DOUBLE}. */
+final class DoubleType extends ScalarType<Double> {
+    /**
+     * Stricter than {@link Double#parseDouble}, which also accepts spaces and Java literals such as {@code 1d} and
+     * {@code 0x1p3}.
+     */
+    private static final Pattern DECIMAL =
+            Pattern.compile("[+-]?(NaN|Infinity|([0-9]++(\\.[0-9]*+)?|\\.[0-9]++)([eE][+-]?[0-9]++)?)");
+
+    DoubleType() {
+        super("DOUBLE", Double.BYTES);
+    }
+
+    @Override
+    public void encode(Double value, ByteSink out) {
+        OrderedNumbers.writeDouble(value, out);
+    }
+
+    @Override
+    public void encodeLong(long value, ByteSink out) {
+        OrderedNumbers.writeDouble((double) value, out);
+    }
+
+    @Override
+    public Decoder<Double> decoder() {
+        return this::read;
+    }
+
+    private double read(byte[] bytes, int offset, int length) {
+        checkLength(length);
+        return OrderedNumbers.readDouble(bytes, offset);
+    }
+
+    @Override
+    public void render(byte[] bytes, int offset, int length, ByteSink out) {
+        out.writeAscii(Double.toString(read(bytes, offset, length)));
+    }
+
+    @Override
+    Double parse(Utf8 column) {
+        return parseDouble(column);
+    }
+
+    static double parseDouble(Utf8 column) {
+        double number = DoubleParser.parse(column.bytes(), column.offset(), column.length());
+        if (!Double.isNaN(number)) {
+            return number;
+        }
+        String text = column.toString();
+        if (!DECIMAL.matcher(text).matches()) {
+            throw new IllegalArgumentException("is not a number");
+        }
+        number = Double.parseDouble(text);
+        if (Double.isInfinite(number) && !text.endsWith("Infinity")) {
+            throw new IllegalArgumentException("is too large for a double");
+        }
+        return number;
+    }
+}
