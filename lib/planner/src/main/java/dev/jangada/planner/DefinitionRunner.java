@@ -5,6 +5,7 @@ import dev.jangada.api.JobDefinition;
 import dev.jangada.api.error.JobDefinitionException;
 import dev.jangada.api.internal.EngineAccess;
 import dev.jangada.planner.transform.Throwables;
+import java.util.Set;
 
 /** Calls the {@code define} method of a job and reports its failures as {@link JobDefinitionException}. */
 final class DefinitionRunner {
@@ -66,8 +67,8 @@ final class DefinitionRunner {
 
     private static String unknownArgument(Arguments arguments) {
         String unknown = "'" + String.join("', '", EngineAccess.unknownArguments(arguments)) + "'";
-        String takes =
-                EngineAccess.knownArguments(arguments).isEmpty() ? "takes none" : "takes '" + String.join("', '", EngineAccess.knownArguments(arguments)) + "'";
+        Set<String> known = EngineAccess.knownArguments(arguments);
+        String takes = known.isEmpty() ? "takes none" : "takes '" + String.join("', '", known) + "'";
         return "unknown job argument " + unknown + ": the job " + takes;
     }
 }
