@@ -367,7 +367,7 @@ class UserCodeTest {
                             out.context().count("sum", 1);
                         })
                         .discard()))
-                .withMessageContaining("counter 'sum' stands at 9223372036854775807 and cannot take");
+                .withMessageContaining("counter 'sum' is 9223372036854775807 and cannot take");
         assertThat(storage.parts()).isEmpty();
     }
 
