@@ -87,8 +87,7 @@ public final class ClusterReader implements AutoCloseable {
         try {
             return client.askOnce(
                             HostPort.parse(master.getApiAddress()),
-                            ClientGrpc.getListWorkersMethod(), // A master answers this request without calling other
-                            // masters.
+                            ClientGrpc.getListWorkersMethod(), // Needs no call to another master.
                             ListWorkersRequest.getDefaultInstance(),
                             DIRECT_TIMEOUT)
                     .getHeader()

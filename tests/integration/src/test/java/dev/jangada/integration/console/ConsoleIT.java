@@ -233,7 +233,7 @@ class ConsoleIT {
         }
         ExternalCommand status = OPERATOR.jangada("status");
         assertThat(status.code()).isEqualTo(2);
-        assertThat(status.out()).contains("DOWN: Master " + last + " has no leader", "may be old");
+        assertThat(status.out()).contains("DOWN: Master " + last + " has no leader", "may be stale");
         assertThat(OPERATOR.alerts()).contains("JangadaNoLeader");
         browser().open(OPERATOR.link(last));
         browser().sees("main", last + " has no leader", "may be stale");
