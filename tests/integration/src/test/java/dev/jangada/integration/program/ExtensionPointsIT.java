@@ -44,7 +44,8 @@ class ExtensionPointsIT {
 
     @AfterAll
     static void stop() {
-        new TestTerminal().run("cluster", "stop", "--dir", directory.resolve("cluster").toString());
+        new TestTerminal()
+                .run("cluster", "stop", "--dir", directory.resolve("cluster").toString());
     }
 
     /** Returns readings in which the station {@code s} always has the value {@code s + 1}. */
@@ -89,7 +90,8 @@ class ExtensionPointsIT {
 
         assertThat(local.output()).containsExactly("station,value", "0,30001", "1,60002", "2,90003", "# 3 rows");
         assertThat(output.resolve("part-r-00000.csv")).hasBinaryContent(local.bytes());
-        assertThat(new TestTerminal().run("output", "verify", output.toString())).isEqualTo(ExitCode.SUCCEEDED);
+        assertThat(new TestTerminal().run("output", "verify", output.toString()))
+                .isEqualTo(ExitCode.SUCCEEDED);
         run(ExitCode.SUCCEEDED, content, output, "--overwrite");
     }
 
