@@ -1,7 +1,10 @@
 import org.apache.hadoop.conf.Configuration;
 import org.apache.hadoop.hdfs.MiniDFSCluster;
 
-/** Runs a name node and a data node in this process: DIRECTORY PORT. Started as a source file, with the jars of an installation. */
+/**
+ * Runs a NameNode and a DataNode in this process. The arguments are DIRECTORY and PORT. It is launched as a source
+ * file, with the jars of a Hadoop installation.
+ */
 public class HdfsProcess {
     public static void main(String[] arguments) throws Exception {
         Configuration configuration = new Configuration();

@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Defines a job in the style that many distributed systems courses use: {@code exec({keys, map, reduce, compact, out,
- * memory, rounds})}. The job runs over the entries of a named data set. This class is a thin layer over
+ * memory, rounds})}. The job runs over the objects of a named data set. This class is a thin layer over
  * {@link KeyedDataSet}, and it is not thread-safe.
  *
  * <pre>{@code
@@ -48,7 +48,7 @@ public final class Exec<K, V, K2, V2> {
     private int rounds = 1;
 
     /**
-     * Transforms one entry of a data set into any number of pairs.
+     * Transforms one object (a key and its value) of a named data set into any number of pairs.
      *
      * @param <K> the input key type
      * @param <V> the input value type
@@ -58,10 +58,10 @@ public final class Exec<K, V, K2, V2> {
     @FunctionalInterface
     public interface EntryFunction<K, V, K2, V2> {
         /**
-         * Emits the pairs for one entry.
+         * Emits the pairs for one object.
          *
-         * @param key the key of the entry
-         * @param value the value of the entry
+         * @param key the key of the object
+         * @param value the value of the object
          * @param out receives the pairs
          * @throws Exception to fail the attempt
          */
@@ -104,7 +104,7 @@ public final class Exec<K, V, K2, V2> {
          * @param <V2> the type of the emitted values
          * @param emittedKey the class of the emitted keys
          * @param emittedValue the class of the emitted values
-         * @param function emits the pairs for one entry
+         * @param function emits the pairs for one object
          * @return the job, to which you can add the other parameters
          */
         public <K2, V2> Exec<K, V, K2, V2> map(
@@ -117,7 +117,7 @@ public final class Exec<K, V, K2, V2> {
         }
     }
 
-    @SuppressWarnings("unchecked") // The entries are never shuffled or written, so they need no type.
+    @SuppressWarnings("unchecked") // The objects are never shuffled or written, so they need no type.
     private Exec(Input<K, V> input, Class<K2> keyClass, Class<V2> valueClass, EntryFunction<K, V, K2, V2> function) {
         this.input = input;
         this.keyClass = keyClass;

@@ -55,7 +55,7 @@ public record JobExplanation(JobStatus job, List<String> findings, List<Event> h
      * @param number the attempt's number within the task, starting at 0
      * @param state the attempt's state
      * @param worker the id of the worker that it was assigned to
-     * @param epoch the incarnation number of that worker
+     * @param epoch the epoch of that worker
      * @param term the Raft term in which it was assigned
      * @param assigned the time of assignment
      * @param ended the end time, or empty while it is running

@@ -6,7 +6,7 @@ import java.time.Duration;
  * An immutable snapshot of a worker, as the leader knows it.
  *
  * @param id the worker's id
- * @param epoch the incarnation number, which increases when the worker registers again
+ * @param epoch a number that increases each time the worker joins the cluster
  * @param state {@code ACTIVE}, {@code DRAINING}, {@code FENCED} or {@code GONE}
  * @param address the address at which it serves map outputs
  * @param slots the number of attempts that it can run concurrently

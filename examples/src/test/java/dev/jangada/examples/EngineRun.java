@@ -85,7 +85,7 @@ public final class EngineRun {
         return bytes.toByteArray();
     }
 
-    /** The lines of all parts, as text, sorted. */
+    /** Returns the sorted lines of all parts. */
     List<String> sortedLines() throws IOException {
         List<String> lines = new ArrayList<>();
         for (Path part : partFiles()) {
@@ -94,7 +94,7 @@ public final class EngineRun {
         return lines.stream().sorted().toList();
     }
 
-    /** The published parts, by name. */
+    /** Returns the published parts by name. */
     public List<Path> partFiles() throws IOException {
         try (Stream<Path> files = Files.walk(directory.resolve("out"))) {
             return files.filter(file -> Files.isRegularFile(file)
@@ -109,7 +109,7 @@ public final class EngineRun {
         return counters;
     }
 
-    /** How many tasks ran. */
+    /** Returns the number of tasks that ran. */
     int tasks() {
         return tasks;
     }

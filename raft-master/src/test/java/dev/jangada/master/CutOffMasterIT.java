@@ -42,7 +42,7 @@ class CutOffMasterIT {
     }
 
     @Test
-    @SuppressWarnings("try") // the sockets only have to be open
+    @SuppressWarnings("try") // The sockets only need to stay open.
     void isolatedMasterServesLocalStateAndNamesUnreachablePeers(@TempDir Path directory) throws Exception {
         try (TestGroup group = TestGroup.startWithConsoles(3, directory)) {
             Master leader = group.leader();

@@ -109,12 +109,12 @@ public final class FakeReplicatedCore implements ReplicatedCore {
         return held.size();
     }
 
-    /** Every batch that was proposed, oldest first. */
+    /** Returns all proposed batches, oldest first. */
     public synchronized List<List<Command>> batches() {
         return List.copyOf(batches);
     }
 
-    /** The commands of the last batch. */
+    /** Returns the commands of the last batch. */
     public synchronized List<Command> lastBatch() {
         return batches.get(batches.size() - 1);
     }
@@ -152,7 +152,7 @@ public final class FakeReplicatedCore implements ReplicatedCore {
         return at == index ? OptionalLong.of(term) : OptionalLong.empty();
     }
 
-    /** Sets the time since a leader was last heard. */
+    /** Sets the time since the last contact with a leader. */
     public synchronized void silentFor(long millis) {
         silentMillis = millis;
     }
@@ -163,7 +163,7 @@ public final class FakeReplicatedCore implements ReplicatedCore {
         leader = Optional.empty();
     }
 
-    /** This master leads the next term. */
+    /** Makes this master the leader of the next term. */
     public long nextTerm() {
         synchronized (this) {
             term++;

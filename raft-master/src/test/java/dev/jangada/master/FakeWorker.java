@@ -45,7 +45,7 @@ public final class FakeWorker implements WorkerChannel {
         this.slots = slots;
     }
 
-    /** A Hello of this process. */
+    /** Returns a Hello for this worker process. */
     public Hello.Builder hello() {
         return Hello.newBuilder()
                 .setWorker(id)
@@ -123,7 +123,7 @@ public final class FakeWorker implements WorkerChannel {
         return assignment;
     }
 
-    /** Assignments that were not taken yet. */
+    /** Returns the number of assignments that the test has not taken yet. */
     public int waitingAssignments() {
         return work.size();
     }
@@ -192,7 +192,7 @@ public final class FakeWorker implements WorkerChannel {
         isReady = does;
     }
 
-    /** Whether {@code stage} is that of {@code assignment}. */
+    /** Returns whether {@code assignment} belongs to {@code stage}. */
     public static boolean isOf(TaskStage stage, Assignment assignment) {
         return assignment.getAttempt().getStage() == stage;
     }
@@ -214,7 +214,7 @@ public final class FakeWorker implements WorkerChannel {
 
     @Override
     public void receiveNext() {
-        // tests report without flow control
+        // Tests send reports without flow control.
     }
 
     @Override

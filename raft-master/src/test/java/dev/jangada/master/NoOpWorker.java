@@ -97,7 +97,7 @@ public final class NoOpWorker implements AutoCloseable {
         try {
             thread.execute(work);
         } catch (RejectedExecutionException e) {
-            // it is closed
+            // The stream is already closed.
         }
     }
 

@@ -73,17 +73,17 @@ public final class FakeLeader implements AutoCloseable {
         }
     }
 
-    /** A leader of a term. */
+    /** Starts the leader of a term. */
     public static FakeLeader leading(String id, long term) {
         return new FakeLeader(id, 0, Mood.WELCOMES, term);
     }
 
-    /** A leader of a term at a port that is known already. */
+    /** Starts the leader of a term on the given port. */
     public static FakeLeader leadingAt(int port, String id, long term) {
         return new FakeLeader(id, port, Mood.WELCOMES, term);
     }
 
-    /** A master that does not lead. */
+    /** Starts a master that is not the leader. */
     public static FakeLeader following(String id) {
         return new FakeLeader(id, 0, Mood.IS_NOT_READY, 0);
     }
@@ -131,7 +131,7 @@ public final class FakeLeader implements AutoCloseable {
         return this;
     }
 
-    /** For many reports: does not keep them. */
+    /** Stops recording reports, for tests that send many of them. */
     public FakeLeader forgetful() {
         remembers = false;
         return this;
@@ -174,7 +174,7 @@ public final class FakeLeader implements AutoCloseable {
         }
     }
 
-    /** Ends as a killed process does: all connections break. */
+    /** Breaks all connections, as if the process were killed. */
     @Override
     public void close() {
         server.shutdownNow();
@@ -246,7 +246,7 @@ public final class FakeLeader implements AutoCloseable {
                             .build());
                 case IS_NOT_READY -> refuse(Errors.detail(ErrorCode.NOT_READY, "no leader is known"));
                 case SAYS_NOTHING -> {
-                    // as a paused process
+                    // Sends nothing, like a paused process.
                 }
             }
         }
@@ -261,7 +261,7 @@ public final class FakeLeader implements AutoCloseable {
                             .setHeartbeatMillis(200)
                             .setLeaderId(id))
                     .build());
-            // Not before the Welcome is sent: a directive that overtakes it is dropped by the worker.
+            // Only after the Welcome is sent, because the worker drops a directive that arrives before it.
             workers.put(hello.getWorker(), out);
         }
 

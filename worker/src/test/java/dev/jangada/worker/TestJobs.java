@@ -85,12 +85,12 @@ public final class TestJobs {
                     }
                 }
                 default -> {
-                    // behaves
+                    // The task runs normally.
                 }
             }
         }
 
-        /** As native code would, past {@code System.out}. */
+        /** Writes to standard output without using {@code System.out}, as native code does. */
         private static void shout() {
             try (FileOutputStream out = new FileOutputStream(FileDescriptor.out)) {
                 out.write("native code was here\n".getBytes(StandardCharsets.UTF_8));
@@ -114,7 +114,7 @@ public final class TestJobs {
             }
         }
 
-        /** Half the heap of the tests for a moment. */
+        /** Briefly fills half of the heap that the tests give an executor. */
         private static void fill() {
             List<byte[]> kept = new ArrayList<>();
             while (kept.size() < 4) {
@@ -146,7 +146,7 @@ public final class TestJobs {
         }
     }
 
-    /** Never ends: task 0 in a loop of its own, the others emitting. */
+    /** Never ends. Task 0 loops without emitting, and the other tasks emit forever. */
     public static final class Endless implements JobDefinition {
         @Override
         public void define(JobBuilder job) {
@@ -163,7 +163,7 @@ public final class TestJobs {
         }
     }
 
-    /** Numbers modulo 10, counted. */
+    /** Counts numbers by their remainder modulo 10. */
     public static final class Digits implements JobDefinition {
         @Override
         public void define(JobBuilder job) {

@@ -95,7 +95,7 @@ class WholeJobIT {
         runJob(true);
     }
 
-    /** Whether each finished map output is a link that leads out of the worker's directory. */
+    /** Returns whether each finished map output is a link to a file outside the worker's directory. */
     private boolean areInMemory() throws IOException {
         try (Stream<Path> files = Files.walk(root)) {
             List<Path> outputs =

@@ -4,9 +4,12 @@ import dev.jangada.api.error.JobDefinitionException;
 import dev.jangada.api.internal.text.PrintableText;
 import java.util.regex.Pattern;
 
-/** Validates the names of data sets. A name becomes a directory name, so it must be valid in every kind of storage. */
+/**
+ * Validates the names of named data sets, which are stored in the warehouse. Each name becomes a directory name, so it
+ * must be valid in every kind of storage.
+ */
 public final class DataSetNames {
-    /** The prefix that marks an input or output path as the name of a data set. */
+    /** The prefix of an input or output path that refers to a named data set. */
     public static final String PREFIX = "data:";
 
     private static final Pattern NAME = Pattern.compile("[A-Za-z0-9][A-Za-z0-9._-]{0,99}");

@@ -1,9 +1,11 @@
 package dev.jangada.api.internal;
 
 /**
- * The layout of the only part of a split that masters read: an affinity key, which is equal for splits that read the
- * same cached data. Such a split starts with {@link #MARK}, followed by the key as 8 big-endian bytes. The key affects
- * only where tasks are scheduled, not their results.
+ * Defines the header that lets masters schedule a task on a worker that has cached its input.
+ *
+ * <p>A split of a named data set starts with {@link #MARK}, followed by an affinity key as 8 big-endian bytes. Splits
+ * that read the same data have the same key. Masters read no other part of a split. The key affects only where tasks
+ * run, not their results.
  */
 public final class SplitAffinity {
     /** The first byte of a split that has an affinity key. */

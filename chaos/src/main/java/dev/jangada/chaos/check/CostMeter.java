@@ -29,7 +29,10 @@ public final class CostMeter {
     private long lastEvent;
     private Duration lastReading;
 
-    /** A job did not exist at {@code notBefore}, and its history was read up to the log index {@code index}. */
+    /**
+     * The progress of reading one job's history. The job did not exist at {@code notBefore}, and its history has been
+     * read up to the log index {@code index}.
+     */
     private record Position(Duration notBefore, long index) {}
 
     /**

@@ -55,7 +55,7 @@ public record Loss(Kind kind, int count, Set<String> workers, String text) {
         return switch (entry.getKind()) {
             case "OUTPUT_LOST" -> Optional.of(new Loss(Kind.TASKS, leadingNumber(entry.getText()), named, text));
             case "STEPS_UNDONE" -> Optional.of(new Loss(Kind.ROLLBACK, 1, named, text));
-            // Lost results of reduce tasks have no kind of their own.
+            // The history has no separate kind of entry for lost results of reduce tasks.
             case "TASK_AGAIN" ->
                 entry.getText().contains("its output was lost")
                         ? Optional.of(new Loss(Kind.TASKS, 1, named, text))

@@ -13,8 +13,9 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * The process that holds the network namespace of a bed's bridge. It is an HTTP CONNECT proxy on a Unix socket, which is
- * the only way into the bed's network: such a socket is a file, so it can be reached from any network namespace.
+ * The process that holds the network namespace of a test bed's bridge. It is an HTTP CONNECT proxy on a Unix socket,
+ * which is the only way into the test bed's network: such a socket is a file, so it can be reached from any network
+ * namespace.
  */
 public final class Gateway {
     /** The name of the socket in the working directory. */

@@ -16,10 +16,11 @@ import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Lets gRPC and HTTPS clients in this JVM reach the hosts of a bed by their domain names. Both ask the JVM's {@link ProxySelector}, which names a loopback port that leads to the bed's {@link Gateway}. Thread-safe.
+ * Lets gRPC and HTTPS clients in this JVM reach the hosts of a test bed by their domain names. Both ask the JVM's
+ * {@link ProxySelector}, which names a loopback port that leads to the test bed's {@link Gateway}. Thread-safe.
  */
 final class GatewayRoute implements AutoCloseable {
-    /** The proxies of the open beds, by domain. */
+    /** The proxies of the open test beds, by domain. */
     private static final Map<String, Proxy> PROXIES = new ConcurrentHashMap<>();
 
     static {
@@ -31,7 +32,7 @@ final class GatewayRoute implements AutoCloseable {
 
     GatewayRoute(String domain, ProcessHandle gateway) throws IOException {
         this.domain = domain;
-        // The path of a Unix socket is limited to about 100 bytes. This one is short wherever the bed is.
+        // The path of a Unix socket is limited to about 100 bytes. This one is short wherever the test bed is.
         SocketAddress socket = UnixDomainSocketAddress.of("/proc/" + gateway.pid() + "/cwd/" + Gateway.SOCKET);
         this.server = ServerSocketChannel.open().bind(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0));
         Relay.start(server, accepted -> SocketChannel.open(socket));

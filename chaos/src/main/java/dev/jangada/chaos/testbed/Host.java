@@ -13,7 +13,7 @@ import java.util.stream.Stream;
  * One host of a {@link TestBed}. Commands run on it as root, and {@code jangada} is on their path. Thread-safe.
  *
  * <p>The host starts with the files of the real machine, except for the temporary directories, which are empty. Its
- * changes are private and are kept in memory. Only the bed's shared directory is the same on all hosts.
+ * changes are private and are kept in memory. Only the test bed's shared directory is the same on all hosts.
  */
 public final class Host {
     /** The mount point of the host's data disk, which {@link #fillDisk} fills. */
@@ -43,7 +43,7 @@ public final class Host {
         this.init = init;
     }
 
-    /** Its host name, such as {@code w1}. All hosts of the bed resolve it. */
+    /** Its host name, such as {@code w1}. All hosts of the test bed resolve it. */
     public String name() {
         return name;
     }
@@ -67,7 +67,9 @@ public final class Host {
         return Path.of("/proc/" + pid() + "/root" + path);
     }
 
-    /** The id of its process 1, as the real machine knows it. After that has ended, another process may have the id. */
+    /**
+     * Returns the id of the host's init process on the real machine. The id may be reused after that process has ended.
+     */
     long pid() {
         if (!init.isAlive()) {
             throw new IllegalStateException("the host " + name + " is gone: its test bed was closed");
@@ -112,7 +114,7 @@ public final class Host {
 
     /**
      * A process enters a PID namespace by a fork. A shell forks here, because nsenter would stop itself whenever its
-     * child is stopped, and would then outlive the bed.
+     * child is stopped, and would then outlive the test bed.
      */
     private ProcessBuilder inside(List<String> command) {
         List<String> words = new ArrayList<>(List.of("nsenter", "--target", String.valueOf(pid()), "--no-fork"));
@@ -163,7 +165,7 @@ public final class Host {
     private void signal(String signal) throws IOException {
         List<String> command = new ArrayList<>(List.of("sh", "-c", "kill -" + signal + " \"$@\"", "sh"));
         processes().forEach(process -> command.add(String.valueOf(process.pid())));
-        // The exit code says nothing: a process may have ended since it was listed.
+        // The exit code is ignored, because a process may have ended since it was listed.
         CommandResult unused = CommandResult.of(new ProcessBuilder(command), TIMEOUT);
     }
 

@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Finds the programs that this JVM runs from, so that the hosts of a bed can run the same ones. */
+/** Finds the programs that this JVM runs from, so that the hosts of a test bed can run the same ones. */
 final class Installation {
     private Installation() {}
 
@@ -44,7 +44,10 @@ final class Installation {
                 .toList();
     }
 
-    /** A script that runs the {@code jangada} command: by the launcher if this JVM knows one, else from the class path. */
+    /**
+     * Returns a script that runs the {@code jangada} command. It uses the launcher if this JVM knows one, and otherwise
+     * the class path.
+     */
     static String script() throws IOException {
         String command = launcher().isEmpty()
                 ? quoted(java()) + " -XX:+UseSerialGC $JANGADA_JAVA_OPTS -cp "

@@ -17,10 +17,11 @@ import java.util.Set;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /**
- * Several {@link Host hosts} on one Linux machine, joined by a bridge, and the faults of their network. The bridge is in
- * a network namespace of its own, so any number of beds can run at once. Thread-safe; its monitor guards its state.
+ * Several {@link Host hosts} on one Linux machine, joined by a bridge, and the faults of their network. The bridge is
+ * in a network namespace of its own, so any number of test beds can run at once. Thread-safe; its monitor guards its
+ * state.
  *
- * <p>Methods throw {@link IllegalArgumentException} for the name of a host that the bed does not have.
+ * <p>Methods throw {@link IllegalArgumentException} for the name of a host that the test bed does not have.
  */
 public final class TestBed implements AutoCloseable {
     private static final int MAX_HOSTS = 200;
@@ -50,7 +51,9 @@ public final class TestBed implements AutoCloseable {
         this.shared = shared;
     }
 
-    /** Tries the privileges, tools and kernel features that a bed needs. Returns what is missing; empty if nothing is. */
+    /**
+     * Checks for the privileges, tools and kernel features that a test bed needs. Returns what is missing, if anything.
+     */
     public static Optional<String> unavailableReason() {
         String needs = "the test bed needs Linux, root, util-linux, iproute2 and nftables: ";
         try {
@@ -66,9 +69,9 @@ public final class TestBed implements AutoCloseable {
     }
 
     /**
-     * Creates a bed with empty hosts.
+     * Creates a test bed with empty hosts.
      *
-     * @param directory a new or empty directory for the bed's own files, which hosts do not see
+     * @param directory a new or empty directory for the test bed's own files, which hosts do not see
      * @param shared the directory that this process and all hosts see under the same path; created if it is missing
      * @param names 1 to 200 different host names, of lower-case letters, digits and hyphens
      * @throws IOException if the namespaces cannot be set up; see {@link #unavailableReason}

@@ -68,7 +68,7 @@ public final class TestBedCluster implements AutoCloseable {
      * Creates the hosts and gives them their certificates. No node runs yet.
      *
      * @param directory a new or empty directory; its subdirectory {@code data} is the shared one
-     * @throws IOException if the bed cannot be set up; see {@link TestBed#unavailableReason}
+     * @throws IOException if the test bed cannot be set up; see {@link TestBed#unavailableReason}
      */
     public static TestBedCluster create(Path directory, LocalCluster.Size size) throws IOException {
         TestBedCluster cluster = new TestBedCluster(directory.toAbsolutePath(), size);
@@ -141,7 +141,7 @@ public final class TestBedCluster implements AutoCloseable {
     }
 
     /**
-     * Starts a node unless it runs, and does not wait for it.
+     * Starts a node unless it is running, and does not wait for it.
      *
      * @param options further options of its {@code jangada} command
      */
@@ -195,7 +195,10 @@ public final class TestBedCluster implements AutoCloseable {
         return host(CLIENT).run(Stream.concat(command, Stream.of(arguments)).toArray(String[]::new));
     }
 
-    /** The operator's profile, for {@code Jangada.connect} in this JVM. Only unplugging a host cuts this JVM from it. */
+    /**
+     * Returns the operator's profile, for {@code Jangada.connect} in this JVM. This JVM can reach every host that is
+     * not unplugged.
+     */
     public String masterAddresses() {
         return authority.place("user", "operator").toString();
     }
@@ -205,7 +208,7 @@ public final class TestBedCluster implements AutoCloseable {
         return new HealthProbe(masterAddresses(), masters, workers);
     }
 
-    /** The bed, for faults of the network. */
+    /** The test bed, for faults of the network. */
     public TestBed bed() {
         return bed;
     }

@@ -60,7 +60,7 @@ final class TestBedFaults {
                 bed::heal);
     }
 
-    /** A worker that is cut from a master is of no use while that master leads. */
+    /** A worker that is cut off from a master may be unusable while that master is the leader. */
     private Impact ofCut(String node, List<String> others) {
         boolean cutsWorkersFromMaster =
                 cluster.masters().contains(node) && cluster.workers().containsAll(others);

@@ -69,7 +69,7 @@ public final class TestBedTarget implements ChaosTarget {
         return ChaosTarget.allExcept(KINDS, "not supported on the test bed: run without --hosts");
     }
 
-    /** Partitions come three times in a round, because there are many kinds of them. */
+    /** Lists partitions three times per round of the schedule, because there are many kinds of them. */
     @Override
     public List<FaultKind> round(Set<FaultKind> kinds) {
         return kinds.stream()

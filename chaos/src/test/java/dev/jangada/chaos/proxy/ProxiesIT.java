@@ -59,7 +59,7 @@ class ProxiesIT {
                 one.setDaemon(true);
                 one.start();
             } catch (IOException e) {
-                return; // closed: the test is over
+                return; // The server was closed at the end of the test.
             }
         }
     }
@@ -68,7 +68,7 @@ class ProxiesIT {
         try (socket) {
             socket.getInputStream().transferTo(socket.getOutputStream());
         } catch (IOException e) {
-            return; // reset by the proxy, as the test wants
+            return; // The proxy reset the connection on purpose.
         }
     }
 
@@ -95,7 +95,7 @@ class ProxiesIT {
         socket.setSoTimeout(10_000);
     }
 
-    /** Beside a flood of connections on the same machine, lookups made workers wait for longer than their lease. */
+    /** Lookups are slow on a machine with many connections. They once delayed workers for longer than their lease. */
     @Test
     void aCallerIsLookedUpOnlyOnceThereIsARule() throws IOException {
         try (Socket socket = connect()) {
@@ -168,7 +168,7 @@ class ProxiesIT {
             assertThat(ask(socket, 1)).isEqualTo(1);
             proxies.between(List.of("caller"), List.of("echo"), LinkRule.SWALLOW);
             for (Socket end : accepted) {
-                end.setSoLinger(true, 0); // as when a process is killed that has not read all
+                end.setSoLinger(true, 0); // Sends a reset, like a process killed with unread data.
                 end.close();
             }
             assertSilent(socket);
@@ -217,7 +217,7 @@ class ProxiesIT {
             long before = System.nanoTime();
             socket.getOutputStream().write(new byte[10_000]);
             assertThat(socket.getInputStream().readNBytes(10_000)).hasSize(10_000);
-            // at least half a second by construction, however slow the machine is
+            // The rate limit makes this take at least half a second, so a slow machine cannot fail the test.
             assertThat(Duration.ofNanos(System.nanoTime() - before)).isGreaterThan(Duration.ofMillis(400));
         }
     }

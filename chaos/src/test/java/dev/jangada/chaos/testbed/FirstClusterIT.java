@@ -17,7 +17,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Follows docs/tutorials/first-cluster.md on empty hosts. Then it makes typical mistakes, which {@code jangada doctor} must name. */
+/**
+ * Follows docs/tutorials/first-cluster.md on empty hosts. Then it makes typical mistakes, which {@code jangada doctor}
+ * must report.
+ */
 @Tag("nightly")
 class FirstClusterIT {
     private static final List<String> HOSTS = List.of("m1", "m2", "m3", "w1", "w2", "admin");

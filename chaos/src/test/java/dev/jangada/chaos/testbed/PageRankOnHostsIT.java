@@ -26,7 +26,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** PageRank on separate hosts under each kind of fault. Prints a table of what each fault has cost. */
+/** Runs PageRank on separate hosts under each kind of fault, and prints a table of the cost of each fault. */
 @Tag("nightly")
 class PageRankOnHostsIT {
     private static final List<String> MASTERS = List.of("m1", "m2", "m3");

@@ -31,11 +31,14 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.awaitility.core.ConditionFactory;
 
-/** Runs PageRank on a healthy cluster, begins a fault in its second round, and measures the cost. Used by one thread. */
+/**
+ * Runs PageRank on a healthy cluster, injects a fault in its second iteration, and measures the cost. Used by one
+ * thread.
+ */
 final class PageRankTrial implements AutoCloseable {
     private static final Duration TIMEOUT = Duration.ofMinutes(3);
 
-    /** A fault that no job can outlast is healed after this time. Any other one lasts until the job has ended. */
+    /** A fault that blocks the job is healed after this time. Other faults last until the job has ended. */
     private static final Duration OUTAGE = Duration.ofSeconds(20);
 
     private final TestBedCluster cluster;
@@ -46,7 +49,7 @@ final class PageRankTrial implements AutoCloseable {
     private final MasterClient masters;
     private int runs;
 
-    /** Begins a fault. */
+    /** Injects a fault. */
     @FunctionalInterface
     interface Fault {
         Injection begin(TestBedFaults faults, Roles roles) throws IOException;
@@ -129,7 +132,7 @@ final class PageRankTrial implements AutoCloseable {
         polling(what).until(condition);
     }
 
-    /** On a busy machine, no master may answer a single question in time. */
+    /** Retries, because on a busy machine a single query may time out on all masters. */
     static Roles awaitLeader(TestBedCluster cluster) {
         return polling("a master leads")
                 .until(cluster.health()::roles, roles -> roles.leader().isPresent());

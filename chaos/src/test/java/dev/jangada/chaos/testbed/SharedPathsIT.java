@@ -19,7 +19,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A path means the same on the client and on all workers, or the job is refused. Each host has its own {@code /tmp}. */
+/**
+ * Tests that a job is refused unless its paths name the same files on the client and on all workers. Each host has its
+ * own {@code /tmp}.
+ */
 class SharedPathsIT {
     @TempDir(cleanup = CleanupMode.ON_SUCCESS)
     private static Path directory;
@@ -90,7 +93,7 @@ class SharedPathsIT {
 
     @Test
     void clientWithoutTheStoragePutsAndGetsObjects() throws IOException {
-        // Random, so that the table takes several reads.
+        // Random data does not compress, so the table is large enough to need several reads.
         client().shell("head -c 600000 /dev/urandom | base64 | cat -n | tr -d ' ' > /tmp/rows");
         String script =
                 "umount " + cluster.data() + " && cd /tmp && export JANGADA_MASTERS=" + TestBedCluster.CREDENTIALS

@@ -23,7 +23,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The leader's host fails without closing its connections. */
+/** Tests a leader whose host fails without closing its connections. */
 class SilentLeaderIT {
     private static final int FAILURES = 20;
 
@@ -92,7 +92,7 @@ class SilentLeaderIT {
         return Duration.between(failed, assigned);
     }
 
-    /** By the new leader's clock, which all hosts of a bed share with this process. */
+    /** Returns the time of the new leader's first assignment. All hosts of a test bed share this process's clock. */
     private static Optional<Instant> nextAssignment(Jangada client, String oldLeader, Instant failed) {
         Optional<Failover> failover = client.masters()
                 .lastFailover()

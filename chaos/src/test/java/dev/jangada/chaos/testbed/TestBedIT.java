@@ -15,7 +15,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Tests the bed itself, without a cluster. */
+/** Tests the test bed itself, without a cluster. */
 class TestBedIT {
     private static final Duration TIMEOUT = Duration.ofMinutes(1);
 
@@ -131,7 +131,7 @@ class TestBedIT {
         }
     }
 
-    /** Owns a bed with a stopped process until it is killed. */
+    /** A program that creates a test bed with a stopped process, and then waits to be killed. */
     static final class Owner {
         private Owner() {}
 

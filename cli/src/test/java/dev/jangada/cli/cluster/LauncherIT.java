@@ -71,7 +71,7 @@ class LauncherIT {
         assertThat(archive).hasContent("masters: ");
     }
 
-    /** An older JVM does not start with an option, or a tag of its log, that it does not know. */
+    /** An older JVM refuses to start with an unknown option or log tag. */
     @Test
     void onlyJava25AndNewerLinkClassesAheadOfTime() throws Exception {
         Path dumped = home.resolve("jdk/bin/dumped");
@@ -118,7 +118,10 @@ class LauncherIT {
         assertThat(archive).hasContent("masters: ");
     }
 
-    /** Java 25 loads classes from an archive that names the jars of another directory, and then fails to load others. */
+    /**
+     * If an archive refers to jars in another directory, Java 25 loads the archived classes but fails to load any
+     * others.
+     */
     @Test
     void anArchiveThatWasMovedWithItsInstallationIsMadeAgain() throws Exception {
         listJobs();

@@ -108,7 +108,7 @@ final class RandomCommands {
                 .map(attempt -> new Command.AssignAttempt(attempt.id().task(), anyWorker(), "drawn", true));
     }
 
-    /** A live attempt, if there is one. */
+    /** Returns a live attempt, if there is one. */
     Optional<Attempt> liveAttempt() {
         List<Attempt> live = new ArrayList<>();
         state.workers().forEach(worker -> live.addAll(worker.liveById()));

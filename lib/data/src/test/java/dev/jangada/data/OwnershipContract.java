@@ -19,7 +19,10 @@ import java.util.List;
 import java.util.UUID;
 import org.junit.jupiter.api.Test;
 
-/** In every storage, an output or data set changes only for its owner, an operator, or a writer that no cluster authenticated. */
+/**
+ * The ownership contract for every storage. Only the owner, an operator or an unauthenticated writer may change an
+ * output or a named data set.
+ */
 public abstract class OwnershipContract {
     static final Principal ANA = new Principal("ana@blue", false);
     static final Principal BOB = new Principal("bob@blue", false);

@@ -121,7 +121,10 @@ class BuiltInReductionsTest {
         assertThat(run(KeyedDataSet::average, 1)).isEqualTo("k\t" + third + "\n");
     }
 
-    /** Short keys are added in batches, longer ones one by one, and both again when runs are merged. */
+    /**
+     * Covers each place that adds values: in batches for short keys, one by one for long keys, and when runs are
+     * merged.
+     */
     @ParameterizedTest
     @CsvSource({"k,1000", "k,9", "a key of more than a word,1000", "a key of more than a word,9"})
     void sumBeyondLongIsRefused(String key, int splitBytes) throws Exception {

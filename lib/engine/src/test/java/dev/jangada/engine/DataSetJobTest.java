@@ -27,7 +27,10 @@ import org.junit.jupiter.params.provider.CsvSource;
 class DataSetJobTest {
     private static final long SEED = 2026;
 
-    /** The inputs are named like the output of a job, because other text files must not have a NUL near their start. */
+    /**
+     * The inputs have the names of output parts, because any other text file is rejected if it has a NUL near its
+     * start.
+     */
     private static final String VISITS = "part-m-00000";
 
     private static final String OTHERS = "part-m-00001";

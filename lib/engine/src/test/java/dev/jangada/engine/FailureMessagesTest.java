@@ -254,7 +254,7 @@ class FailureMessagesTest {
                 });
     }
 
-    /** Kotlin and Scala code can throw one without declaring it. */
+    /** Kotlin and Scala code can throw a checked exception without declaring it. */
     @Test
     void aPlainThrowableIsLikeAnyOther() {
         for (JobDefinition program : throwing(() -> new Throwable("plain"))) {

@@ -100,7 +100,7 @@ class JobCounterTest {
         }
     }
 
-    /** A failure at a record would let {@code --skip-records} hide the mistake. */
+    /** If the failure were attributed to a record, {@code --skip-records} could hide the mistake. */
     @Test
     void useFromAnotherThreadIsNotASkippableFailure() {
         assertThatExceptionOfType(JobContractException.class)

@@ -27,7 +27,10 @@ class JoinJobTest {
         "", "\0", "\1", "a", "a\0", "a\0\0", "a\1", "a\0\1", "b", "only users", "only visits"
     };
 
-    /** The inputs are named like the output of a job, because other text files must not have a NUL near their start. */
+    /**
+     * The inputs have the names of output parts, because any other text file is rejected if it has a NUL near its
+     * start.
+     */
     private static final String USERS = "part-m-00000";
 
     private static final String VISITS = "part-m-00001";

@@ -22,8 +22,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * Random programs of one step give the same bytes, in the same order, through the engine and in {@link LocalRun}. Programs of several
- * steps are in {@code programs.DifferentialSimTest}.
+ * Checks that random one-step programs give the same bytes, in the same order, in the engine and in {@link LocalRun}.
+ * {@code programs.DifferentialSimTest} covers programs with several steps.
  */
 class LocalRunSimTest {
     private static final int SEEDS = Boolean.getBoolean("test.nightly") ? 200 : 60;

@@ -355,7 +355,7 @@ class MultiStepJobTest {
                         "reached", List.of("a", "b", "c", "d", "e")));
     }
 
-    /** The sorted lines of each output. */
+    /** Returns the sorted lines of each output. */
     private static Map<String, List<String>> outputs(InMemoryStorage storage) {
         Map<String, List<String>> outputs = new TreeMap<>();
         storage.parts()

@@ -30,7 +30,7 @@ class WordCountTest {
     @TempDir
     private Path work;
 
-    /** Words with skewed frequencies, short and long ones, some with bytes that are not UTF-8. */
+    /** Returns short and long words with skewed frequencies. Some contain invalid UTF-8. */
     @BeforeAll
     static void generate() {
         System.out.println("WordCountTest seed " + SEED);

@@ -53,7 +53,8 @@ import java.util.TreeSet;
 import java.util.regex.Pattern;
 
 /**
- * The {@link JobBuilder} that is passed to {@code define}. It records the nodes, sinks and broadcast values of the job.
+ * The {@link JobBuilder} that is passed to {@code define}. It records the nodes, sinks and broadcast variables of the
+ * job.
  *
  * <p>It also tracks the use of each data set, because a data set that is never used is almost always a bug in the job.
  * Owned by the thread that calls {@code define}.
@@ -269,7 +270,7 @@ final class GraphBuilder implements JobBuilder {
         return nodes;
     }
 
-    /** Registers a broadcast value in the current loop, if there is one. */
+    /** Registers a broadcast variable in the current loop, if there is one. */
     <V extends BroadcastValue<?>> V addBroadcastValue(V value) {
         value.definedIn(loop);
         values.add(value);

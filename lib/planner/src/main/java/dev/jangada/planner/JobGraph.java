@@ -136,7 +136,7 @@ public final class JobGraph {
         return nodes.callSite(node);
     }
 
-    /** Returns the broadcast values and counters in definition order. */
+    /** Returns the broadcast variables and counters in definition order. */
     public List<BroadcastValue<?>> broadcastValues() {
         return broadcastValues;
     }
@@ -413,7 +413,7 @@ public final class JobGraph {
     }
 
     /**
-     * Binds the broadcast values to the step at a {@linkplain #resolve resolved} cursor, so that functions can read
+     * Binds the broadcast variables to the step at a {@linkplain #resolve resolved} cursor, so that functions can read
      * them.
      */
     public void bind(PlanCursor cursor, StepResults results) {
@@ -421,7 +421,7 @@ public final class JobGraph {
         bind(new StepBroadcastContext(this, cursor, physicalPlan.loopAt(cursor.entry()), results));
     }
 
-    /** Binds the broadcast values to a context, so that functions can read them. */
+    /** Binds the broadcast variables to a context, so that functions can read them. */
     public void bind(BroadcastValue.Context context) {
         broadcastValues.forEach(value -> value.bind(context));
     }

@@ -8,7 +8,7 @@ import dev.jangada.planner.physical.PlanCursor;
 import java.util.List;
 
 /**
- * Supplies broadcast values to the functions of one step, from the cursor and the results of earlier steps.
+ * Supplies broadcast variables to the functions of one step, from the cursor and the results of earlier steps.
  *
  * @param loop the id of the loop that contains the step, or {@link BroadcastValue#NO_LOOP}
  */

@@ -29,7 +29,7 @@ import org.junit.jupiter.api.Test;
 
 class PhysicalStepTest {
 
-    /** The example of the documentation; public, as a user's class is. */
+    /** The example from the documentation. It is public, like a user's class. */
     public static final class WordCount implements JobDefinition {
         @Override
         public void define(JobBuilder job) {

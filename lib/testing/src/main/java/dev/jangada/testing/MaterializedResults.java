@@ -15,8 +15,8 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Holds the encoded results of a run's materialized nodes and the state of its current loop. Broadcast values read from
- * it.
+ * Holds the encoded results of a run's materialized nodes and the state of its current loop. Broadcast variables read
+ * from it.
  */
 final class MaterializedResults implements BroadcastValue.Context {
     private final JobGraph graph;

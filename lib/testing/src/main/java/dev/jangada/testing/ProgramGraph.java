@@ -91,7 +91,8 @@ final class ProgramGraph {
     }
 
     /**
-     * Returns the sources of the broadcast values defined in a loop's body, or outside all loops for {@link #NO_LOOP}.
+     * Returns the sources of the broadcast variables defined in a loop's body, or outside all loops for
+     * {@link #NO_LOOP}.
      */
     List<Node> broadcastSources(int loop) {
         List<Node> asked = new ArrayList<>();

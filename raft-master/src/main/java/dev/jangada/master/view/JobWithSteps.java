@@ -122,7 +122,7 @@ public record JobWithSteps(ClusterState state, Job job, Job step) {
         return state.job(id.job()).flatMap(of -> of.task(id));
     }
 
-    /** Returns whether a loop stopped at its maximum number of rounds without converging. */
+    /** Returns whether a loop stopped at its maximum number of iterations without converging. */
     public boolean hasUnconvergedLoop() {
         return counters().values().getOrDefault("jangada.loops.unsettled", 0L) > 0;
     }

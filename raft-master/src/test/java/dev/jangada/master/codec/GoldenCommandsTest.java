@@ -21,7 +21,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 class GoldenCommandsTest {
     private static final String KIND = "log";
 
-    /** The entry that this version writes: every kind of command, every field set. */
+    /** Returns the entry that this version writes. It has every kind of command, with every field set. */
     @BeforeAll
     static void create() throws Exception {
         LogEntry entry = LogEntryCodec.encode(

@@ -43,7 +43,7 @@ public final class GoldenFiles {
 
     private GoldenFiles() {}
 
-    /** All versions of a kind, oldest first. */
+    /** Returns all versions of a kind of file, oldest first. */
     public static List<Path> versions(String kind) throws IOException {
         Path directory = ROOT.resolve(kind);
         if (!Files.isDirectory(directory)) {

@@ -32,7 +32,10 @@ public final class SampleSteps {
 
     private SampleSteps() {}
 
-    /** One job in its third step after it was undone once, one cancelled in its second, and one back at its checkpoint. */
+    /**
+     * Returns the commands for three jobs. One is in its third step after a rollback, one was cancelled in its second
+     * step, and one has rolled back to its checkpoint.
+     */
     public static List<Command> story(int format) {
         SampleSteps story = new SampleSteps();
         story.commands.add(new Command.BeginTerm("m1", 0));
@@ -66,7 +69,7 @@ public final class SampleSteps {
         return story.commands;
     }
 
-    /** {@code job}, which is the next one to be submitted, up to its second step on worker w1. */
+    /** Returns the commands that run {@code job} up to its second step on worker w1. It must be the next job id. */
     public static List<Command> inSecondStep(JobId job) {
         SampleSteps steps = new SampleSteps();
         steps.submit(job);
@@ -109,7 +112,7 @@ public final class SampleSteps {
                         spec.options().withCheckpointMillis(checkpointMillis))));
     }
 
-    /** A step of one reduce, done by the first worker. */
+    /** Runs a step with one reduce task on the first worker. */
     private void step(JobId step, Optional<NextStep> next) {
         plan(step, 0, 1, next);
         commit(step, TaskKind.REDUCE, 0, W1, new AttemptResult.Kept(counters(5), 8, 0));

@@ -46,7 +46,7 @@ class StoredBytesFuzzTest {
                         .toByteArray());
     }
 
-    /** A job with one of two maps running. */
+    /** Sets up a job with two map tasks, one of which is running. */
     private static List<Command> before() {
         AttemptId plan = new TaskId(JOB, TaskKind.PLAN, 0).attempt(0);
         PlanSummary planned = new PlanSummary(2, 1, true, true, Blob.EMPTY, 1, 1);
@@ -70,7 +70,7 @@ class StoredBytesFuzzTest {
                 .map(commands -> entry(commands).array());
     }
 
-    /** An entry is refused as a whole or by its commands, and leaves a state that a snapshot can hold. */
+    /** Whether an entry is applied or refused, the resulting state must survive a snapshot. */
     @MethodSource("entries")
     @FuzzTest(maxDuration = TIME)
     void logEntry(byte[] bytes) throws Exception {
@@ -108,7 +108,7 @@ class StoredBytesFuzzTest {
         try {
             state = ClusterState.of(StateCodec.decode(SavedState.parseFrom(bytes)));
         } catch (InvalidProtocolBufferException | MalformedMessageException | RuntimeException e) {
-            return; // all of these mean a damaged snapshot to its reader
+            return; // The snapshot reader treats all of these as corruption.
         }
         assertThat(ClusterState.of(state.image()).hash()).isEqualTo(state.hash());
     }

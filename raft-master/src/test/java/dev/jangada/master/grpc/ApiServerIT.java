@@ -24,7 +24,7 @@ class ApiServerIT {
                         new RefusalCounter(),
                         List.of());
                 Socket silent = new Socket(loopback, server.port())) {
-            silent.setSoTimeout(60_000); // gRPC's own limit is two minutes
+            silent.setSoTimeout(60_000); // The default timeout of gRPC is two minutes.
             silent.getInputStream().transferTo(OutputStream.nullOutputStream());
             assertThat(silent.getInputStream().read()).isEqualTo(-1);
         }

@@ -99,7 +99,7 @@ class LeaderSessionTest {
         return core.read(state -> state.workers().iterator().next().isTrusted());
     }
 
-    /** A job with map assignments out at a worker of two slots; four maps more than that are ready. */
+    /** Returns a two-slot worker with two assigned map tasks. Four more map tasks of the job are ready. */
     private FakeWorker workerWithTwoMaps() throws Exception {
         FakeWorker worker = attached("w1", 2);
         submit("job");
@@ -167,7 +167,7 @@ class LeaderSessionTest {
         FakeWorker worker = attached("w1", 1);
         JobId job = submit("job");
         for (int i = 0; i < 2; i++) {
-            worker.succeed(leader, 1, 1); // the plan, and the map
+            worker.succeed(leader, 1, 1); // Completes the plan task, and then the map task.
         }
         AttemptRef reader = worker.next().getAttempt();
         AttemptRef map = reader.toBuilder().setStage(TaskStage.MAP).build();

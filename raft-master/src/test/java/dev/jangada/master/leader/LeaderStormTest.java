@@ -72,7 +72,7 @@ class LeaderStormTest {
             workers.add(worker);
             second.take(new LeaderEvent.HelloReceived(worker, worker.hello().build()));
         }
-        for (int tick = 0; tick < 20; tick++) { // nothing is applied for four seconds: the policies see no effect
+        for (int tick = 0; tick < 20; tick++) { // Nothing is applied for four seconds, so the state is unchanged.
             now += 200;
             second.act();
         }

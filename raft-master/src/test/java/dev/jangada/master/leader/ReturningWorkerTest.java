@@ -73,7 +73,7 @@ class ReturningWorkerTest {
 
         FakeWorker back = new FakeWorker("w1", "w1-b", 1);
         leader.take(new LeaderEvent.HelloReceived(back, back.hello().build()));
-        leader.act(); // the masters have registered it, and this leader is about to hear of it
+        leader.act(); // The registration is applied, but the leader has not handled the result yet.
         now += TICK_MILLIS;
         settle();
         assertThat(state()).isEqualTo(WorkerState.ACTIVE);

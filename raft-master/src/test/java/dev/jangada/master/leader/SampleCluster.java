@@ -112,7 +112,7 @@ public final class SampleCluster {
         return attempt;
     }
 
-    /** Runs a reduce to its end; a hot key has half of the records. */
+    /** Runs a reduce task to completion. If a hot key is given, it has half of the records. */
     public void reduce(Job job, int reduce, long millis, long records, String hotKey) {
         AttemptId attempt = start(job, reduce, W1);
         pass(millis);

@@ -43,7 +43,7 @@ class StragglerTest {
                 "life1",
                 LeaderSettings.DEFAULT,
                 () -> now,
-                () -> System.currentTimeMillis() + BACK_OFF_MILLIS, // the core stamps with the real time
+                () -> System.currentTimeMillis() + BACK_OFF_MILLIS, // The core uses the real time.
                 JobObserver.NONE,
                 (code, message, cause) -> {
                     throw new AssertionError(message, cause);
@@ -92,7 +92,7 @@ class StragglerTest {
                 .build();
     }
 
-    /** Attaches both workers and has the first one run the only map of a job, w1/map/0. */
+    /** Attaches both workers and starts the only map task of a job on w1. */
     private Assignment mapRunning(JobSpec.Options options) throws Exception {
         attach(w1);
         JobSpec spec = new JobSpec("job", "builtin:job", List.of(), List.of(), List.of(), Optional.of("/out"), options);
@@ -134,7 +134,7 @@ class StragglerTest {
         succeed(w2, speculative);
         assertThat(w1.stopped()).containsExactly(slow.getAttempt());
         assertThat(w2.settled()).contains(second);
-        succeed(w1, slow); // too late
+        succeed(w1, slow); // This result arrives too late.
         assertThat(attempts()).extracting(Attempt::endReason).containsExactly("job-1/map/0/1 committed first", "");
         Assignment reduce = w1.waitingAssignments() > 0 ? w1.next() : w2.next();
         assertThat(reduce.getAttempt().getStage()).isEqualTo(TaskStage.REDUCE);

@@ -119,7 +119,7 @@ class WorkerHealthTest {
                             .filter(work -> !(holdsReduces && FakeWorker.isOf(TaskStage.REDUCE, work)))
                             .forEach(work -> take(new LeaderEvent.ReportReceived(worker, run(id, worker, work))));
                 } else {
-                    take(new LeaderEvent.Writable(worker)); // lets the leader tick when no worker speaks
+                    take(new LeaderEvent.Writable(worker)); // Lets the leader tick without a report.
                 }
             });
         }

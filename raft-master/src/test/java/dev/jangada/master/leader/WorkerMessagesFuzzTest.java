@@ -46,7 +46,7 @@ class WorkerMessagesFuzzTest {
                 message(FakeWorker.success(assignment(TaskStage.REDUCE), 2, 1, 2)));
     }
 
-    /** Heard while a job is planned, and again while its maps run. */
+    /** The leader receives the message while a job is planned, and again while its map tasks run. */
     @MethodSource("messages")
     @FuzzTest(maxDuration = TIME)
     void message(byte[] bytes) {
@@ -54,7 +54,7 @@ class WorkerMessagesFuzzTest {
         try {
             message = WorkerMessage.parseFrom(bytes);
         } catch (InvalidProtocolBufferException e) {
-            return; // gRPC ends the stream
+            return; // gRPC would end the stream.
         }
         Master master = new Master();
         master.hear(WorkerMessage.newBuilder().setHello(master.worker.hello()).build());

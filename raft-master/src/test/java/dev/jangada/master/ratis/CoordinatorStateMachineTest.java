@@ -126,7 +126,7 @@ class CoordinatorStateMachineTest {
                 .contains("in /var/lib/m1 (" + reason + "): " + remedy + ", and start the master again");
     }
 
-    /** Its directory is about to be replaced. */
+    /** The snapshot directory is about to be replaced by the leader's snapshot. */
     @Test
     void noSnapshotIsTakenWhileOneOfTheLeadersIsInstalled() throws Exception {
         machine.getLifeCycle().startAndTransition(() -> {});

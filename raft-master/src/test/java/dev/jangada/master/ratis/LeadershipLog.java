@@ -8,7 +8,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 public final class LeadershipLog implements LeadershipListener {
     private final List<Entry> entries = new CopyOnWriteArrayList<>();
 
-    /** A term that began ({@code term} above 0) or ended (0). */
+    /** One notification. {@code term} is the term that began, or 0 if the leadership ended. */
     public record Entry(long term, long outageMillis, long atNanos) {}
 
     @Override

@@ -62,7 +62,7 @@ class LeadershipTransferTest {
                 .build();
     }
 
-    @SuppressWarnings("FutureReturnValueIgnored") // it is what the library returns
+    @SuppressWarnings("FutureReturnValueIgnored") // The stub returns futures, as Ratis does.
     private LeadershipTransfer transfer() {
         RoleInfoProto role = RoleInfoProto.newBuilder()
                 .setLeaderInfo(LeaderInfoProto.newBuilder()

@@ -63,7 +63,7 @@ class RatisNodeIT {
     @Test
     void linearizableReadPointOnAnyMasterHoldsWhatWasAcknowledged() throws Exception {
         try (TestGroup group = TestGroup.started(base, 3, RaftTuning.cluster())) {
-            for (String id : group.followers()) { // whose connections to the leader may not be there yet
+            for (String id : group.followers()) { // A follower may not be connected to the leader yet.
                 await().ignoreExceptions()
                         .until(() -> group.node(id).readPoint().get(10, TimeUnit.SECONDS) >= 0);
             }

@@ -31,12 +31,12 @@ public final class Relays implements AutoCloseable {
         relay(master).strand();
     }
 
-    /** Closes all present connections to a master; new ones work. */
+    /** Closes all current connections to a master. New connections work. */
     public void cut(String master) {
         relay(master).cut();
     }
 
-    /** How many connections to a master there were so far. */
+    /** Returns the number of connections to a master so far. */
     public int accepted(String master) {
         return relay(master).accepted();
     }
@@ -73,7 +73,7 @@ public final class Relays implements AutoCloseable {
                     Socket caller = server.accept();
                     join(caller);
                 } catch (IOException e) {
-                    // closed, or the master does not run: the caller's connection is closed
+                    // The proxy is closed or the master is down. The caller's connection is closed.
                 }
             }
         }
@@ -142,13 +142,13 @@ public final class Relays implements AutoCloseable {
                     }
                 }
             } catch (IOException e) {
-                // one side is closed
+                // One side has closed its connection.
             }
             if (!isStranded) {
                 try {
                     close();
                 } catch (IOException e) {
-                    // both are, then
+                    // The sockets are no longer used.
                 }
             }
         }

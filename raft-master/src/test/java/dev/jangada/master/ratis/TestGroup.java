@@ -180,7 +180,7 @@ public final class TestGroup implements AutoCloseable {
                 new WorkerId(worker), "incarnation", new WorkerProfile("127.0.0.1:1", "machine", "/tmp", 1, "1"));
     }
 
-    /** Waits until every replica has applied what the leader has, and shows the same hash. */
+    /** Waits until every replica has applied the leader's entries and has the same state hash. */
     public void awaitEqualStates() {
         await().atMost(TIMEOUT).until(() -> {
             StateDigest expected = leader().stateDigest();

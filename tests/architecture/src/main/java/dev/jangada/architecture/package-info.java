@@ -1,8 +1,8 @@
 /**
- * The rules of the house as tests: which module may know which, what the coordinator's core may touch, and how sources
- * read. Each rule is shown to bite: the same rule, run over a fixture that breaks it, must report it.
+ * Tests of the project's rules: module dependencies, the determinism of the core, and code style. Each rule is also run
+ * on a fixture that breaks it, to show that the rule detects violations.
  *
- * <p>No production code belongs here: the rules live among the tests of this module.
+ * <p>This module has no production code. The rules are in its test sources.
  */
 @NullMarked
 package dev.jangada.architecture;

@@ -129,7 +129,7 @@ class StyleTest {
         assertThat(violations("T", "class T {")).anyMatch(each -> each.startsWith("does not parse"));
     }
 
-    /** Breaches in a made-up main source, not counting that its package has no package-info. */
+    /** Returns the violations in a synthetic main source file, except for the missing package-info. */
     private static List<String> violations(String name, String text) {
         return StyleCheck.violations(List.of(new SourceFile("m/src/main/java/" + name + ".java", text))).stream()
                 .filter(each -> !each.contains("no package-info"))

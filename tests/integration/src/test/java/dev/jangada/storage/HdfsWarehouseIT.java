@@ -10,7 +10,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Named data sets in HDFS. */
+/** Tests named data sets in HDFS. */
 @Tag("nightly")
 class HdfsWarehouseIT extends WarehouseContract {
     private static HdfsServer server;

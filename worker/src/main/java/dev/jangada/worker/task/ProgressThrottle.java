@@ -4,7 +4,9 @@ import dev.jangada.engine.task.ProgressSink;
 import dev.jangada.protocol.v1.AttemptRef;
 import dev.jangada.worker.attempt.AttemptListener;
 
-/** Reports an attempt's progress only when it has grown by at least 2%. Used by the attempt's thread. */
+/**
+ * Reports an attempt's progress only when it has grown by at least 2 percentage points. Used by the attempt's thread.
+ */
 final class ProgressThrottle implements ProgressSink {
 
     private static final double STEP = 0.02;

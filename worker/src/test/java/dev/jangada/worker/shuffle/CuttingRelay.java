@@ -43,7 +43,7 @@ final class CuttingRelay implements AutoCloseable {
                 threads.execute(() -> pass(holder, reader, bytesBack));
             }
         } catch (IOException e) {
-            // closed
+            // The proxy was closed.
         }
     }
 
@@ -63,7 +63,7 @@ final class CuttingRelay implements AutoCloseable {
                 left -= count;
             }
         } catch (IOException e) {
-            // the other direction was cut
+            // The other direction was cut.
         }
     }
 

@@ -36,7 +36,7 @@ class DataPortFuzzTest {
         return Stream.of(new byte[0], one, two, Arrays.copyOf(two, one.length + 5));
     }
 
-    /** The requests in some bytes; throws when there is something else. */
+    /** Returns the number of requests in the bytes. Throws if they contain anything else. */
     private static int decodeRequests(byte[] bytes) {
         EmbeddedChannel connection = new EmbeddedChannel(new RequestDecoder());
         try {

@@ -45,7 +45,10 @@ class DataPortIT {
 
     private static final WorkerToken HOLDER =
             WorkerToken.newBuilder().setWorker("w1").setEpoch(1).build();
-    /** In records of 1,000 bytes: those of more than 64 KiB are sent by the kernel, from the file. */
+    /**
+     * The size of each segment, in records of 1,000 bytes. The kernel sends segments above 64 KiB directly from the
+     * file.
+     */
     private static final int[] RECORDS = {0, 1, 700, 3, 65, 66, 0, 1_000, 5};
 
     @TempDir
@@ -185,7 +188,7 @@ class DataPortIT {
                 ShuffleClient reader = new ShuffleClient(relay.address(), ShuffleClientTls.NONE)) {
             reader.ask(all());
             assertAllCome(reader);
-            // 1.8 MB: no connection brings more than 400 kB, and nothing that was read comes again
+            // The data is 1.8 MB. Each connection delivers at most 400 kB, and no byte is fetched twice.
             assertThat(relay.connections()).isEqualTo(5);
         }
     }

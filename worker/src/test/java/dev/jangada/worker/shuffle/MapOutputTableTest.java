@@ -27,7 +27,7 @@ class MapOutputTableTest {
                 .addWorkers(WorkerLocation.newBuilder().setWorker(HOLDER).setAddress("h:1"));
     }
 
-    /** Changes of which the last one is the output of this attempt of map 0. */
+    /** Returns the changes between two versions, in which the given attempt produced the output of map task 0. */
     private static MapOutputs made(long from, long to, int attempt) {
         return changes(from, to).addHeld(held(0, attempt)).build();
     }

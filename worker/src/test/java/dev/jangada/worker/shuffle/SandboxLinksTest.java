@@ -25,7 +25,10 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** The worker reads, moves and deletes files for a sandboxed job. No link that the job plants makes it do so in another job's sandbox. */
+/**
+ * The worker reads, moves and deletes files for a sandboxed job. Tests that the job cannot use links to redirect these
+ * operations to another job's sandbox.
+ */
 @EnabledOnOs(OS.LINUX)
 class SandboxLinksTest {
     private static final WorkerToken SELF =
@@ -52,7 +55,7 @@ class SandboxLinksTest {
         return LogQuery.newBuilder().setJob("job-1").setJobAgeMillis(600_000).build();
     }
 
-    /** The victim's files have the very names that the worker looks for. */
+    /** The victim's files have the same names as those that the worker looks for. */
     @ParameterizedTest
     @ValueSource(
             strings = {"epochs", "epochs/1", "epochs/1/job-1", "epochs/1/job-1/out", RUN, "logs", "logs/job-1", LOG})

@@ -14,11 +14,11 @@ import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A file that blocks an attempt does not block the worker. */
+/** Tests that a file that blocks an attempt does not block the worker. */
 class BlockedAttemptTest {
     private static final Duration TIMEOUT = Duration.ofSeconds(20);
 
-    /** Like a file channel on a mount that hangs: closing it waits for the read, which ignores interrupts. */
+    /** Behaves like a file channel on a hung mount: closing it waits for the read, which ignores interrupts. */
     private static final class HungChannel extends AbstractInterruptibleChannel {
         private final Semaphore answers = new Semaphore(0);
 

@@ -96,7 +96,7 @@ class CheckpointFileTest {
         write(PART);
         Path file = files().get(0);
         byte[] whole = Files.readAllBytes(file);
-        for (int at = Long.BYTES; at < whole.length; at++) { // The magic is for people; checksums cover the format.
+        for (int at = Long.BYTES; at < whole.length; at++) { // Skips the magic number, which is not checked.
             byte[] changed = whole.clone();
             changed[at] ^= 1;
             Files.write(file, changed);

@@ -20,7 +20,7 @@ final class JobJar {
 
     private JobJar() {}
 
-    /** A jar with one source file's classes. */
+    /** Builds a jar with the classes of one source file. */
     static Path of(Path directory, String className, String source) throws IOException {
         Path file = directory.resolve("src/" + className.replace('.', '/') + ".java");
         Path classes = directory.resolve("classes");

@@ -43,7 +43,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 class PlanAttemptTest {
 
-    /** Reads text, writes text. */
+    /** Copies text from the input to the output. */
     public static final class Copy implements JobDefinition {
         @Override
         public void define(JobBuilder job) {
@@ -51,7 +51,7 @@ class PlanAttemptTest {
         }
     }
 
-    /** Reads one text by a name and another one without. */
+    /** Reads one named input and the default input. */
     public static final class CopyBoth implements JobDefinition {
         @Override
         public void define(JobBuilder job) {
@@ -59,7 +59,7 @@ class PlanAttemptTest {
         }
     }
 
-    /** Reads each of two inputs in a step of its own. */
+    /** Reads two inputs, each in a separate step. */
     public static final class JoinBoth implements JobDefinition {
         @Override
         public void define(JobBuilder job) {

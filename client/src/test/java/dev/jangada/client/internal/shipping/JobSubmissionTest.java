@@ -312,7 +312,7 @@ class JobSubmissionTest {
         }
     }
 
-    /** Programs submit a job again and again; its static initialisers must not run each time. */
+    /** A program may submit a job many times. The job's static initializers must not run each time. */
     @Test
     void classesOfAJarAreInitialisedOnce() throws IOException {
         String name = JobSubmissionTest.class.getName() + "$TakesTheOnlyOne";

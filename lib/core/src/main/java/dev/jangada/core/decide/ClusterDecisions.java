@@ -10,8 +10,9 @@ import dev.jangada.core.value.Incarnation;
 import dev.jangada.core.value.TermRecord;
 
 /**
- * Decides the commands that concern the whole cluster: terms, log formats, incarnations, journal entries and
- * revocations.
+ * Validates the commands that concern the whole cluster, and emits their events. These commands begin a Raft term,
+ * raise the log format, name a new incarnation of the cluster, add an entry to the event journal, or revoke
+ * certificates.
  */
 final class ClusterDecisions {
     private static final int LEADER_LENGTH = 100;

@@ -7,7 +7,7 @@ import java.util.stream.Stream;
 /**
  * A worker's report that it cannot reach a storage location.
  *
- * @param location a bucket, a name node or a directory, without a trailing slash
+ * @param location a bucket, a NameNode or a directory, without a trailing slash
  * @param error the result of the worker's last probe
  */
 public record StorageOutage(WorkerId worker, String location, String error) {

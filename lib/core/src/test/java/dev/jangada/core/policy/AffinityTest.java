@@ -21,7 +21,7 @@ import org.junit.jupiter.api.Test;
 class AffinityTest {
     private static final int MAPS = 60;
 
-    /** The worker that each map of a new job over a data set prefers. */
+    /** Returns the preferred worker of each map task of a new job that reads a named data set. */
     private static Map<TaskId, WorkerRef> preferred(TestCluster world, List<WorkerRef> workers) {
         JobId job = world.planned(
                 workers.get(0),

@@ -26,7 +26,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** A cluster keeps working while workers are replaced, however often that happens. */
+/** Tests that a cluster keeps working however often its workers are replaced. */
 class WorkerChurnTest {
     private static final long LOSS_INTERVAL_MILLIS = 20_000;
 
@@ -72,7 +72,7 @@ class WorkerChurnTest {
         return job;
     }
 
-    /** Runs a step of one map. The length of its starting point is the number of steps before it. */
+    /** Runs a step with one map task. The length of the step's cursor encodes the number of earlier steps. */
     private void run(Job step, WorkerRef worker, int steps) {
         JobId id = step.id();
         boolean isLast = false;

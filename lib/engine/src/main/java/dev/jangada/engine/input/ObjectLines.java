@@ -12,8 +12,10 @@ import dev.jangada.formats.TextEncoding;
 import java.io.IOException;
 
 /**
- * Reads a partition of a named data set as lines, and parses them with a line format. If the objects are files, these
- * are the lines of each file. Otherwise each object is one line of key, tab and value. Owned by one thread.
+ * Reads one partition of a named data set as lines of text, and parses them with a line format. Owned by one thread.
+ *
+ * <p>If the data set stores files, with the name as the key and the content as the value, the reader returns the lines
+ * of each file. Otherwise each key-value object becomes one line: the key, a tab and the value.
  */
 public final class ObjectLines extends ObjectReader {
     private static final Utf8 BYTE_ORDER_MARK = Utf8.of("\ufeff");

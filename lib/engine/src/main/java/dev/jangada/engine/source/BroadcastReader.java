@@ -24,14 +24,14 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Loads complete results of earlier steps for broadcast values and broadcast joins, and gives access to the write-once
- * store. Owned by the attempt's thread.
+ * Loads complete results of earlier steps for broadcast variables and broadcast joins, and gives access to the
+ * write-once store. Owned by the attempt's thread.
  *
  * <p>Reads happen inside user functions, which may catch the resulting exceptions. The caller must therefore check
  * {@link #failure} afterwards.
  */
 public final class BroadcastReader implements StepResults {
-    /** Maximum encoded size of a broadcast value. Every task that reads the value holds it in memory. */
+    /** Maximum encoded size of a broadcast variable. Every task that reads the value holds it in memory. */
     static final long MAX_BYTES = 64L << 20;
 
     private final TaskEnvironment environment;

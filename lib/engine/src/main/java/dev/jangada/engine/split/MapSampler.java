@@ -21,7 +21,10 @@ import dev.jangada.planner.PhysicalStep;
 import dev.jangada.planner.physical.MapBranch;
 import java.io.IOException;
 
-/** Runs the map side of a step on a bounded sample of its input. */
+/**
+ * Runs the map functions of a step on a bounded sample of its input, so that the planner can examine the pairs that the
+ * step will shuffle. A <i>probe</i> is one of the small splits that make up the sample.
+ */
 public final class MapSampler {
 
     private MapSampler() {}

@@ -23,7 +23,7 @@ class KeySorterTest {
     @SuppressWarnings("ArrayRecordComponent") // never compared
     private record Pair(int partition, byte[] key, int order) {}
 
-    /** Adds keys with their order as value, sorts, and compares. */
+    /** Sorts the keys and checks the result. Each value is the position of its key in the input. */
     private static void check(int count, int partitions, IntFunction<byte[]> keyOf) throws Exception {
         SortBuffer buffer = new SortBuffer();
         buffer.reset(partitions, 1 << 30);

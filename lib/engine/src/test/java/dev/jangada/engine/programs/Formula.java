@@ -9,14 +9,14 @@ import java.util.function.ToLongFunction;
  *
  * @param salt distinguishes this formula from others
  * @param counter the counter that it adds to
- * @param value the variable of the broadcast value that it reads, or {@link #NO_VALUE}
+ * @param value the number of the broadcast variable that it reads, or {@link #NO_VALUE}
  */
 record Formula(int salt, int counter, int value) {
     static final int NO_VALUE = -1;
     static final int COUNTERS = 5;
     static final List<String> WORDS = List.of("aa", "ab", "ba", "bb", "cc");
 
-    /** Results are below this, so that equal records are common. */
+    /** The exclusive upper bound of results. It is small, so that equal records are common. */
     private static final int RANGE = 23;
 
     /** A formula that can be called. */

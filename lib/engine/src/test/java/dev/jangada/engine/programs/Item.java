@@ -2,7 +2,7 @@ package dev.jangada.engine.programs;
 
 import dev.jangada.api.text.Utf8;
 
-/** The record of random programs. */
+/** The record type that random programs use. */
 record Item(String word, long number) {
 
     /** Parses two letters, a tab and two digits. */

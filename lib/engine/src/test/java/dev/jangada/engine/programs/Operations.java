@@ -38,7 +38,9 @@ final class Operations {
     static final Set<Kind> ANY_PAIRS = Set.of(PAIRS, PARTITIONED, SORTED);
     static final Set<Kind> UNSORTED_PAIRS = Set.of(PAIRS, PARTITIONED);
 
-    /** Numbers stay far below this, so an order that is a multiple of it plus the number has no ties between different numbers. */
+    /**
+     * The multiplier for sort orders. It far exceeds all numbers, so adding a number to a multiple of it breaks ties.
+     */
     private static final long ORDER_UNIT = 1L << 48;
 
     private final List<Operation> all = new ArrayList<>();

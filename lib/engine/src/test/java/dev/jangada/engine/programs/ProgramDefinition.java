@@ -28,7 +28,7 @@ final class ProgramDefinition {
     private final Map<Integer, Object> dataSets = new HashMap<>();
     private final Map<Integer, Value<?>> values = new HashMap<>();
 
-    /** A broadcast value, and the function that looks up a number for a word in it. */
+    /** A broadcast variable, and the function that looks up a number for a word in it. */
     private record Value<T>(Broadcast<T> shared, ToLongBiFunction<T, String> number) implements ToLongFunction<String> {
         @Override
         public long applyAsLong(String word) {
@@ -166,7 +166,7 @@ final class ProgramDefinition {
         }
     }
 
-    /** Also writes lines, for which the generator chooses only {@code NAMED}. */
+    /** Writes records or lines. For lines, the generator chooses only {@code NAMED}. */
     private void writeRecords(Statement.Write write, DataSet<Item> records) {
         Formula.Bound f = bind(write.formula());
         switch (write.writing()) {

@@ -23,9 +23,9 @@ final class ProgramGenerator {
 
     private final Random random;
     private final boolean hasNamedOutputs;
-    /** The operations of this program. With a few of them, rare combinations are more likely than with all. */
+    /** The operations that this program may use. A small subset makes rare combinations more likely. */
     private final List<Operation> operations;
-    /** The data sets and broadcast values that are in scope. */
+    /** The data sets and broadcast variables that are in scope. */
     private final List<Variable> dataSets = new ArrayList<>();
 
     private final List<Integer> values = new ArrayList<>();
@@ -261,7 +261,10 @@ final class ProgramGenerator {
         outer.add(new Statement.Loop(result, use(start), oneOf(List.of(1, 2, 2, 3)), block, use(end)));
     }
 
-    /** Returns the result of a block whose data sets begin at an index, and uses all of them that are still unused. */
+    /**
+     * Returns the result of the block whose data sets begin at an index. The result consumes all of them that are still
+     * unused.
+     */
     private Variable finish(int from, boolean asPairs) {
         List<Variable> own = List.copyOf(dataSets.subList(from, dataSets.size()));
         Variable result = convert(own.get(own.size() - 1), asPairs);

@@ -8,7 +8,7 @@ package dev.jangada.engine.programs;
 record Row(String word, long number, String location) {
     static final String NOWHERE = "?/?/?";
 
-    /** A result of a grouping or a join. */
+    /** Creates a row without a location, as a grouping or a join produces. */
     static Row grouped(String word, long number) {
         return new Row(word, number, NOWHERE);
     }

@@ -51,14 +51,14 @@ final class Rows {
         return each(top(count, rows, row -> order.applyAsLong(row.number())), Row::number);
     }
 
-    /** Replaces the numbers of each word, which the function gets in their order. */
+    /** Replaces the numbers of each word by the result of a function, which receives them in order. */
     static List<Row> byKey(List<Row> rows, BiFunction<String, List<Long>, List<Long>> function) {
         List<String> words = rows.stream().map(Row::word).distinct().toList();
         return flat(
                 words, word -> each(function.apply(word, numbers(rows, word)), number -> Row.grouped(word, number)));
     }
 
-    /** Calls a function for each word of either of two lists, with the numbers that each has for it. */
+    /** Calls a function for each word that occurs in either list, and passes the word's numbers from both lists. */
     static List<Row> joined(List<List<Row>> both, BiFunction<List<Long>, List<Long>, List<Long>> function) {
         return byKey(
                 flat(both, rows -> rows),

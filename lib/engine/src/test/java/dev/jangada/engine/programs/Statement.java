@@ -2,7 +2,7 @@ package dev.jangada.engine.programs;
 
 import java.util.List;
 
-/** One line of a random program. Data sets and broadcast values are numbered variables. */
+/** One line of a random program. Data sets and broadcast variables are identified by number. */
 sealed interface Statement {
 
     /** Defines a data set by reading an input. */
@@ -11,7 +11,7 @@ sealed interface Statement {
     /** Defines a data set from one or two others. */
     record Apply(int result, Operation operation, List<Integer> operands, Formula formula) implements Statement {}
 
-    /** Defines a broadcast value from a data set. */
+    /** Defines a broadcast variable from a data set. */
     record Share(int result, Sharing sharing, int operand) implements Statement {}
 
     /** Writes a data set. The formula names the outputs of {@link Writing#BY_FUNCTION}. */
@@ -34,10 +34,10 @@ sealed interface Statement {
     /** Ends the loop when the sum of two counters satisfies {@link Formula#isEnough}. */
     record UntilCounted(int counter, int other) implements Statement {}
 
-    /** Ends the loop when a broadcast value satisfies {@link Formula#isEnough}. */
+    /** Ends the loop when a broadcast variable satisfies {@link Formula#isEnough}. */
     record UntilValue(int value) implements Statement {}
 
-    /** The methods that read. */
+    /** The API methods that read an input. */
     enum Source {
         TEXT,
         NUMBERED_TEXT,
@@ -49,7 +49,8 @@ sealed interface Statement {
     }
 
     /**
-     * The methods that create broadcast values. Each value is reduced to a sum of all numbers or of one word's numbers.
+     * The methods that create broadcast variables. Each variable is reduced to a sum of all numbers or of one word's
+     * numbers.
      */
     enum Sharing {
         FOLD,
@@ -58,7 +59,7 @@ sealed interface Statement {
         MAP
     }
 
-    /** The methods that write. */
+    /** The API methods that write an output. */
     enum Writing {
         NAMED,
         BY_FUNCTION,

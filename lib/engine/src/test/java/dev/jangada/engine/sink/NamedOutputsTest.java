@@ -19,7 +19,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Records go to the output that a function names for them, whatever the order and number of names. */
+/** Tests that each record goes to the named output that a function chooses, for any order and number of names. */
 class NamedOutputsTest {
     private static final long SEED = 56;
 
@@ -77,7 +77,7 @@ class NamedOutputsTest {
                         name -> assertThat(name).startsWith("one-DE/part-r-"));
     }
 
-    /** More than is held before it is written, from names that come in any order, of very different sizes. */
+    /** Writes more data than the buffers hold, in random order, to outputs of very different sizes. */
     @Test
     void largeBuffersAreFlushedEarly() throws Exception {
         Random random = new Random(SEED);

@@ -41,7 +41,9 @@ class SortJobTest {
     private static final Utf8 NOTHING = new Utf8();
     private static final PhysicalStep SORT = PhysicalStep.of(SortJobTest::sortLines, Arguments.none());
 
-    /** Random lines are named like the output of a job, because other text files must not have a NUL near their start. */
+    /**
+     * The input has the name of an output part, because any other text file is rejected if it has a NUL near its start.
+     */
     private static final String PART = "part-m-00000";
 
     @TempDir

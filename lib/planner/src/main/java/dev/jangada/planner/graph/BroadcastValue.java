@@ -105,7 +105,7 @@ public abstract sealed class BroadcastValue<T> implements Broadcast<T> {
                 + " body of iterate(...) exists only in that body");
     }
 
-    /** The run-time state from which broadcast values are read. */
+    /** The run-time state from which broadcast variables are read. */
     public interface Context {
         /** Returns whether the running function may read a value. */
         boolean isVisible(BroadcastValue<?> value);

@@ -5,7 +5,7 @@ import dev.jangada.api.internal.ElementTypes;
 import dev.jangada.planner.transform.Pair;
 import java.util.List;
 
-/** Reads complete results of earlier steps, for broadcast values and broadcast joins. */
+/** Reads complete results of earlier steps, for broadcast variables and broadcast joins. */
 @FunctionalInterface
 public interface StepResults {
     /** The instance for a job without earlier steps. */

@@ -20,7 +20,7 @@ import java.util.Set;
  * The order in which a job computes its nodes, as a list of entries.
  *
  * <p>Each shuffle and each materialized node has an entry. The transforms between them are fused into the adjacent
- * steps. Entries are sorted by the last node that they execute, so every broadcast value is computed before the
+ * steps. Entries are sorted by the last node that they execute, so every broadcast variable is computed before the
  * functions that were defined after it. Not modified after construction.
  */
 public final class PhysicalPlan {
@@ -91,7 +91,7 @@ public final class PhysicalPlan {
      * Plans a job.
      *
      * @param sinkInputs the inputs of the job's sinks
-     * @param broadcastSources the nodes that are collected into broadcast values
+     * @param broadcastSources the nodes that are collected into broadcast variables
      */
     public static PhysicalPlan of(NodeTable nodes, List<Node> sinkInputs, Iterable<Node> broadcastSources) {
         PhysicalPlan plan = new PhysicalPlan(nodes, sinkInputs.size() == 1);

@@ -34,7 +34,7 @@ public sealed interface StepSink {
     record ShuffleOutput(Shuffle shuffle, PairFlatMapFunction<Object, Object, Object> function) implements StepSink {}
 
     /**
-     * A run file on the worker, in the order of production. Later map tasks and broadcast values read it.
+     * A run file on the worker, in the order of production. Later map tasks and broadcast variables read it.
      *
      * @param types the encoding of the elements
      */

@@ -18,7 +18,7 @@ class JoinTest {
     private static final class Nowhere implements Collector<Object> {
         @Override
         public void emit(Object pair) {
-            // the results do not matter
+            // The test ignores the results.
         }
 
         @Override

@@ -275,7 +275,7 @@ final class LocalPublication {
             return;
         }
         OverwriteCheck.checkOwner(
-                layout); // checkOld decides; this keeps another user's output from disappearing meanwhile.
+                layout); // Only checkOld is authoritative. This early check avoids moving another user's output.
         Path old = StagingLayout.old(staging.replaceable());
         try {
             DurableFiles.rename(output, old);

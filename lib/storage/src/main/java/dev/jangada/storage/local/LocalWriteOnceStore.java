@@ -17,9 +17,10 @@ import java.util.Optional;
 import java.util.UUID;
 
 /**
- * Stores a job's write-once values in its staging directory. Each value is a directory with one file, because a rename
- * never replaces a non-empty directory. Exactly one writer therefore wins, without locks or links, which HDFS lacks.
- * Thread-safe.
+ * Implements a job's write-once store on a local file system or HDFS, in the job's staging directory. Thread-safe.
+ *
+ * <p>A writer puts its value into a temporary directory, and renames that directory to the name of the entry. A rename
+ * never replaces a non-empty directory, so exactly one writer wins. This needs no locks or links, which HDFS lacks.
  */
 final class LocalWriteOnceStore {
 

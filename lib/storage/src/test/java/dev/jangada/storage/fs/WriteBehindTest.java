@@ -23,7 +23,7 @@ class WriteBehindTest {
     void failedSyncIsReportedLater() throws Exception {
         FileChannel channel = channel();
         WriteBehind writeBehind = new WriteBehind(channel);
-        channel.close(); // so that every sync fails
+        channel.close(); // Makes every sync fail.
         writeBehind.grown(WriteBehind.STEP_BYTES);
         assertThatExceptionOfType(IOException.class).isThrownBy(writeBehind::await);
     }

@@ -27,7 +27,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** Jobs find staging directories that other jobs left next to their output. */
+/** Tests how jobs handle staging directories that other jobs left next to their output. */
 class AbandonedStagingTest {
 
     private static final JobIdentity EMBEDDED = new JobIdentity("embedded-1", "embedded-1", "job-1");

@@ -16,7 +16,7 @@ public final class CheckpointsContract {
 
     private CheckpointsContract() {}
 
-    /** Uses the files of a prepared area, and leaves one for the end of the job to remove. */
+    /** Tests the checkpoint files of a prepared output area. Leaves one file, which the end of the job must remove. */
     public static void use(OutputArea area) throws IOException {
         CheckpointFiles files = area.checkpoints();
         files.delete(name -> true);
@@ -37,7 +37,7 @@ public final class CheckpointsContract {
         }
     }
 
-    /** The job is over: its files are gone, and a late attempt leaves none. */
+    /** Asserts that an ended job has no checkpoint files, and that a late attempt cannot create one. */
     public static void assertOver(OutputArea area) throws IOException {
         assertThat(area.checkpoints().open("job-2.0")).isEmpty();
         assertThatThrownBy(() -> write(area.checkpoints(), "job-2.0")).hasMessageContaining("has ended");

@@ -297,7 +297,7 @@ class LocalListingTest {
         }
     }
 
-    /** Other machines, and other containers, have inodes and times of their own. */
+    /** Other hosts and containers may see different inode numbers and change times for the same file. */
     @Test
     void versionsOfOtherMachinesAreComparedByLengthAndTime() {
         long here = 0x1234_5678_0001_1111L;

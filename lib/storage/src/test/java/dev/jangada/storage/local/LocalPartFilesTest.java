@@ -121,7 +121,7 @@ class LocalPartFilesTest {
                         try {
                             return Files.readSymbolicLink(file).startsWith(directory);
                         } catch (IOException e) {
-                            return false; // closed meanwhile, such as that of this listing
+                            return false; // Already closed, like the descriptor of this listing.
                         }
                     })
                     .count();
@@ -267,7 +267,7 @@ class LocalPartFilesTest {
         area.publish(new Manifest(new JobIdentity("c1", "life", job), "by country", List.of(parts)));
     }
 
-    /** All files of the output but the manifest, by name. */
+    /** Returns all files of the output by name, except the manifest. */
     private Map<String, String> files() throws IOException {
         List<Path> all = new ArrayList<>();
         try (Stream<Path> tree = Files.walk(output)) {

@@ -42,14 +42,15 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * Publishers crash, race and resume at every step. The job writes single-file parts, and one part with named outputs.
+ * Tests publishers that crash, race and resume at every step. The job writes single-file parts, and one part with named
+ * outputs.
  */
 public class LocalPublicationTest {
 
     private static final int PARTS = 3;
-    /** The outputs that the last part has files in; the first is the directory itself. */
+    /** The named outputs to which the last part writes. The empty name is the output directory itself. */
     private static final List<String> OUTPUTS = List.of("", "BR", "São Tomé");
-    /** The content of the output after the job, and before it. */
+    /** The entries of the output directory after the job. {@code OLD} lists those before the job. */
     private static final String[] PUBLISHED = {
         "BR", "São Tomé", "_SUCCESS", "_manifest.json", name(0), name(1), name(2), name(PARTS)
     };
@@ -65,7 +66,7 @@ public class LocalPublicationTest {
     private Path directory;
     private Path output;
 
-    /** The part of several files, as its attempt has committed it. */
+    /** The committed summary of the part that has several files. */
     private PartSummary listed = new PartSummary(PartNames.list(name(PARTS)), 1, 0, 0, 0);
 
     @BeforeEach
@@ -124,7 +125,7 @@ public class LocalPublicationTest {
         }
     }
 
-    /** Prepares a job and publishes it until the n-th step; false if it ended before. */
+    /** Prepares a job and publishes it up to the n-th step. Returns false if publishing has fewer steps. */
     private boolean crashAfter(int n, boolean overwrite, Set<PublishStep> crashed) throws IOException {
         prepareJob(overwrite);
         int[] steps = {0};
@@ -142,7 +143,9 @@ public class LocalPublicationTest {
         }
     }
 
-    /** One publisher stops after each of its steps while another does the whole work; then the first goes on. */
+    /**
+     * One publisher pauses after each step in turn. A second publisher runs to completion, and then the first resumes.
+     */
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
     void publisherThatWasOvertakenAnywhereDoesNoHarm(boolean overwrite) throws IOException {
@@ -163,7 +166,10 @@ public class LocalPublicationTest {
         }
     }
 
-    /** A publisher that saw an old output long ago acts only now, after another one found none and has published. */
+    /**
+     * A publisher sees an old output and pauses. It resumes after a second publisher has found no old output and has
+     * published.
+     */
     @Test
     void stalePublisherCannotMoveAPublishedOutputAside() throws IOException {
         prepareJob(true);

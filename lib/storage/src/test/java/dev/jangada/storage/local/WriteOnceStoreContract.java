@@ -16,7 +16,7 @@ public final class WriteOnceStoreContract {
 
     private WriteOnceStoreContract() {}
 
-    /** Takes a job from its beginning to its abort. */
+    /** Tests the store from the start of a job until the job is aborted. */
     public static void check(OutputArea area) throws Exception {
         area.prepare(false);
         assertThat(area.readWriteOnce("a")).isEmpty();

@@ -164,7 +164,7 @@ public final class PeerCalls implements AutoCloseable {
             if (failure != null && Status.fromThrowable(failure).getCode() == Status.Code.UNAVAILABLE) {
                 channel(master).enterIdle(); // The next call connects again instead of repeating this failure.
             }
-            // Missing a short timeout does not show that a master is unreachable.
+            // A call that exceeds a short timeout does not show that the master is unreachable.
             if (result != Reachability.NO_ANSWER || timeout.equals(SURVEY_TIMEOUT)) {
                 links.record(master.id(), result, started, System.nanoTime());
             }

@@ -71,7 +71,7 @@ public final class ConnectivityProblems {
         byMaster.values().removeIf(cuts -> cuts.size() < 2);
         for (FailedLink cut : availability.failedLinks()) {
             Optional<WorkerId> to = cut.to().worker();
-            // A master that the leader does not reach either is reported as a problem of that master.
+            // If the leader cannot reach that master either, the master itself is reported instead of the link.
             if (to.isPresent()
                     || (isAlive(cut.to().id(), masters)
                             && !byMaster.containsKey(cut.to().id()))) {

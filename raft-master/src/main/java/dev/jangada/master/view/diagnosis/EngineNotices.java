@@ -22,7 +22,7 @@ public final class EngineNotices {
 
     private EngineNotices() {}
 
-    /** Returns the latest notice of each running attempt. */
+    /** Returns the latest notice of each running attempt. Stops searching once it has found {@link #MAX_NOTICES}. */
     public static List<String> of(Collection<Stage> stages, SoftState soft) {
         List<String> notices = new ArrayList<>();
         for (Stage stage : stages) {

@@ -364,7 +364,7 @@ class ApiIT {
         assertThat(refusal(() -> upload(new byte[0], ArtifactRepository.LENGTH_MAX)
                                 .join())
                         .getCode())
-                .isEqualTo(ErrorCode.INVALID); // it ends too early, but its length is fine
+                .isEqualTo(ErrorCode.INVALID); // The announced length is allowed, but the upload is truncated.
     }
 
     private CompletableFuture<UploadArtifactResponse> upload(byte[] bytes, long announced) {
@@ -400,12 +400,12 @@ class ApiIT {
 
             @Override
             public void onError(Throwable cause) {
-                // the messages tell
+                // The test checks only the messages.
             }
 
             @Override
             public void onCompleted() {
-                // the messages tell
+                // The test checks only the messages.
             }
         });
         stream.onNext(first);
@@ -426,7 +426,7 @@ class ApiIT {
         core.leaderless();
         seat.notLeading();
         List<LeaderMessage> heard = open(hello("test", 1));
-        // What comes after it on another stream is answered, so it was taken in.
+        // A later Hello on another stream is answered, which shows that the first Hello has been received.
         assertThat(session(hello("other", 0)).get(0).getRefused().getCode()).isEqualTo(ErrorCode.WRONG_CLUSTER);
         seat.leading(core.nextTerm(), 0);
         await().until(() -> !heard.isEmpty());

@@ -37,7 +37,7 @@ final class FakeArtifactRepository implements ArtifactRepository {
 
             @Override
             public void close() {
-                // nothing to release
+                // There is nothing to release.
             }
         };
     }

@@ -84,7 +84,7 @@ class MembershipChangesTest {
     @Test
     void removalThatWouldLoseTheQuorumIsRefused() {
         core.join(GONE, new MasterAddress("m3", "127.0.0.1:3", "127.0.0.1:3", ""));
-        // m3 was heard a moment ago, but is dead by now.
+        // m3 responded a moment ago, but has died since.
         assertThatThrownBy(() -> of(changes.remove("m2")))
                 .hasMessageContaining("of the 2 masters that would remain, only 1 respond");
         assertThat(group.asked).isEmpty();

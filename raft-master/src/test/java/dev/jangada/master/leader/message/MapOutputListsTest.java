@@ -43,7 +43,7 @@ class MapOutputListsTest {
     private final Set<WorkerToken> located = new HashSet<>();
     private long index;
 
-    /** A job with every map done, map {@code i} by worker {@code i % HOLDERS}. */
+    /** Sets up a job whose map tasks are all committed. Worker {@code i % HOLDERS} ran task {@code i}. */
     MapOutputListsTest() {
         for (int i = 0; i < HOLDERS; i++) {
             WorkerProfile profile = new WorkerProfile("host-" + i + ":1", "host-" + i, "/tmp", 2, "test");

@@ -21,7 +21,7 @@ class StaleConnectionIT {
             .withReconnects(new ReconnectPolicy.Times(
                     Duration.ofSeconds(1), Duration.ofMillis(1_500), Duration.ofMillis(1_500)));
 
-    /** Ratis's hook between a follower's append and its answer. */
+    /** The Ratis hook that runs after a follower has appended entries and before it responds. */
     private static final String APPENDED = "RaftServerImpl.appendEntries.logComplete";
 
     @TempDir

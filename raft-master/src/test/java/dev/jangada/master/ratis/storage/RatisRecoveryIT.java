@@ -36,7 +36,7 @@ public class RatisRecoveryIT {
     void anotherMasterLeadsWithAHigherTermWhenTheLeaderFallsSilent() throws Exception {
         try (TestGroup group = TestGroup.started(base, 3, RaftTuning.cluster())) {
             group.register("w0");
-            group.awaitEqualStates(); // the vote of a master that has never got an entry does not count
+            group.awaitEqualStates(); // The vote of a master with an empty log does not count.
             for (int round = 1; round <= 3; round++) {
                 Leadership before = group.leader().leadership();
                 long begin = System.nanoTime();

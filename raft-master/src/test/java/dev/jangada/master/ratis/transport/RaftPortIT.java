@@ -131,7 +131,7 @@ class RaftPortIT {
     @Tag("nightly")
     void callerThatNeverFinishesItsHandshakeIsDisconnected() throws IOException {
         try (Socket silent = new Socket(InetAddress.getLoopbackAddress(), server.getPort())) {
-            silent.setSoTimeout(60_000); // gRPC's own limit is two minutes
+            silent.setSoTimeout(60_000); // The default timeout of gRPC is two minutes.
             silent.getInputStream().transferTo(OutputStream.nullOutputStream());
             assertThat(silent.getInputStream().read()).isEqualTo(-1);
         }
@@ -190,7 +190,7 @@ class RaftPortIT {
         stream.onNext(append("m3"));
         assertThat(Status.fromThrowable(ended.get(30, TimeUnit.SECONDS)).getCode())
                 .isEqualTo(Status.Code.FAILED_PRECONDITION);
-        // The caller hears of the end before the replica does.
+        // The caller sees the end of the stream before the replica does.
         await().untilAsserted(() -> assertThat(taken).containsExactly("append", "end"));
     }
 

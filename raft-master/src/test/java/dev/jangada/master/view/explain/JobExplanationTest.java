@@ -73,7 +73,7 @@ class JobExplanationTest {
                 new WorkerId(worker), worker + "-a", new WorkerProfile("h:1", "h", "/d", 2, "0"));
     }
 
-    /** Maps 0 and 1 are done, on one worker each; map 2 runs on the first worker. */
+    /** Map tasks 0 and 1 are committed on different workers. Map task 2 runs on the first worker. */
     @BeforeEach
     void runHalfOfAJob() {
         JobSpec spec = new JobSpec(

@@ -203,7 +203,7 @@ class StepsViewTest {
     @Test
     void goingBackToACheckpointSaysToWhichRound() {
         plan(SECOND, true);
-        index += 30; // seconds
+        index += 30; // Advances the time by 30 seconds.
         run(map(SECOND), ONE, new AttemptResult.Mapped(words(5), 10, Optional.empty()));
         run(reduce(SECOND), TWO, new AttemptResult.Kept(CounterSet.EMPTY, 10, 1));
         assertThat(explained().getFindingsList()).contains("A checkpoint is being written (job-1-3).");

@@ -64,7 +64,7 @@ class PortInUseIT {
             assertThat(master.waitFor()).as(said).isEqualTo(1);
             assertThat(said.lines()).hasSize(1).allMatch(line -> line.contains("m1 can't ") && line.contains(port));
             assertThat(Files.readAllLines(log))
-                    .filteredOn(line -> !line.contains("JvmPauseMonitor") && !line.contains("GC")) // a busy machine
+                    .filteredOn(line -> !line.contains("JvmPauseMonitor") && !line.contains("GC")) // Caused by load.
                     .allMatch(line -> line.contains(" level=INFO "));
         }
     }

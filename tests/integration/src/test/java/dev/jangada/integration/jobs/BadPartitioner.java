@@ -6,7 +6,7 @@ import static dev.jangada.api.type.Type.TEXT;
 import dev.jangada.api.JobBuilder;
 import dev.jangada.api.JobDefinition;
 
-/** Counts lines; the partitioner names a partition that does not exist. */
+/** Counts lines with a partitioner that returns an invalid partition. */
 public final class BadPartitioner implements JobDefinition {
     @Override
     public void define(JobBuilder job) {

@@ -13,8 +13,8 @@ import java.util.concurrent.ThreadLocalRandom;
 /**
  * Passes coins along links for four iterations. Each iteration has a {@link Gate}.
  *
- * <p>The job uses every kind of state that a checkpoint must keep: a co-partitioned join, a broadcast value, an output
- * that each iteration writes to, and pairs that are sorted before the loop and grouped after it. With
+ * <p>The job uses every kind of state that a checkpoint must keep: a co-partitioned join, a broadcast variable, an
+ * output that each iteration writes to, and pairs that are sorted before the loop and grouped after it. With
  * {@code random=true} the coins move at random, and only their sum is known.
  */
 public final class GatedTrade implements JobDefinition {

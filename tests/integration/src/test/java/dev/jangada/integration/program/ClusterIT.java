@@ -88,7 +88,7 @@ class ClusterIT {
                 .input(text)
                 .output(directory.resolve(output))
                 .reducers(3)
-                .withoutSpeculation() // attempts are counted
+                .withoutSpeculation() // The test counts attempts.
                 .arg("gate", gate.toString());
     }
 

@@ -26,8 +26,8 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * An iterative job with its output and checkpoints in S3 or HDFS loses one of its two workers, which share no file
- * system.
+ * Tests an iterative job that loses one of its two workers. Its output and checkpoints are in S3 or HDFS, and the
+ * workers share no file system.
  */
 @Timeout(300)
 @Tag("processes")

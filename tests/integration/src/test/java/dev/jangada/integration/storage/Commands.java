@@ -27,7 +27,7 @@ final class Commands {
         this.environment = environment;
     }
 
-    /** Runs the command; returns its exit code. */
+    /** Runs the command and returns its exit code. */
     int run(String... arguments) throws IOException, InterruptedException {
         List<String> line = new ArrayList<>(List.of(System.getProperty("jangada.launcher")));
         line.addAll(List.of(arguments));
@@ -38,7 +38,7 @@ final class Commands {
         return command.start().waitFor();
     }
 
-    /** Runs the command, which must succeed; returns its standard output without the line's end. */
+    /** Runs the command, which must succeed. Returns its standard output without the final line break. */
     String succeed(String... arguments) throws IOException, InterruptedException {
         assertThat(run(arguments)).as(said()).isZero();
         return Files.readString(directory.resolve("out.txt")).strip();
@@ -53,7 +53,7 @@ final class Commands {
         }
     }
 
-    /** Three files of words. */
+    /** Creates three text files of words. */
     static List<byte[]> texts() {
         Random random = new Random(3);
         List<byte[]> texts = new ArrayList<>();
@@ -67,7 +67,7 @@ final class Commands {
         return texts;
     }
 
-    /** The parts of an output, by their names. */
+    /** Returns the parts of an output by name. */
     static Map<String, String> parts(Path output) throws IOException {
         Map<String, String> parts = new TreeMap<>();
         try (DirectoryStream<Path> files = Files.newDirectoryStream(output)) {

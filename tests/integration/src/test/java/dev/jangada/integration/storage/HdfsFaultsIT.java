@@ -43,7 +43,10 @@ class HdfsFaultsIT extends StorageFaults {
         server.close();
     }
 
-    /** Name node and data node are killed before a map reads, while a part is open, and while the job publishes. */
+    /**
+     * The NameNode and the DataNode are killed before a map task reads, while a part is open, and while the job
+     * publishes.
+     */
     @Test
     void jobOutlastsRestartsOfTheNameNode() throws IOException {
         List<Hook> moments = List.of(

@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Jobs from HDFS to HDFS, as users run them. */
+/** Runs jobs that read and write HDFS, as a user would. */
 @Timeout(300)
 @Tag("processes")
 class HdfsJobsIT {

@@ -10,7 +10,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 
-/** Starts HDFS in a process of its own. */
+/** Runs HDFS in a separate process. */
 public final class HdfsServer implements AutoCloseable {
 
     private static final Path HOME = Path.of(System.getenv("HADOOP_HOME"));
@@ -25,7 +25,7 @@ public final class HdfsServer implements AutoCloseable {
         this.port = port;
     }
 
-    /** Starts it with its files in an empty directory, and waits until it can be used. */
+    /** Starts HDFS in an empty directory, and waits until it is ready. */
     public static HdfsServer start(Path directory) throws IOException {
         int port;
         try (ServerSocket socket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
@@ -65,7 +65,7 @@ public final class HdfsServer implements AutoCloseable {
         return server;
     }
 
-    /** Starts another process with the files and the port of this one, which was closed. */
+    /** Starts a new process with the same files and port. This server must be closed first. */
     public HdfsServer startAgain() throws IOException {
         return start(directory, port);
     }

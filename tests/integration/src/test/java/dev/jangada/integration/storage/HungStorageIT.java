@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/** The only slot of a cluster is taken by a publisher that hangs and ignores interrupts. */
+/** Tests a publisher that hangs, ignores interrupts, and occupies the only slot of the cluster. */
 @Tag("processes")
 class HungStorageIT {
     private static final String SWAP = "dev.jangada.storage.local.LocalPublication#swap";

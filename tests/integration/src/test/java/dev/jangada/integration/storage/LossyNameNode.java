@@ -17,7 +17,7 @@ public final class LossyNameNode implements AutoCloseable {
     private final ExecutorService threads = Executors.newCachedThreadPool();
     private final AtomicInteger left = new AtomicInteger();
 
-    /** Listens at a free port. */
+    /** Listens on a free port. */
     public LossyNameNode(HdfsServer server) throws IOException {
         threads.execute(() -> accept(server.port()));
     }
@@ -55,7 +55,7 @@ public final class LossyNameNode implements AutoCloseable {
         }
     }
 
-    /** Each answer begins with its length. */
+    /** Each response begins with its length. */
     private void passAnswers(Socket server, Socket client) {
         try (client) {
             DataInputStream in = new DataInputStream(server.getInputStream());

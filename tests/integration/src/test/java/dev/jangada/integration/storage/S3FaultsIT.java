@@ -27,7 +27,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import software.amazon.awssdk.services.s3.S3Client;
 
-/** Jobs from S3 to S3 while processes and the network fail. */
+/** Runs jobs that read and write S3 while processes and the network fail. */
 class S3FaultsIT extends StorageFaults {
 
     private static final String ROOT = "faults/";

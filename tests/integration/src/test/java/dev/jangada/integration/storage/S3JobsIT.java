@@ -158,7 +158,7 @@ class S3JobsIT {
         }
     }
 
-    /** All workers are killed whenever more parts have become visible: other publishers go on, and the output is whole. */
+    /** All workers are killed whenever more parts have become visible. New publishers must complete the output. */
     @Test
     @Tag("nightly")
     void publishersThatAreKilledAreFollowedByOthers() throws Exception {

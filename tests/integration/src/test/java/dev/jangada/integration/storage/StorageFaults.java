@@ -47,7 +47,7 @@ abstract class StorageFaults {
 
     abstract JangadaCluster cluster();
 
-    /** A path in the storage, where {@code in} holds {@link Commands#texts}. */
+    /** Returns a path in the storage. The directory {@code in} contains {@link Commands#texts}. */
     abstract String path(String name);
 
     /** Returns the environment that a command needs to reach the storage. */
@@ -56,7 +56,10 @@ abstract class StorageFaults {
     /** Returns the method that a publisher calls after each step. */
     abstract String afterStep();
 
-    /** The names in a directory that don't begin with a dot, sorted, as another program sees them in one listing. */
+    /**
+     * Returns the sorted names in a directory, as another program sees them in one listing. Omits names that begin with
+     * a dot.
+     */
     abstract List<String> list(String directory) throws IOException;
 
     abstract String read(String file) throws IOException;
@@ -73,7 +76,7 @@ abstract class StorageFaults {
         assertOutput(program, program);
     }
 
-    /** Replacing an output takes all steps that a first one does, and more. */
+    /** Replaces an existing output, because that includes all steps of publishing a new one. */
     @Test
     void leaderIsKilledAtEachStepOfPublishingWhileAWatcherLists() throws Exception {
         AtomicBoolean isOver = new AtomicBoolean();

@@ -51,7 +51,7 @@ public final class Browser implements AutoCloseable {
                         "--disable-component-update",
                         "--hide-scrollbars");
         if (System.getProperty("user.name").equals("root")) {
-            options.addArguments("--no-sandbox"); // it does not start otherwise
+            options.addArguments("--no-sandbox"); // Chromium refuses to run as root otherwise.
         }
         options.setCapability("goog:loggingPrefs", Map.of("browser", "WARNING"));
         driver = new ChromeDriver(
@@ -152,7 +152,7 @@ public final class Browser implements AutoCloseable {
         for (int width : List.of(360, 1280)) {
             for (String scheme : List.of("dark", "light")) {
                 photograph(name, width, scheme);
-                if ((width == 360) == scheme.equals("dark")) { // each width and each scheme once
+                if ((width == 360) == scheme.equals("dark")) { // Covers each width and each scheme once.
                     assertThat(later(AXE)).as("axe on " + name + " at " + width).isEqualTo("[]");
                 }
             }

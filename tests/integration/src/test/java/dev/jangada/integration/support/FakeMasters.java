@@ -61,7 +61,7 @@ public final class FakeMasters implements AutoCloseable {
         }
     }
 
-    /** All addresses, m1 first. */
+    /** Returns all addresses, starting with that of m1. */
     public synchronized MasterAddresses addresses() {
         return MasterAddresses.parse(masters.stream().map(FakeMaster::address).collect(Collectors.joining(",")));
     }
@@ -70,7 +70,7 @@ public final class FakeMasters implements AutoCloseable {
         calls.add("m" + (master.number() + 1) + " " + text);
     }
 
-    /** Every call so far, such as {@code m1 SubmitJob}. */
+    /** Returns all calls so far, such as {@code m1 SubmitJob}. */
     public synchronized List<String> calls() {
         return List.copyOf(calls);
     }
@@ -149,7 +149,7 @@ public final class FakeMasters implements AutoCloseable {
         return request;
     }
 
-    /** The ids of all jobs. */
+    /** Returns the ids of all jobs. */
     public synchronized List<String> jobIds() {
         return List.copyOf(jobs.keySet());
     }
@@ -159,7 +159,7 @@ public final class FakeMasters implements AutoCloseable {
         return watchers.size();
     }
 
-    /** The digests of the artifacts that were uploaded. */
+    /** Returns the digests of the uploaded artifacts. */
     public synchronized Set<String> artifacts() {
         return Set.copyOf(artifacts);
     }

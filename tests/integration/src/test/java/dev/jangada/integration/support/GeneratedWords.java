@@ -32,7 +32,7 @@ public final class GeneratedWords implements JobDefinition {
     private static final int DIFFERENT_WORDS = 300;
     private static final long POLL_INTERVAL_NANOS = 20_000_000;
 
-    /** The job without a gate. */
+    /** Returns the job without a gate. */
     static Job to(Path output) {
         return Job.of(GeneratedWords.class).output(output).reducers(REDUCES).withoutSpeculation();
     }

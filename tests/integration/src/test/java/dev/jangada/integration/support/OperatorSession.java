@@ -92,7 +92,9 @@ public record OperatorSession(JangadaCluster cluster) {
         return JSON.readTree(send("GET", url(master) + path).body());
     }
 
-    /** Status and failed checks of {@code /livez} and {@code /readyz}, such as "200 503 [-]disk: ...". */
+    /**
+     * Returns the status codes and failed checks of {@code /livez} and {@code /readyz}, such as "200 503 [-]disk: ...".
+     */
     public String probes(String node) throws IOException {
         String base = cluster.masters().contains(node) ? url(node) : "";
         for (JsonNode worker :

@@ -14,7 +14,7 @@ import java.util.stream.Stream;
 public final class Outputs {
     private Outputs() {}
 
-    /** The bytes of each part, in hex so that a difference can be shown, by name. */
+    /** Returns the bytes of each part by name. They are in hex, so that a failed assertion can show the difference. */
     public static SortedMap<String, String> parts(Path output) throws IOException {
         SortedMap<String, String> parts = new TreeMap<>();
         for (Path part : partFiles(output)) {
@@ -23,7 +23,7 @@ public final class Outputs {
         return parts;
     }
 
-    /** The lines {@code word TAB count} of all parts, by word; bytes are shown as ISO 8859-1. */
+    /** Parses the {@code word TAB count} lines of all parts into counts by word. Bytes are decoded as ISO 8859-1. */
     public static SortedMap<String, Long> counts(Path output) throws IOException {
         SortedMap<String, Long> counts = new TreeMap<>();
         for (Path part : partFiles(output)) {

@@ -8,11 +8,11 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 
-/** Reads the parts that a job has published, also those of outputs with names. */
+/** Reads the parts that a job has published, including those of named outputs. */
 public final class Parts {
     private Parts() {}
 
-    /** The text of each part, by its path within the output. */
+    /** Returns the text of each part by its path within the output. */
     public static Map<String, String> of(Path output) {
         try (Stream<Path> files = Files.walk(output)) {
             Map<String, String> parts = new TreeMap<>();

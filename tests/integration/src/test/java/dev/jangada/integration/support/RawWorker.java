@@ -85,7 +85,7 @@ public final class RawWorker implements AutoCloseable {
                 open -> open.send(WorkerMessage.newBuilder().setReport(report).build()));
     }
 
-    /** Describes the answer that is expected. */
+    /** Extracts the expected response from a message, or returns empty for any other message. */
     @FunctionalInterface
     public interface Wanted<T> {
         Optional<T> in(LeaderMessage message);
@@ -105,12 +105,12 @@ public final class RawWorker implements AutoCloseable {
         }
     }
 
-    /** The refusal that the master answers with. */
+    /** Waits for a refusal from the master and returns it. */
     public ErrorDetail awaitRefusal() throws InterruptedException {
         return await(message -> message.hasRefused() ? Optional.of(message.getRefused()) : Optional.empty());
     }
 
-    /** The next assignment. */
+    /** Waits for the next assignment and returns it. */
     public Assignment next() throws InterruptedException {
         Assignment assignment = work.poll(TIMEOUT_SECONDS, TimeUnit.SECONDS);
         if (assignment == null) {

@@ -236,12 +236,12 @@ public final class ServerGroup implements AutoCloseable {
         return nodes.subList(0, founders).stream().map(MasterNode::api).collect(Collectors.joining(","));
     }
 
-    /** API addresses of all masters that have one, running or not. */
+    /** Returns the API addresses of all masters, including those that are not running. */
     public String api() {
         return nodes.stream().map(MasterNode::api).collect(Collectors.joining(","));
     }
 
-    /** The masters as one of them sees them; empty if it does not answer. */
+    /** Returns the masters as one of them sees them, or empty if it does not respond. */
     public List<MasterInfo> seenBy(String id) {
         try (MasterClient client = new MasterClient(MasterAddresses.parse(node(id).api()), ASK)) {
             return client.masterList().getMastersList();

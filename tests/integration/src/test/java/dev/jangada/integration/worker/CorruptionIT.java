@@ -121,7 +121,7 @@ class CorruptionIT {
                 .input(text)
                 .output(directory.resolve("counts"))
                 .reducers(3)
-                .withoutSpeculation() // one output a map
+                .withoutSpeculation() // Keeps one output per map task.
                 .arg("gate", gate.toString()));
         await().atMost(LONG).until(() -> committed(job.status(), Stage.MAP) == 3);
         List<Path> outputs = files(cluster().resolve("nodes"), "map-*.run").stream()

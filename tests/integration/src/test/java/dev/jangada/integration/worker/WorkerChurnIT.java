@@ -24,7 +24,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A loop must finish although workers are lost more often than the checkpoint interval. */
+/** Tests that a loop finishes although the time between worker losses is shorter than the checkpoint interval. */
 @Tag("processes")
 @Tag("nightly")
 class WorkerChurnIT {
@@ -79,7 +79,7 @@ class WorkerChurnIT {
         }
     }
 
-    /** Waits until the job is a few rounds past the point to which it last went back. Returns false if it has ended. */
+    /** Waits until the job is a few iterations past its last rollback. Returns false if it has ended. */
     private static boolean awaitRounds(JobHandle job) {
         int[] lowest = {Integer.MAX_VALUE};
         return !await().atMost(TIMEOUT)

@@ -4,7 +4,7 @@ import dev.jangada.storage.StorageException;
 import dev.jangada.storage.fs.PathResolver;
 import java.nio.file.Path;
 
-/** Gives tests the paths that the storage works with. */
+/** Gives tests access to the HDFS paths that the storage uses. */
 public final class HdfsPaths {
 
     private static final PathResolver PATHS = resolver();
@@ -19,7 +19,7 @@ public final class HdfsPaths {
         }
     }
 
-    /** The path of a file in HDFS. */
+    /** Returns the path of a file in HDFS. */
     public static Path of(String path) throws StorageException {
         return PATHS.absolute(path, path);
     }

@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** An unavailable NameNode must not be mistaken for missing files. */
+/** Tests that an unavailable NameNode is not mistaken for missing files. */
 @Tag("nightly")
 class HdfsUnavailableIT {
 

@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Calls fail when a name node or a data node keeps its connections open and stops answering. */
+/** Tests that calls fail when a NameNode or a DataNode keeps its connections open and stops responding. */
 @Tag("nightly")
 @Timeout(value = 220, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
 class SilentHdfsIT {
@@ -28,7 +28,7 @@ class SilentHdfsIT {
     @TempDir
     private Path directory;
 
-    /** A client that does not repeat calls to the name node, with further settings. */
+    /** Returns a client with the given settings that does not retry calls to the NameNode. */
     private PathResolver client(Map<String, Integer> settings) throws IOException {
         String property = "<property><name>%s</name><value>%s</value></property>";
         StringBuilder xml = new StringBuilder(property.formatted("dfs.client.retry.policy.enabled", false));

@@ -14,35 +14,35 @@ import java.util.List;
 import java.util.UUID;
 import java.util.stream.IntStream;
 
-/** Leaves an output in the state in which a run that was killed while it published has left it. */
+/** Creates the files that a job leaves behind when it is killed while it publishes. */
 public final class KilledRun {
 
-    /** After how many steps of a publication a run can be killed. */
+    /** The number of publishing steps at which a run can be killed. */
     public static final int STEPS = PublishStep.values().length - 1;
 
     private KilledRun() {}
 
-    /** A run of a cluster that lived in one process, and died with it. */
+    /** Returns the identity of a job on a new embedded cluster. */
     public static JobIdentity embedded(String job) {
         String cluster = "embedded-" + UUID.randomUUID();
         return new JobIdentity(cluster, cluster, job);
     }
 
-    /** Another job in that life of a cluster in which an output was written. */
+    /** Returns the identity of another job in the cluster incarnation that wrote an output. */
     public static JobIdentity inTheLifeOf(Path output, String job) throws IOException {
         JobIdentity writer = ManifestJson.ownerOf(output).orElseThrow();
         return new JobIdentity(writer.cluster(), writer.incarnation(), job);
     }
 
-    /** A job in a life that the cluster of that output had between two losses. */
+    /** Returns the identity of a job in a different incarnation of the cluster that wrote an output. */
     public static JobIdentity inAnotherLifeOf(Path output, String job) throws IOException {
         return new JobIdentity(inTheLifeOf(output, job).cluster(), "between", job);
     }
 
     /**
-     * Publishes parts with one line each until the run is killed, every other one in an output of its own.
+     * Publishes one-line parts until the run is killed. Every second part goes to a named output.
      *
-     * @param step when, from 0
+     * @param step the step at which the run is killed, counted from 0
      * @return whether the output was published by then
      */
     public static boolean leave(Path output, JobIdentity job, int step, List<String> lines) throws IOException {

@@ -35,7 +35,7 @@ import software.amazon.awssdk.http.SdkHttpRequest;
 import software.amazon.awssdk.services.s3.S3Client;
 import software.amazon.awssdk.services.s3.model.ListObjectsV2Response;
 
-/** Jobs replace an output in a real store, with a fault injected before each mutating request in turn. */
+/** Tests jobs that replace an output in a real store. A fault is injected before each mutating request in turn. */
 @Timeout(300)
 class S3OverwriteIT {
 
@@ -114,7 +114,7 @@ class S3OverwriteIT {
             try {
                 area(job, crash).remove();
             } catch (Crash e) {
-                // The next call takes over.
+                // The next call must finish the removal.
             }
             hasCrashed = crash.hasHappened();
             if (n % 2 == 0) {
@@ -328,7 +328,7 @@ class S3OverwriteIT {
         return new JobIdentity("c", "life", "job-" + NUMBERS.incrementAndGet());
     }
 
-    /** A job that has written its id into a plain part and into a named one. */
+    /** Prepares a job that has written its id to a plain part and to a part of a named output. */
     private Manifest written() throws IOException {
         JobIdentity job = nextJob();
         OutputArea area = STORAGE.output(TestStore.path(out), job);

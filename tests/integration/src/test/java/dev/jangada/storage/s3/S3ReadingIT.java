@@ -18,7 +18,7 @@ import software.amazon.awssdk.core.interceptor.ExecutionAttributes;
 import software.amazon.awssdk.core.interceptor.ExecutionInterceptor;
 import software.amazon.awssdk.services.s3.S3Client;
 
-/** Inputs in a real store. */
+/** Tests reading inputs from a real store. */
 class S3ReadingIT {
 
     private static final S3Client CLIENT = TestStore.client();

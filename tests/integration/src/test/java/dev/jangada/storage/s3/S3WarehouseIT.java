@@ -11,7 +11,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** Named data sets in S3. */
+/** Tests named data sets in S3. */
 @Tag("nightly")
 class S3WarehouseIT extends WarehouseContract {
     @BeforeAll

@@ -57,7 +57,7 @@ class EventFramesTest {
 
     @Test
     void aLengthBeyondAnyEventIsNotWaitedFor() {
-        byte[] claim = {-1, -1, -1, -1, 7, 10}; // 2 GB of an event that begins well
+        byte[] claim = {-1, -1, -1, -1, 7, 10}; // A length of 2 GB, followed by a valid first byte.
         assertThatExceptionOfType(EventFrames.StrayOutputException.class).isThrownBy(frames(claim)::next);
     }
 

@@ -111,7 +111,7 @@ class ChildExecutorIT {
                 .toList();
     }
 
-    /** A worker of its own, which starts a child and waits to be killed. */
+    /** A separate worker process, which starts an executor and waits to be killed. */
     static final class Parent {
         public static void main(String[] args) throws InterruptedException {
             RecordingListener listener = new RecordingListener();
@@ -144,7 +144,7 @@ class ChildExecutorIT {
 
     @Test
     void warningsOfTheJvmDoNotGetBetweenTheFrames() {
-        // More for the young generation than the heap holds: every JVM warns of it on stdout.
+        // The young generation is larger than the heap, so every JVM prints a warning to stdout.
         executor = executor(directory, listener, ChildCommandBuilder.likeThisProcess(HEAP, List.of("-XX:NewSize=1g")));
         describe("behave");
         executor.start(assignMap(0));
@@ -207,7 +207,7 @@ class ChildExecutorIT {
         assertThat(other.getReleased()).contains("attempt job-1/map/1/0", "System.exit(3)");
     }
 
-    /** Two slots: one attempt waits, one ends the child, and the third has not begun. */
+    /** With two slots, one attempt waits, one ends the executor, and the third has not started. */
     @Test
     void runningAttemptsAreSuspectsWhenTheCulpritIsUnknown() {
         describe("halt-among-others");

@@ -25,7 +25,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests child JVMs that are started before a job, and that are reused after it. */
 class ExecutorPoolIT {
-    /** More than it takes to look at a child. */
+    /** An idle timeout that is long enough for the test to inspect an executor. */
     private static final Duration A_LOOK = Duration.ofSeconds(2);
 
     @TempDir
@@ -159,7 +159,7 @@ class ExecutorPoolIT {
         assertThat(childOfJob(misbehaving("job-3", "behave"))).isNotEqualTo(second);
     }
 
-    /** Static state that knows the records of a task must not meet them again. */
+    /** A retry needs a new JVM, because static state in the old one may remember the task's records. */
     @Test
     void retriedTaskGetsANewChild() throws Exception {
         ProcessHandle first = busyChildOf(misbehaving(TestJobs.JOB, "behave"));

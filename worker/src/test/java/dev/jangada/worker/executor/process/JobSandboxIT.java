@@ -42,7 +42,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** An executor in bubblewrap sees the files of its own job, and no others, however it was started. */
+/** Tests that a sandboxed executor sees only the files of its own job, however it was started. */
 class JobSandboxIT {
     private static final WorkerToken SELF =
             WorkerToken.newBuilder().setWorker("w1").setEpoch(1).build();

@@ -20,7 +20,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Puts links where a worker opens files, as the code of a job can. */
+/** Creates symbolic links at paths that a worker opens, as malicious job code could. */
 class PlantedLinksIT {
     private static final String SECRET = "secret ".repeat(10_000);
 

@@ -17,7 +17,7 @@ class SandboxIT {
     private static final String BURGLAR =
             "cat $0/key /proc/$1/root$0/key /proc/$1/environ; (: </proc/$1/mem) && echo memory; echo ran";
 
-    /** Stands for a worker whose keys are in the directory that is named. */
+    /** Simulates a worker. The argument names the directory of its keys. */
     public static void main(String[] arguments) throws Exception {
         List<String> job =
                 new ArrayList<>(Sandbox.hiding(List.of(Path.of(arguments[0]))).wrapper());

@@ -25,7 +25,7 @@ import org.junit.jupiter.api.Timeout;
 import software.amazon.awssdk.core.SdkGlobalTime;
 import software.amazon.awssdk.services.s3.S3Client;
 
-/** A store that throttles, breaks connections and refuses, over real connections. */
+/** Tests the client over real connections against a store that throttles, breaks connections and refuses requests. */
 class S3NetworkIT {
 
     private static final String TEXT = "0123456789".repeat(1_000);
@@ -108,7 +108,7 @@ class S3NetworkIT {
                 301, "PermanentRedirect", "x-amz-bucket-region: eu-west-1\r\n", "region eu-west-1; set AWS_REGION");
     }
 
-    /** The SDK first tries again with the store's time, which this one does not accept either. */
+    /** The SDK first retries with the store's time, but this store rejects that too. */
     @Test
     @Tag("nightly")
     @Timeout(120)

@@ -20,7 +20,7 @@ import software.amazon.awssdk.services.s3.S3Client;
 import software.amazon.awssdk.services.s3.model.ListObjectsV2Response;
 import software.amazon.awssdk.services.s3.model.S3Object;
 
-/** One server for all tests of a JVM, and clients of it. */
+/** Provides one S3 server for all tests in a JVM, and creates clients for it. */
 public final class TestStore {
 
     private static final S3Server SERVER = start();
@@ -83,7 +83,7 @@ public final class TestStore {
         return SERVER.port();
     }
 
-    /** The path of a key. */
+    /** Returns the path of an object key. */
     public static String path(String key) {
         return "s3://" + S3Server.BUCKET + "/" + key;
     }

@@ -14,7 +14,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import software.amazon.awssdk.services.s3.S3Client;
 
-/** The files of checkpoints in a real store. */
+/** Tests checkpoint files in a real store. */
 class S3CheckpointsIT {
 
     private static final JobIdentity JOB = new JobIdentity("c1", "life-1", "job-2");

@@ -41,7 +41,7 @@ import software.amazon.awssdk.http.SdkHttpRequest;
 import software.amazon.awssdk.http.SdkHttpResponse;
 import software.amazon.awssdk.services.s3.S3Client;
 
-/** Publishers crash, race, resume and lose responses at every step, on a real store. */
+/** Tests publishers that crash, race, resume and lose responses at every step, on a real store. */
 class S3PublicationIT {
 
     private static final int PARTS = 3;
@@ -127,7 +127,7 @@ class S3PublicationIT {
         }
     }
 
-    /** Prepares a job and publishes it until the n-th step; false if it ended before. */
+    /** Prepares a job and publishes it up to the n-th step. Returns false if publishing has fewer steps. */
     private boolean crashAfter(int n, Set<S3PublishStep> crashed) throws IOException {
         prepareJob(JOB);
         AtomicInteger steps = new AtomicInteger();
@@ -145,7 +145,9 @@ class S3PublicationIT {
         }
     }
 
-    /** One publisher stops after each of its steps while another does the whole work; then the first goes on. */
+    /**
+     * One publisher pauses after each step in turn. A second publisher runs to completion, and then the first resumes.
+     */
     @Test
     @Tag("nightly")
     void publisherThatWasOvertakenAnywhereDoesNoHarm() throws IOException {
@@ -166,7 +168,10 @@ class S3PublicationIT {
         }
     }
 
-    /** One publisher stops after each of its steps; meanwhile its job is aborted, and another job publishes at the same place. */
+    /**
+     * A publisher pauses after each step in turn. Meanwhile its job is aborted, and another job publishes to the same
+     * path.
+     */
     @Test
     @Tag("nightly")
     void publisherThatWakesUpAfterItsJobChangesNothing() throws IOException {
@@ -180,7 +185,7 @@ class S3PublicationIT {
                 area(JOB, step -> {
                             if (steps.incrementAndGet() == at) {
                                 quietly(() -> area(JOB).abort());
-                                TestStore.clear(CLIENT, out); // by its user, if it was published
+                                TestStore.clear(CLIENT, out); // The user deletes the output if it was published.
                                 quietly(() -> {
                                     later[0] = prepareJob(RIVAL);
                                     area(RIVAL).publish(later[0]);
@@ -199,7 +204,10 @@ class S3PublicationIT {
         }
     }
 
-    /** Two jobs with two publishers each, some of which die: one job wins, and the output is its alone. */
+    /**
+     * Two jobs race with two publishers each, and some publishers die. One job must win, and the output must contain
+     * only its parts.
+     */
     @Test
     void ofTwoJobsWithOneOutputOnePublishes() throws Exception {
         race(4);
@@ -420,7 +428,7 @@ class S3PublicationIT {
         return prepareJob(job, CLIENT);
     }
 
-    /** A job whose attempts have written its parts, one of them twice. */
+    /** Prepares a job and writes its parts. Two attempts write one of the parts. */
     private Manifest prepareJob(JobIdentity job, S3Client client) throws IOException {
         OutputArea area = area(job, client, step -> {});
         area.prepare(false);
