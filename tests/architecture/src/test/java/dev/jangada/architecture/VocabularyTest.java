@@ -21,17 +21,13 @@ class VocabularyTest {
             Pattern.compile(".*\\.(java|proto|md|js|html|css|xml|ya?ml|sh|service)|(bin|docker)/[^.]+");
 
     /** Build results, sample data, recorded bytes, and documents that describe the past. */
-    private static final Pattern EXEMPT =
-            Pattern.compile(".*/(target|golden)/.*|examples/data/.*|docs/decisions/0.*|.*/VocabularyTest\\.java");
+    private static final Pattern EXEMPT = Pattern.compile(".*/(target|golden)/.*|examples/data/.*|docs/decisions/0.*");
 
-    private final Vocabulary vocabulary;
-
-    VocabularyTest() throws IOException {
-        vocabulary = new Vocabulary(Files.readAllLines(RETIRED_WORDS));
-    }
+    private static final Vocabulary SAMPLE = new Vocabulary(List.of("# comment", "old OLDEST_ FormerName | new"));
 
     @Test
     void repositoryUsesNoRetiredWord() throws IOException {
+        Vocabulary vocabulary = new Vocabulary(Files.readAllLines(RETIRED_WORDS));
         Path project = SourceFile.project();
         List<String> paths = new ArrayList<>(List.of("README.md", "CONTRIBUTING.md", "SECURITY.md"));
         for (String folder : LayoutTest.FOLDERS) {
@@ -54,10 +50,9 @@ class VocabularyTest {
     }
 
     @ParameterizedTest
-    @ValueSource(
-            strings = {"// Mend it.", "startAnew();", "READ_PATIENCE_MILLIS", "int MOST_FILES;", "new HeldPairs()"})
+    @ValueSource(strings = {"// Old text.", "startOld();", "READ_OLD_MILLIS", "int OLDEST_FILE;", "new FormerName()"})
     void retiredWordIsReported(String line) {
-        assertThat(vocabulary.violations("A.java", "\n" + line))
+        assertThat(SAMPLE.violations("A.java", "\n" + line))
                 .singleElement()
                 .asString()
                 .startsWith("A.java:2: ")
@@ -65,9 +60,8 @@ class VocabularyTest {
     }
 
     @ParameterizedTest
-    @ValueSource(
-            strings = {"// We recommend an amendment.", "AT_MOST_ONCE", "// retired-word: stored in logs\n\"anew\""})
+    @ValueSource(strings = {"// Bold folders.", "AT_OLDEST_ONCE", "// retired-word: stored in logs\n\"old\""})
     void otherTextIsAccepted(String text) {
-        assertThat(vocabulary.violations("A.java", text)).isEmpty();
+        assertThat(SAMPLE.violations("A.java", text)).isEmpty();
     }
 }
