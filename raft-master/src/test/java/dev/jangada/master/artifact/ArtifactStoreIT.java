@@ -120,7 +120,7 @@ class ArtifactStoreIT {
         assertThatThrownBy(() -> store.receive(DIGEST, 101)).hasMessageContaining("the limit is 100");
         try (ArtifactRepository.Incoming incoming = store.receive(DIGEST, 90)) {
             assertThat(incoming).isNotNull();
-            assertThatThrownBy(() -> store.receive(DIGEST, 61)).hasMessageContaining("no room for 61 bytes");
+            assertThatThrownBy(() -> store.receive(DIGEST, 61)).hasMessageContaining("no room for 61 more bytes");
         }
         store.receive(DIGEST, 61).close();
     }
