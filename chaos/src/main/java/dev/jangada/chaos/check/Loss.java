@@ -18,8 +18,8 @@ import java.util.stream.Collectors;
  * @param text the record's message
  */
 public record Loss(Kind kind, int count, Set<String> workers, String text) {
-    /** Records name a worker with its epoch, as in {@code w1@3}. */
-    private static final Pattern WORKER = Pattern.compile("([A-Za-z0-9._-]+)@[0-9]+");
+    /** Records name a worker with its epoch, as in {@code w1@3} or {@code w1 (epoch 3)}. */
+    private static final Pattern WORKER = Pattern.compile("([A-Za-z0-9._-]+)(?:@| \\(epoch )[0-9]+");
 
     private static final Pattern COUNT = Pattern.compile("[0-9][0-9,]*");
 

@@ -87,6 +87,9 @@ class CostLedgerTest {
         assertThat(read(new JobHistoryEvent.StepsUndone("worker w1@1 was fenced", Optional.empty()))
                         .map(Loss::kind))
                 .hasValue(Loss.Kind.ROLLBACK);
+        String corruption = "a task on w1@3 could not read it from worker w2 (epoch 6): the checksum is wrong";
+        Optional<Loss> corrupt = read(new JobHistoryEvent.StepsUndone(corruption, Optional.empty()));
+        assertThat(corrupt.orElseThrow().workers()).containsExactlyInAnyOrder("w1", "w2");
         TaskId reduce = new TaskId(new JobId("job-1"), TaskKind.REDUCE, 1);
         assertThat(read(new JobHistoryEvent.TaskRequeued(reduce, RetryReason.OUTPUT_LOST)))
                 .isPresent();
