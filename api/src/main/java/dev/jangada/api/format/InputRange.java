@@ -62,6 +62,9 @@ public interface InputRange {
      * #end()} to the end of the file. It is not buffered, so read large blocks or wrap it in a {@link
      * java.io.BufferedInputStream}. The framework closes it after the reader is closed.
      *
+     * <p>A read returns fewer bytes than requested only at the end of the content. {@code available()} returns 1 until
+     * then; it is not the number of remaining bytes.
+     *
      * @param position the offset in the decompressed content at which the stream starts
      * @return a new stream
      * @throws IOException if the storage fails or the compressed data is corrupt
@@ -69,7 +72,7 @@ public interface InputRange {
     InputStream openStream(long position) throws IOException;
 
     /**
-     * Reads stored bytes at a position, without decompressing them.
+     * Reads stored bytes at a position. This fails the task if the file is compressed.
      *
      * @param position the offset in the file of the first byte to read
      * @param buffer the array that receives the bytes

@@ -8,7 +8,8 @@ package dev.jangada.api.function;
  */
 public interface Collector<V> {
     /**
-     * Emits one record. The record is processed or copied before this method returns, so the caller may reuse it.
+     * Emits one record. Built-in operators process or copy it before this method returns, so the caller may reuse it.
+     * A later {@link Operator} or user-defined writer that buffers a mutable record must copy it.
      *
      * @param record the record, never null
      */

@@ -5,6 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.jangada.api.format.Newline;
+import java.io.ByteArrayInputStream;
+import java.io.SequenceInputStream;
+import dev.jangada.formats.ContentStream;
 import dev.jangada.api.DataSet;
 import dev.jangada.api.JobDefinition;
 import dev.jangada.api.error.JobDefinitionException;
@@ -42,7 +46,10 @@ class UserFormatTest {
     private enum Mistake {
         NONE,
         IGNORES_THE_END_OF_THE_RANGE,
-        SWALLOWS_FAILURES
+        SWALLOWS_FAILURES,
+        STOPS_IF_NOTHING_IS_AVAILABLE,
+        READS_BY_POSITION,
+        DEPENDS_ON_THE_RANGE
     }
 
     /** Reads each byte as a digit. '!' marks a corrupt file, '?' triggers a bug, and a letter is a bad record. */
@@ -74,6 +81,11 @@ class UserFormatTest {
                     if (range.start() + count >= range.end() && mistake != Mistake.IGNORES_THE_END_OF_THE_RANGE) {
                         return false;
                     }
+                    if (mistake == Mistake.STOPS_IF_NOTHING_IS_AVAILABLE && in.available() == 0) {
+                        return false;
+                    } else if (mistake == Mistake.READS_BY_POSITION) {
+                        range.read(0, new byte[1], 0, 1);
+                    }
                     current = readByte(in);
                     if (current == '!') {
                         throw new FormatException("file " + range.fileName() + " is corrupt");
@@ -86,7 +98,8 @@ class UserFormatTest {
 
                 @Override
                 public Long record() {
-                    return Long.parseLong(Character.toString(current));
+                    return Long.parseLong(Character.toString(current))
+ + (mistake == Mistake.DEPENDS_ON_THE_RANGE ? range.start() : 0);
                 }
 
                 @Override
@@ -207,6 +220,74 @@ class UserFormatTest {
         assertThatExceptionOfType(LocalRunException.class)
                 .isThrownBy(() -> LocalRun.of(COPY).file("f", gzip("12345")).run())
                 .withMessageContaining("LocalRun does not decompress");
+    }
+
+    @Test
+    void availableBytesAreReportedUntilTheEnd() throws Exception {
+        JobDefinition job = builder ->
+                builder.read(new Digits(Mistake.STOPS_IF_NOTHING_IS_AVAILABLE)).write(BRACKETED);
+        assertThat(run(job, bytes("12345"), 0)).isEqualTo("[12345]");
+        assertThat(run(job, gzip("12345"), 0)).isEqualTo("[12345]");
+    }
+
+    @Test
+    void aStreamFillsTheBufferExceptAtTheEnd() throws IOException {
+        InputStream in = new ContentStream(
+                new SequenceInputStream(new ByteArrayInputStream(bytes("12")), new ByteArrayInputStream(bytes("345"))));
+        byte[] buffer = new byte[4];
+        assertThat(in.available()).isOne();
+        assertThat(in.read(buffer)).isEqualTo(4);
+        assertThat(buffer).isEqualTo(bytes("1234"));
+        assertThat(in.read(buffer)).isOne();
+        assertThat(in.available()).isZero();
+        assertThat(in.read(buffer)).isEqualTo(-1);
+    }
+
+    @Test
+    void aCompressedFileCannotBeReadByPosition() {
+        JobDefinition job = builder -> builder.read(new Digits(Mistake.READS_BY_POSITION)).write(BRACKETED);
+        assertThatThrownBy(() -> run(job, gzip("12345"), 0)).hasMessageContaining("decompress the file first");
+    }
+
+    @Test
+    void localRunDetectsRecordsThatDependOnTheRange() {
+        assertThatThrownBy(() -> LocalRun.of(job -> job.read(new Digits(Mistake.DEPENDS_ON_THE_RANGE)).writeText())
+                        .file("f", "12345")
+                        .run())
+                .hasMessageContaining("reads different records");
+    }
+
+    @Test
+    @SuppressWarnings("NullAway")
+    void recordsWithANullTypeAreNotDiscarded() {
+        assertBothFail(job -> job.read(DIGITS).transform(null, () -> digit -> {}).writeText(), "1", "type is null");
+    }
+
+    @Test
+    void aWriterGetsNoStringThatWasDecodedFromInvalidText() {
+        WriteFormat<String> strings = new WriteFormat<>() {
+            @Override
+            public String id() {
+                return "strings";
+            }
+
+            @Override
+            public String extension() {
+                return ".txt";
+            }
+
+            @Override
+            public Writer<String> open(OutputStream part, Type<String> type) {
+                return text -> part.write(bytes(text));
+            }
+        };
+        JobDefinition job = builder -> builder.readText().map(line -> line.toString()).write(strings);
+        assertThatThrownBy(() -> run(job, bytes("Müller\n"), 0)).hasMessageContaining("not UTF-8");
+    }
+
+    @Test
+    void aShortLastRecordIsNotCompletedWithItsNewline() {
+        assertBothFail(job -> job.readFixed(4, Newline.LF).writeRaw(), "aaaa\nccc\n", "left over");
     }
 
     @Test

@@ -57,7 +57,7 @@ public final class ByteArrayRange implements InputRange {
     @Override
     public InputStream openStream(long position) {
         int from = (int) Math.min(position, content.length);
-        return new ByteArrayInputStream(content, from, content.length - from);
+        return new ContentStream(new ByteArrayInputStream(content, from, content.length - from));
     }
 
     @Override

@@ -152,7 +152,11 @@ public final class FixedLengthFormat implements ReadFormat<Utf8> {
             if (window.length() == 0) {
                 return false;
             }
-            if (window.length() != recordBytes) {
+            // A short last record with its newline can have the same length as a whole record without one.
+            boolean isShort = newline.length > 0
+                    && window.length() >= newline.length
+                    && endsWith(window, window.length(), newline);
+            if (window.length() != recordBytes || isShort) {
                 throw new FormatException("file " + fileName + " does not consist of records of " + stride + " bytes: "
                         + window.length() + " bytes are left over at byte offset " + window.position());
             }

@@ -43,7 +43,7 @@ final class InputWindow {
     private InputWindow(InputRange range, long position, int capacity) throws IOException {
         this.range = range;
         this.skipsBoms = !OutputNames.isPart(range.fileName());
-        this.in = range.openStream(position);
+        this.in = ContentStream.unwrap(range.openStream(position));
         this.bytes = new byte[capacity];
         this.position = position;
         this.end = range.end();

@@ -1,5 +1,10 @@
 package dev.jangada.testing;
 
+import dev.jangada.api.type.Type;
+import java.util.TreeSet;
+import java.util.SortedSet;
+import java.util.Optional;
+import java.util.Map;
 import dev.jangada.api.Document;
 import dev.jangada.api.format.FormatException;
 import dev.jangada.api.format.ReadFormat;
@@ -22,7 +27,7 @@ import java.util.stream.LongStream;
  */
 final class InputReader {
 
-    /** The maximum number of ranges into which a file is split for that check. */
+    /** The number of even ranges in that check, and of records at which it splits the file further. */
     private static final int MAX_RANGES = 16;
 
     private final InputNames names;
@@ -87,20 +92,49 @@ final class InputReader {
 
     private static void checkSplitting(SourceKind.Files source, String file, byte[] content, List<InputRecord> expected)
             throws IOException {
-        int rangeBytes = (content.length + MAX_RANGES - 1) / MAX_RANGES;
-        List<InputLocation> locations = new ArrayList<>();
-        for (int start = 0; start < content.length; start += rangeBytes) {
-            int end = Math.min(content.length, start + rangeBytes);
-            readRange(
-                            source,
-                            new ByteArrayRange(
-                                    file, content, start, end, source.format().needsLineNumbers()))
-                    .forEach(record -> locations.add(record.location()));
+        List<InputRecord> actual = new ArrayList<>();
+        int start = 0;
+        for (int end : rangeEnds(content.length, expected)) {
+            actual.addAll(readRange(
+                    source,
+                    new ByteArrayRange(file, content, start, end, source.format().needsLineNumbers())));
+            start = end;
         }
-        if (!locations.equals(expected.stream().map(InputRecord::location).toList())) {
+        if (!describe(source, actual).equals(describe(source, expected))) {
             throw new LocalRunException("the format '" + source.format().id() + "' reads different records from file "
-                    + file + " when the file is split (" + locations.size() + " records, and " + expected.size()
-                    + " from the whole file): a reader must return exactly the records that start in its range");
+                    + file + " when the file is split (" + actual.size() + " records, and " + expected.size()
+                    + " from the whole file): a reader must return exactly the records that start in its range, and"
+                    + " must read any header even if its range starts later");
+        }
+    }
+
+    /** Returns evenly spaced offsets, and the offsets at and around the starts of the first records. */
+    private static SortedSet<Integer> rangeEnds(int length, List<InputRecord> records) {
+        SortedSet<Integer> ends = new TreeSet<>(List.of(length));
+        for (int i = 1; i < MAX_RANGES; i++) {
+            ends.add((int) ((long) length * i / MAX_RANGES));
+        }
+        records.stream().limit(MAX_RANGES).forEach(record -> {
+            int offset = (int) record.location().offset();
+            ends.addAll(List.of(offset - 1, offset, offset + 1));
+        });
+        return ends.subSet(1, length + 1);
+    }
+
+    /** Returns the location of each record with its encoded value, or with nothing if it cannot be encoded. */
+    private static List<Map.Entry<InputLocation, Optional<Utf8>>> describe(
+            SourceKind.Files source, List<InputRecord> records) {
+        return records.stream()
+                .map(record -> Map.entry(record.location(), encode(source.format(), record)))
+                .toList();
+    }
+
+    @SuppressWarnings("unchecked")
+    private static Optional<Utf8> encode(ReadFormat<?> format, InputRecord record) {
+        try {
+            return Optional.of(LocalShuffle.encode((Type<Object>) format.type(), record.value().get()));
+        } catch (RuntimeException e) {
+            return Optional.empty(); // The record is bad, or the job never needs its type.
         }
     }
 

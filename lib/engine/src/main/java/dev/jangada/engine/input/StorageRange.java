@@ -1,5 +1,6 @@
 package dev.jangada.engine.input;
 
+import dev.jangada.formats.ContentStream;
 import dev.jangada.api.format.FormatException;
 import dev.jangada.api.format.InputRange;
 import dev.jangada.api.format.ReadFormat;
@@ -121,6 +122,10 @@ public final class StorageRange implements InputRange, Closeable {
     @Override
     public int read(long position, byte[] buffer, int offset, int length) throws IOException {
         Objects.checkFromIndexSize(offset, length, buffer.length);
+        if (compression.isPresent()) {
+            throw record(new FormatException("file " + fileName() + " is compressed with "
+                    + compression.get().label() + ", but its format reads it by position: decompress the file first"));
+        }
         int total = 0;
         while (total < length) {
             int count = readSome(position + total, buffer, offset + total, length - total);
@@ -157,7 +162,7 @@ public final class StorageRange implements InputRange, Closeable {
     @Override
     public InputStream openStream(long position) throws IOException {
         if (compression.isEmpty()) {
-            return new StoredStream(position);
+            return new ContentStream(new StoredStream(position));
         }
         if (OutputNames.isPart(range.path())) {
             throw record(
@@ -171,7 +176,7 @@ public final class StorageRange implements InputRange, Closeable {
         if (position > 0) {
             content.skip(position); // InputStream.skip stops early only at the end of the stream.
         }
-        return content;
+        return new ContentStream(content);
     }
 
     /** Records a failure unless there is an earlier one, and returns the exception to throw at the format. */

@@ -1,5 +1,6 @@
 package dev.jangada.engine.sink;
 
+import dev.jangada.api.text.ByteSink;
 import dev.jangada.api.format.FormatException;
 import dev.jangada.api.format.WriteFormat;
 import dev.jangada.api.type.Type;
@@ -25,6 +26,7 @@ final class FormatWriter implements Closeable {
     private final WriteFormat<Object> format;
     private final Type<Object> type;
     private final PartWriter part;
+    private final ByteSink encoded = new ByteSink(64);
     private final OutputStream stream = new BufferedOutputStream(new PartStream(), BUFFER_BYTES);
 
     /** Opened by the first record, or by {@link #finish()} if there is none. Null again once it is closed. */
@@ -40,6 +42,9 @@ final class FormatWriter implements Closeable {
 
     void write(Object record) throws StorageException, TaskException {
         try {
+            // Encoding rejects values that no output may contain, such as a string decoded from invalid UTF-8.
+            encoded.clear();
+            type.encode(record, encoded);
             writer().write(record);
         } catch (Exception | LinkageError | AssertionError | StackOverflowError e) {
             throw explain(e);

@@ -61,7 +61,12 @@ public final class LazyType {
      */
     public Type<Object> type() {
         if (found == null) {
-            found = Erasure.<Type<Object>>erase(finder.get());
+            Type<?> type = finder.get();
+            if (type == null) {
+                throw new JobDefinitionException("the job groups or writes records whose type is null: pass a Type to"
+                        + " the operator that creates them, or return one from the format's type()");
+            }
+            found = Erasure.<Type<Object>>erase(type);
         }
         return found;
     }
