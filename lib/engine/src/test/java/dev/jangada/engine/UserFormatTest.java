@@ -5,15 +5,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.jangada.api.format.Newline;
-import java.io.ByteArrayInputStream;
-import java.io.SequenceInputStream;
-import dev.jangada.formats.ContentStream;
 import dev.jangada.api.DataSet;
 import dev.jangada.api.JobDefinition;
 import dev.jangada.api.error.JobDefinitionException;
 import dev.jangada.api.format.FormatException;
 import dev.jangada.api.format.InputRange;
+import dev.jangada.api.format.Newline;
 import dev.jangada.api.format.ReadFormat;
 import dev.jangada.api.format.WriteFormat;
 import dev.jangada.api.text.Utf8;
@@ -22,13 +19,16 @@ import dev.jangada.engine.task.Counter;
 import dev.jangada.engine.task.Counters;
 import dev.jangada.engine.task.InputException;
 import dev.jangada.engine.task.UserCodeException;
+import dev.jangada.formats.ContentStream;
 import dev.jangada.storage.memory.InMemoryStorage;
 import dev.jangada.testing.LocalRun;
 import dev.jangada.testing.LocalRunException;
+import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
+import java.io.SequenceInputStream;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.zip.GZIPOutputStream;
@@ -99,7 +99,7 @@ class UserFormatTest {
                 @Override
                 public Long record() {
                     return Long.parseLong(Character.toString(current))
- + (mistake == Mistake.DEPENDS_ON_THE_RANGE ? range.start() : 0);
+                            + (mistake == Mistake.DEPENDS_ON_THE_RANGE ? range.start() : 0);
                 }
 
                 @Override
@@ -245,13 +245,15 @@ class UserFormatTest {
 
     @Test
     void aCompressedFileCannotBeReadByPosition() {
-        JobDefinition job = builder -> builder.read(new Digits(Mistake.READS_BY_POSITION)).write(BRACKETED);
+        JobDefinition job =
+                builder -> builder.read(new Digits(Mistake.READS_BY_POSITION)).write(BRACKETED);
         assertThatThrownBy(() -> run(job, gzip("12345"), 0)).hasMessageContaining("decompress the file first");
     }
 
     @Test
     void localRunDetectsRecordsThatDependOnTheRange() {
-        assertThatThrownBy(() -> LocalRun.of(job -> job.read(new Digits(Mistake.DEPENDS_ON_THE_RANGE)).writeText())
+        assertThatThrownBy(() -> LocalRun.of(job -> job.read(new Digits(Mistake.DEPENDS_ON_THE_RANGE))
+                                .writeText())
                         .file("f", "12345")
                         .run())
                 .hasMessageContaining("reads different records");
@@ -260,7 +262,8 @@ class UserFormatTest {
     @Test
     @SuppressWarnings("NullAway")
     void recordsWithANullTypeAreNotDiscarded() {
-        assertBothFail(job -> job.read(DIGITS).transform(null, () -> digit -> {}).writeText(), "1", "type is null");
+        assertBothFail(
+                job -> job.read(DIGITS).transform(null, () -> digit -> {}).writeText(), "1", "type is null");
     }
 
     @Test
@@ -281,7 +284,8 @@ class UserFormatTest {
                 return text -> part.write(bytes(text));
             }
         };
-        JobDefinition job = builder -> builder.readText().map(line -> line.toString()).write(strings);
+        JobDefinition job =
+                builder -> builder.readText().map(line -> line.toString()).write(strings);
         assertThatThrownBy(() -> run(job, bytes("Müller\n"), 0)).hasMessageContaining("not UTF-8");
     }
 

@@ -1,14 +1,10 @@
 package dev.jangada.testing;
 
-import dev.jangada.api.type.Type;
-import java.util.TreeSet;
-import java.util.SortedSet;
-import java.util.Optional;
-import java.util.Map;
 import dev.jangada.api.Document;
 import dev.jangada.api.format.FormatException;
 import dev.jangada.api.format.ReadFormat;
 import dev.jangada.api.text.Utf8;
+import dev.jangada.api.type.Type;
 import dev.jangada.formats.ByteArrayRange;
 import dev.jangada.formats.Compression;
 import dev.jangada.planner.graph.InputNames;
@@ -18,6 +14,10 @@ import dev.jangada.planner.transform.Throwables;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SortedSet;
+import java.util.TreeSet;
 import java.util.function.Supplier;
 import java.util.stream.LongStream;
 
@@ -97,7 +97,8 @@ final class InputReader {
         for (int end : rangeEnds(content.length, expected)) {
             actual.addAll(readRange(
                     source,
-                    new ByteArrayRange(file, content, start, end, source.format().needsLineNumbers())));
+                    new ByteArrayRange(
+                            file, content, start, end, source.format().needsLineNumbers())));
             start = end;
         }
         if (!describe(source, actual).equals(describe(source, expected))) {
@@ -132,7 +133,8 @@ final class InputReader {
     @SuppressWarnings("unchecked")
     private static Optional<Utf8> encode(ReadFormat<?> format, InputRecord record) {
         try {
-            return Optional.of(LocalShuffle.encode((Type<Object>) format.type(), record.value().get()));
+            return Optional.of(LocalShuffle.encode(
+                    (Type<Object>) format.type(), record.value().get()));
         } catch (RuntimeException e) {
             return Optional.empty(); // The record is bad, or the job never needs its type.
         }

@@ -1,6 +1,5 @@
 package dev.jangada.engine.input;
 
-import dev.jangada.formats.ContentStream;
 import dev.jangada.api.format.FormatException;
 import dev.jangada.api.format.InputRange;
 import dev.jangada.api.format.ReadFormat;
@@ -11,6 +10,7 @@ import dev.jangada.engine.task.TaskCancelledException;
 import dev.jangada.engine.task.TaskException;
 import dev.jangada.engine.task.UserCodeException;
 import dev.jangada.formats.Compression;
+import dev.jangada.formats.ContentStream;
 import dev.jangada.formats.TextEncoding;
 import dev.jangada.storage.ReadableFile;
 import dev.jangada.storage.StorageException;

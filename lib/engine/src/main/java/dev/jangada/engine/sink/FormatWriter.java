@@ -1,8 +1,8 @@
 package dev.jangada.engine.sink;
 
-import dev.jangada.api.text.ByteSink;
 import dev.jangada.api.format.FormatException;
 import dev.jangada.api.format.WriteFormat;
+import dev.jangada.api.text.ByteSink;
 import dev.jangada.api.type.Type;
 import dev.jangada.engine.task.OutputException;
 import dev.jangada.engine.task.TaskException;
