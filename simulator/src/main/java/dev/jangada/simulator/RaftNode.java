@@ -278,7 +278,11 @@ final class RaftNode {
             return;
         }
         if (message.previous < disk.base()) {
-            answer(from, message.sentAt, true, commit); // A stale message. All entries up to the commit index are present.
+            answer(
+                    from,
+                    message.sentAt,
+                    true,
+                    commit); // A stale message. All entries up to the commit index are present.
             return;
         }
         if (disk.termAt(message.previous) != message.previousTerm) {

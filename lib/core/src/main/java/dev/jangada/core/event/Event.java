@@ -18,7 +18,6 @@ import dev.jangada.core.command.PoisonRecord;
 import dev.jangada.core.command.WorkerProfile;
 import dev.jangada.core.lifecycle.JobState;
 import dev.jangada.core.lifecycle.TaskState;
-import dev.jangada.core.state.ClusterState;
 import dev.jangada.core.value.Checkpoint;
 import dev.jangada.core.value.FailureCause;
 import dev.jangada.core.value.Incarnation;
