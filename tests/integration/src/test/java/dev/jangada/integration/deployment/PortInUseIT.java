@@ -62,7 +62,7 @@ class PortInUseIT {
                     .start();
             String said = new String(master.getErrorStream().readAllBytes(), StandardCharsets.UTF_8);
             assertThat(master.waitFor()).as(said).isEqualTo(1);
-            assertThat(said.lines()).hasSize(1).allMatch(line -> line.contains("m1 can't ") && line.contains(port));
+            assertThat(said.lines()).hasSize(1).allMatch(line -> line.contains("m1 cannot ") && line.contains(port));
             assertThat(Files.readAllLines(log))
                     .filteredOn(line -> !line.contains("JvmPauseMonitor") && !line.contains("GC")) // Caused by load.
                     .allMatch(line -> line.contains(" level=INFO "));
