@@ -37,6 +37,7 @@ class ProxiesIT {
     private final List<Socket> accepted = new CopyOnWriteArrayList<>();
     private final ServerSocket server;
     private final int port;
+    private final Thread acceptor = new Thread(this::serve);
 
     ProxiesIT() throws IOException {
         port = proxies.add("echo", new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), "127.0.0.2");
@@ -45,9 +46,8 @@ class ProxiesIT {
 
     @BeforeEach
     void listen() {
-        Thread echo = new Thread(this::serve);
-        echo.setDaemon(true);
-        echo.start();
+        acceptor.setDaemon(true);
+        acceptor.start();
     }
 
     private void serve() {
@@ -223,8 +223,10 @@ class ProxiesIT {
     }
 
     @Test
-    void aNodeThatIsDownRefuses() throws IOException {
+    void aNodeThatIsDownRefuses() throws IOException, InterruptedException {
         server.close();
+        // The port stays open until the thread that is blocked in accept() has returned.
+        acceptor.join();
         assertThatThrownBy(() -> {
                     try (Socket socket = connect()) {
                         ask(socket, 1);
