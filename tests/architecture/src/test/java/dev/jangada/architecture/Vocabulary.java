@@ -11,7 +11,7 @@ import java.util.regex.Pattern;
 /** Finds retired words in a text. {@code retired-words.txt} lists the words and explains how they are matched. */
 final class Vocabulary {
     private static final Pattern IDENTIFIER = Pattern.compile("\\w+");
-    private static final Pattern WORD_BOUNDARY = Pattern.compile("_|(?<=[a-z0-9])(?=[A-Z])");
+    private static final Pattern WORD_BOUNDARY = Pattern.compile("_|(?<=[a-z0-9])(?=[A-Z])|(?<=[A-Z])(?=[A-Z][a-z])");
     private static final Pattern PREFIX = Pattern.compile("[A-Z]+_");
 
     /** Marks a line that must keep a retired word, for example because the word is part of a stored format. */
