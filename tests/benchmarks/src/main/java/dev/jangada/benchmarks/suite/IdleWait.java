@@ -16,15 +16,15 @@ final class IdleWait {
     private static final int WAITING = 5;
 
     private static final int SAMPLE_MILLIS = 500;
-    private static final int IDLE_SAMPLES = 10;
+    private static final int IDLE_SAMPLES = 6;
     private static final int MAX_SAMPLES = 120;
-    /** Two idle clusters use 4 to 8% of two cores, with short peaks above that. */
-    private static final double BUSY_SHARE_MAX = 0.2;
+    /** Two idle clusters and the memory sampler use up to 20% of two cores. One busy thread uses 50%. */
+    private static final double MAX_BUSY_SHARE = 0.35;
 
     private IdleWait() {}
 
     /**
-     * Waits up to a minute for five consecutive idle seconds.
+     * Waits up to a minute for three consecutive idle seconds.
      *
      * @return whether the machine became idle; always false on systems other than Linux
      */
@@ -38,7 +38,7 @@ final class IdleWait {
             Thread.sleep(SAMPLE_MILLIS);
             long[] now = times();
             double busy = (double) (now[0] - before[0]) / Math.max(1, now[1] - before[1]);
-            idle = busy > BUSY_SHARE_MAX ? 0 : idle + 1;
+            idle = busy > MAX_BUSY_SHARE ? 0 : idle + 1;
             before = now;
         }
         return idle == IDLE_SAMPLES;
