@@ -26,21 +26,26 @@ import java.util.concurrent.TimeUnit;
  * The TCP proxies of a cluster. Each listens on a node's advertised address and forwards to its real address.
  * Half-closed connections are closed completely, because Jangada's protocols do not use them.
  *
- * <p>Thread-safe. One event loop forwards all data, and another thread identifies new callers while any rule is set.
+ * <p>Thread-safe. One event loop forwards all data. While any rule is set, a new connection waits until its caller is
+ * identified. These lookups run in parallel: a queue would delay links that no fault has touched, and an election opens
+ * many connections at once.
  */
 public final class Proxies implements AutoCloseable {
     private static final int CONNECT_MILLIS = 5_000;
+    private static final int MAX_PARALLEL_LOOKUPS = 64;
 
     private final Callers callers;
     private final LinkRules rules = new LinkRules();
     private final EventLoopGroup loop = new MultiThreadIoEventLoopGroup(1, NioIoHandler.newFactory());
     private final List<Channel> servers = new CopyOnWriteArrayList<>();
     private final List<Forwarder> forwarders = new CopyOnWriteArrayList<>();
-    private final ExecutorService asking = Executors.newSingleThreadExecutor(task -> {
+    private final ExecutorService asking = Executors.newFixedThreadPool(MAX_PARALLEL_LOOKUPS, task -> {
         Thread thread = new Thread(task, "chaos-proxy-callers");
         thread.setDaemon(true);
         return thread;
     });
+
+    private volatile boolean isRuleComing;
 
     /** Finds the process at the other end of a connection. */
     @FunctionalInterface
@@ -104,7 +109,7 @@ public final class Proxies implements AutoCloseable {
         int callerPort = ((InetSocketAddress) caller.remoteAddress()).getPort();
         LazyLink link = new LazyLink(() -> new Link(callers.name(callerPort, port), node));
         Runnable connect = () -> connect(link, new InetSocketAddress(host, port), caller);
-        if (rules.isEmpty()) {
+        if (!isRuleComing && rules.isEmpty()) {
             connect.run();
             return;
         }
@@ -174,8 +179,10 @@ public final class Proxies implements AutoCloseable {
 
     /** Sets the rules of the given links. Other links keep theirs. */
     public void set(Map<Link, LinkRule> changes) {
+        isRuleComing = true; // Otherwise the event loop would have to identify the connections that open meanwhile.
         forwarders.forEach(Forwarder::identify);
         rules.set(changes);
+        isRuleComing = false;
     }
 
     /** Sets the rule for all links between two groups of nodes, in both directions. */

@@ -16,6 +16,7 @@ import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterEach;
@@ -30,8 +31,11 @@ class ProxiesIT {
     private static final int SHORT_MILLIS = 200;
 
     private final AtomicInteger lookups = new AtomicInteger();
+    private volatile CompletableFuture<Void> firstLookup = CompletableFuture.completedFuture(null);
     private final Proxies proxies = new Proxies((callerPort, proxyPort) -> {
-        lookups.incrementAndGet();
+        if (lookups.incrementAndGet() == 1) {
+            firstLookup.join();
+        }
         return "caller";
     });
     private final List<Socket> accepted = new CopyOnWriteArrayList<>();
@@ -107,6 +111,22 @@ class ProxiesIT {
 
             assertSilent(socket);
             assertThat(lookups).hasValue(1);
+        }
+    }
+
+    /** A healthy worker must not wait behind other callers, or the harness itself gets it fenced. */
+    @Test
+    void slowLookupDoesNotDelayOtherCallers() throws IOException {
+        firstLookup = new CompletableFuture<>();
+        proxies.set(Map.of(new Link("another", "echo"), LinkRule.HOLD));
+        try (Socket slow = connect()) {
+            await().until(() -> lookups.get() == 1);
+            try (Socket other = connect()) {
+                assertThat(ask(other, 1)).isEqualTo(1);
+            } finally {
+                firstLookup.complete(null);
+            }
+            assertThat(ask(slow, 2)).isEqualTo(2);
         }
     }
 
