@@ -23,6 +23,7 @@ import dev.jangada.protocol.v1.JobInfo;
 import dev.jangada.protocol.v1.JobPhase;
 import dev.jangada.protocol.v1.ListJobsRequest;
 import dev.jangada.protocol.v1.ListJobsResponse;
+import dev.jangada.protocol.v1.StepTime;
 import java.io.IOException;
 import java.io.StringWriter;
 import java.io.UncheckedIOException;
@@ -218,14 +219,33 @@ public final class JobsCommand {
             @Mixin OutputOption output) {
         try (ClusterReader cluster = new ClusterReader(terminal, options)) {
             ExplainJobResponse response = cluster.explanation(job);
-            output.print(terminal, response, () -> printExplanation(StatusDecoder.explanation(response)));
+            output.print(terminal, response, () -> printExplanation(response));
         }
     }
 
-    private void printExplanation(JobExplanation explanation) {
+    private void printSteps(List<StepTime> steps) {
+        Table table = new Table("STEP", "OPERATOR", "ITERATION", "DURATION");
+        for (StepTime step : steps) {
+            table.row(
+                    step.getId(),
+                    step.getCall(),
+                    step.getRound() == 0 ? "" : step.getRound(),
+                    step.getEndedAtMillis() == 0
+                            ? "running"
+                            : Format.duration(Duration.ofMillis(step.getEndedAtMillis() - step.getBeganAtMillis())));
+        }
+        table.print(terminal.out());
+    }
+
+    private void printExplanation(ExplainJobResponse response) {
+        JobExplanation explanation = StatusDecoder.explanation(response);
         JobStatus job = explanation.job();
         terminal.out().println(JobReport.headline(job));
         explanation.findings().forEach(finding -> terminal.out().println("* " + finding));
+        if (response.getStepsCount() > 0) {
+            terminal.out().println();
+            printSteps(response.getStepsList());
+        }
         if (!explanation.history().isEmpty()) {
             terminal.out().println();
             Table table = new Table("TIME", "TERM#", "INDEX#", "EVENT", "");

@@ -86,6 +86,7 @@ public final class Phrases {
 
     /** Formats a job's id with its name and submitter. */
     public static String job(Job job) {
-        return job + " (" + job.spec().title() + ")";
+        String user = job.spec().origin().submitter();
+        return job + " (" + job.spec().name() + (user.isEmpty() ? "" : ", user " + user) + ")";
     }
 }

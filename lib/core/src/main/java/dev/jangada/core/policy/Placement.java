@@ -255,11 +255,11 @@ public final class Placement {
             }
         }
         candidates.addAll(passed);
-        String reason = passed.isEmpty() ? "most free places" : "most free places but where it failed or is slow";
+        String reason = passed.isEmpty() ? "most free slots" : "most free slots among workers where it has not failed or lagged";
         if (chosen == null && lastResort != null) {
             candidates.remove(lastResort);
             chosen = lastResort;
-            reason = "no better worker has a place";
+            reason = "no better worker has a free slot";
         }
         if (chosen == null) {
             return false;

@@ -40,12 +40,16 @@ public final class Skew {
     private static final long MIN_SLOW_MILLIS = 5_000;
 
     private static final String REMEDY =
-            "More workers will not help, because one task gets all values of a key. Add a combiner,"
-                    + " filter the key out, or salt it with a second component. For details:";
+            "More workers will not help, because one task gets all values of a key. Filter the key out,"
+                    + " salt it with a second component, or use an operator that combines values in the map tasks,"
+                    + " such as sum or reduce. For details:";
 
     private Skew() {}
 
-    /** Returns the distribution of each map and reduce stage that has at least two finished tasks. */
+    /**
+     * Returns the distribution of each map and reduce stage that has at least two finished tasks, or whose only task
+     * was delayed by a hot key.
+     */
     public static List<StageSpread> of(JobWithSteps job) {
         return job.known().stream()
                 .flatMap(step -> Stream.of(TaskKind.MAP, TaskKind.REDUCE).flatMap(kind -> of(step, kind).stream()))
@@ -54,19 +58,17 @@ public final class Skew {
 
     /** Returns a problem if a hot key is delaying the job or has delayed it. */
     static Optional<Problem> problem(Job job, ClusterState state, SoftState soft) {
-        Job step = JobWithSteps.of(job, state).step();
-        List<Stage> reduces = step.stage(TaskKind.REDUCE).stream().toList();
-        boolean wasHeldUp = reduces.stream()
-                .flatMap(AttemptsView::attempts)
-                .map(Attempt::statistics)
-                .anyMatch(ran -> !ran.hotKey().isEmpty() && ran.runMillis() >= MIN_MILLIS);
-        Optional<String> finding = wasHeldUp
-                ? of(step, TaskKind.REDUCE)
-                        .filter(spread -> standsOut(spread.getMostRecords(), spread.getMedianRecords(), MIN_RECORDS))
-                        .map(StageSpread::getSentence)
-                : EngineNotices.of(reduces, soft).stream()
-                        .filter(notice -> notice.contains(EngineNotices.OF_KEY))
-                        .findFirst();
+        JobWithSteps steps = JobWithSteps.of(job, state);
+        List<Stage> running = steps.step().stage(TaskKind.REDUCE).stream().toList();
+        Optional<String> finding = steps.known().stream()
+                .flatMap(step -> delayByHotKey(step).stream())
+                .max(Comparator.comparingLong(StageSpread::getLongestMillis))
+                .map(StageSpread::getSentence)
+                .or(() -> hasReportedHotKey(steps.step())
+                        ? Optional.empty()
+                        : EngineNotices.of(running, soft).stream()
+                                .filter(notice -> notice.contains(EngineNotices.OF_KEY))
+                                .findFirst());
         return finding.map(message -> Problems.of(
                 EventKind.JOB_SKEWED,
                 "job/" + job,
@@ -75,12 +77,35 @@ public final class Skew {
                 "jangada jobs explain " + job));
     }
 
+    private static Optional<StageSpread> delayByHotKey(Job step) {
+        return of(step, TaskKind.REDUCE)
+                .filter(spread -> hasReportedHotKey(step))
+                .filter(spread -> spread.getTasks() == 1
+                        || standsOut(spread.getMostRecords(), spread.getMedianRecords(), MIN_RECORDS));
+    }
+
+    private static boolean hasReportedHotKey(Job step) {
+        return step.stage(TaskKind.REDUCE).stream()
+                .flatMap(AttemptsView::attempts)
+                .map(Attempt::statistics)
+                .anyMatch(ran -> !ran.hotKey().isEmpty() && ran.runMillis() >= MIN_MILLIS);
+    }
+
+    /** A single reduce task has no others to be compared with. It is reported if one key has half of its values. */
+    private static boolean isDominatedByOneKey(Job step, Attempt only) {
+        AttemptStatistics ran = only.statistics();
+        return step.stage(TaskKind.REDUCE).filter(stage -> stage.size() == 1).isPresent()
+                && !ran.hotKey().isEmpty()
+                && ran.runMillis() >= MIN_SLOW_MILLIS
+                && ran.hotKeyValues() >= AttemptsView.records(step, only) / 2;
+    }
+
     private static Optional<StageSpread> of(Job step, TaskKind kind) {
         List<Attempt> done = step.stage(kind).stream()
                 .flatMap(AttemptsView::attempts)
                 .filter(attempt -> attempt.state() == AttemptState.COMMITTED)
                 .toList();
-        if (done.size() < 2) {
+        if (done.isEmpty() || (done.size() == 1 && !isDominatedByOneKey(step, done.get(0)))) {
             return Optional.empty();
         }
         Spread records = Spread.of(done, attempt -> AttemptsView.records(step, attempt));
@@ -96,7 +121,14 @@ public final class Skew {
                 .setAttempt(millis.top.toString());
         String tasks = Phrases.number(done.size()) + " finished " + kind.name().toLowerCase(Locale.ROOT) + " tasks";
         boolean isSlow = millis.standsOut(MIN_SLOW_MILLIS);
-        if (records.standsOut(MIN_RECORDS) && (kind == TaskKind.REDUCE || isSlow)) {
+        if (done.size() == 1) {
+            AttemptStatistics hot = records.top.statistics();
+            spread.setSkewed(true)
+                    .setSentence(name(records.top) + " was the only reduce task of its step and took "
+                            + Phrases.duration(millis.most) + "; the key " + hot.hotKey() + " has "
+                            + Phrases.number(hot.hotKeyValues()) + " of its " + Phrases.number(records.most)
+                            + " values.");
+        } else if (records.standsOut(MIN_RECORDS) && (kind == TaskKind.REDUCE || isSlow)) {
             AttemptStatistics hot = records.top.statistics();
             spread.setSkewed(true)
                     .setAttempt(records.top.toString())

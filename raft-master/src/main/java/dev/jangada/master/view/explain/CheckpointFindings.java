@@ -34,7 +34,7 @@ final class CheckpointFindings {
         List<String> abandoned = new ArrayList<>();
         for (HistoryEntry entry : history) {
             if (entry.event() instanceof JobHistoryEvent.CheckpointWritten written) {
-                last = "; the one " + place(written.steps(), written.round()) + ", took "
+                last = "; the latest, " + place(written.steps(), written.round()) + ", took "
                         + Phrases.seconds(written.tookMillis());
             } else if (entry.event() instanceof JobHistoryEvent.CheckpointAbandoned failed) {
                 abandoned.add(failed.reason());

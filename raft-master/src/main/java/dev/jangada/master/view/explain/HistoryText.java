@@ -1,5 +1,6 @@
 package dev.jangada.master.view.explain;
 
+import dev.jangada.core.lifecycle.JobState;
 import dev.jangada.core.event.JobHistoryEvent;
 import dev.jangada.core.event.RetryReason;
 import dev.jangada.master.view.Phrases;
@@ -29,7 +30,8 @@ public final class HistoryText implements JobHistoryEvent.Visitor<HistoryText.Li
     @Override
     public Line jobStateChanged(JobHistoryEvent.JobStateChanged event) {
         String because = event.reason().isEmpty() ? "" : ": " + event.reason();
-        return new Line("JOB_STATE", "The job is " + event.to() + because + ".");
+        String state = event.to() == JobState.STEPPING ? "running its later steps" : event.to().toString();
+        return new Line("JOB_STATE", "The job is " + state + because + ".");
     }
 
     @Override

@@ -56,11 +56,11 @@ public final class JobExplanation {
                 .addAllSteps(steps(job, explanation.getJob()))
                 .addAllWaiting(waiting.reasons(job))
                 .addAllFindings(ConnectivityProblems.findings(job, state, soft))
-                .addAllFindings(new JobFindings(job, state, soft.availability(), zone).all())
                 .addAllFindings(spreads.stream()
                         .filter(StageSpread::getSkewed)
                         .map(StageSpread::getSentence)
                         .toList())
+                .addAllFindings(new JobFindings(job, state, soft.availability(), zone).all())
                 .addAllFindings(EngineNotices.of(JobWithSteps.of(job, state).stages(), soft))
                 .addAllFindings(waiting.reasons(job));
     }

@@ -45,7 +45,7 @@ class JobVerdictTest {
         cluster.reduce(job, 1, 1_000, 6_000, "'b'");
 
         assertThat(verdict().getSentence())
-                .isEqualTo("job-1 (count, of ana) succeeded in 2.0 s; 1 attempt failed or were lost.");
+                .isEqualTo("job-1 (count, user ana) succeeded in 2.0 s; 1 attempt failed or were lost.");
         assertThat(spread().getSkewed()).isFalse();
     }
 
@@ -63,7 +63,7 @@ class JobVerdictTest {
     void cancellingIsNoProblem() {
         cluster.apply(new Command.CancelJob(job.id(), ""));
 
-        assertThat(verdict()).isEqualTo(Problems.healthy("job/job-1", "job-1 (count, of ana) was cancelled."));
+        assertThat(verdict()).isEqualTo(Problems.healthy("job/job-1", "job-1 (count, user ana) was cancelled."));
     }
 
     @Test
@@ -76,7 +76,7 @@ class JobVerdictTest {
 
         cluster.pass(1);
         assertThat(verdict().getSentence())
-                .endsWith("all slots are busy: 2 of 2. Slots in use: job-2 (count, of bob) has 2.");
+                .endsWith("all slots are busy: 2 of 2. Slots in use: job-2 (count, user bob) has 2.");
     }
 
     @Test
@@ -105,6 +105,25 @@ class JobVerdictTest {
 
         assertThat(verdict().getSentence())
                 .contains("had a hot key", "reduce 1 on w1 read 90 %", "'the' alone has 4,500 values");
+    }
+
+    @Test
+    void hotKeyIsNamedIfTheJobHasOneReduceTask() {
+        Job single = cluster.job("bob", Map.of(), 1);
+        cluster.reduce(single, 0, 30_000, 400_000, "'anonymous'");
+
+        assertThat(Skew.problem(single, cluster.state(), cluster.soft())
+                        .orElseThrow()
+                        .getSentence())
+                .contains("only reduce task", "'anonymous' has 200,000 of its 400,000 values");
+    }
+
+    @Test
+    void singleReduceTaskThatIsFastIsNoProblem() {
+        Job single = cluster.job("bob", Map.of(), 1);
+        cluster.reduce(single, 0, 2_000, 400_000, "'anonymous'");
+
+        assertThat(Skew.problem(single, cluster.state(), cluster.soft())).isEmpty();
     }
 
     @Test
