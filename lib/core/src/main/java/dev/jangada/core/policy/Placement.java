@@ -255,7 +255,9 @@ public final class Placement {
             }
         }
         candidates.addAll(passed);
-        String reason = passed.isEmpty() ? "most free slots" : "most free slots among workers where it has not failed or lagged";
+        String reason = passed.isEmpty()
+                ? "most free slots"
+                : "most free slots among workers where it has not failed or lagged";
         if (chosen == null && lastResort != null) {
             candidates.remove(lastResort);
             chosen = lastResort;

@@ -1,8 +1,8 @@
 package dev.jangada.master.view.explain;
 
-import dev.jangada.core.lifecycle.JobState;
 import dev.jangada.core.event.JobHistoryEvent;
 import dev.jangada.core.event.RetryReason;
+import dev.jangada.core.lifecycle.JobState;
 import dev.jangada.master.view.Phrases;
 import dev.jangada.protocol.v1.HistoryEntry;
 
@@ -30,7 +30,9 @@ public final class HistoryText implements JobHistoryEvent.Visitor<HistoryText.Li
     @Override
     public Line jobStateChanged(JobHistoryEvent.JobStateChanged event) {
         String because = event.reason().isEmpty() ? "" : ": " + event.reason();
-        String state = event.to() == JobState.STEPPING ? "running its later steps" : event.to().toString();
+        String state = event.to() == JobState.STEPPING
+                ? "running its later steps"
+                : event.to().toString();
         return new Line("JOB_STATE", "The job is " + state + because + ".");
     }
 
