@@ -42,6 +42,7 @@ nav:
   - Home: index.md
   - Tutorials:
       - tutorials/first-job.md
+      - tutorials/csv-to-parquet.md
       - tutorials/joins-and-iteration.md
       - tutorials/failover.md
       - tutorials/first-cluster.md
@@ -50,6 +51,7 @@ nav:
           - guides/write-a-job.md
           - guides/test-a-job.md
           - guides/submit-a-job.md
+          - guides/tables.md
           - guides/joins.md
           - guides/iteration.md
       - Solving problems:
@@ -61,6 +63,7 @@ nav:
           - guides/s3.md
           - guides/hdfs.md
           - guides/data-sets.md
+          - guides/databases.md
       - Extending Jangada:
           - guides/add-an-operator.md
           - guides/add-a-format.md
@@ -95,6 +98,10 @@ nav:
       - reference/types.md
       - reference/inputs-and-outputs.md
       - Formats:
+          - reference/formats/csv.md
+          - reference/formats/json-lines.md
+          - reference/formats/parquet.md
+          - reference/formats/avro.md
           - reference/formats/text.md
           - reference/formats/tsv.md
           - reference/formats/fixed-length.md

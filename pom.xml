@@ -28,6 +28,7 @@
     <module>lib/engine</module>
     <module>plugins/storage-s3</module>
     <module>plugins/storage-hadoop</module>
+    <module>plugins/tables</module>
     <module>raft-master</module>
     <module>worker</module>
     <module>client</module>
@@ -59,6 +60,7 @@
     <logback.version>1.5.38</logback.version>
     <metrics.version>4.2.39</metrics.version>
     <opentelemetry.version>1.68.0</opentelemetry.version>
+    <parquet.version>1.18.2</parquet.version>
     <picocli.version>4.7.7</picocli.version>
     <prometheus.version>1.4.3</prometheus.version>
     <protobuf.version>4.36.1</protobuf.version>
@@ -253,6 +255,11 @@
       </dependency>
       <dependency>
         <groupId>dev.jangada</groupId>
+        <artifactId>jangada-tables</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>dev.jangada</groupId>
         <artifactId>jangada-s3-server</artifactId>
         <version>${project.version}</version>
       </dependency>
@@ -374,6 +381,36 @@
         <groupId>org.apache.hadoop</groupId>
         <artifactId>hadoop-client-api</artifactId>
         <version>${hadoop.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>de.siegmar</groupId>
+        <artifactId>fastcsv</artifactId>
+        <version>4.4.0</version>
+      </dependency>
+      <dependency>
+        <groupId>org.apache.parquet</groupId>
+        <artifactId>parquet-column</artifactId>
+        <version>${parquet.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.apache.parquet</groupId>
+        <artifactId>parquet-format-structures</artifactId>
+        <version>${parquet.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.apache.avro</groupId>
+        <artifactId>avro</artifactId>
+        <version>1.12.2</version>
+      </dependency>
+      <dependency>
+        <groupId>org.xerial.snappy</groupId>
+        <artifactId>snappy-java</artifactId>
+        <version>1.1.10.12</version>
+      </dependency>
+      <dependency>
+        <groupId>io.trino.tpch</groupId>
+        <artifactId>tpch</artifactId>
+        <version>1.2</version>
       </dependency>
       <dependency>
         <groupId>com.github.luben</groupId>
@@ -503,6 +540,11 @@
         <version>3.19.0</version>
       </dependency>
       <dependency>
+        <groupId>com.google.guava</groupId>
+        <artifactId>guava</artifactId>
+        <version>33.6.0-jre</version>
+      </dependency>
+      <dependency>
         <groupId>com.google.errorprone</groupId>
         <artifactId>error_prone_annotations</artifactId>
         <version>2.50.0</version>
@@ -517,6 +559,16 @@
         <groupId>com.code-intelligence</groupId>
         <artifactId>jazzer-junit</artifactId>
         <version>${jazzer.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.duckdb</groupId>
+        <artifactId>duckdb_jdbc</artifactId>
+        <version>2.0.0.1</version>
+      </dependency>
+      <dependency>
+        <groupId>org.postgresql</groupId>
+        <artifactId>postgresql</artifactId>
+        <version>42.7.15</version>
       </dependency>
       <dependency>
         <groupId>org.assertj</groupId>

@@ -51,6 +51,10 @@
     </dependency>
     <dependency>
       <groupId>dev.jangada</groupId>
+      <artifactId>jangada-tables</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>dev.jangada</groupId>
       <artifactId>jangada-worker</artifactId>
     </dependency>
     <dependency>

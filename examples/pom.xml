@@ -19,6 +19,19 @@
     </dependency>
     <dependency>
       <groupId>dev.jangada</groupId>
+      <artifactId>jangada-tables</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.trino.tpch</groupId>
+      <artifactId>tpch</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>org.duckdb</groupId>
+      <artifactId>duckdb_jdbc</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>dev.jangada</groupId>
       <artifactId>jangada-engine</artifactId>
       <scope>test</scope>
     </dependency>

@@ -35,6 +35,11 @@
       <artifactId>jangada-storage-s3</artifactId>
     </dependency>
     <dependency>
+      <groupId>org.duckdb</groupId>
+      <artifactId>duckdb_jdbc</artifactId>
+      <scope>provided</scope>
+    </dependency>
+    <dependency>
       <groupId>org.openjdk.jmh</groupId>
       <artifactId>jmh-core</artifactId>
       <version>${jmh.version}</version>
@@ -67,8 +72,8 @@
             </goals>
             <configuration>
               <outputDirectory>${project.build.directory}/lib</outputDirectory>
-              <includeGroupIds>org.openjdk.jmh,net.sf.jopt-simple,org.apache.commons</includeGroupIds>
-              <includeArtifactIds>jmh-core,jopt-simple,commons-math3</includeArtifactIds>
+              <includeGroupIds>org.openjdk.jmh,net.sf.jopt-simple,org.apache.commons,org.duckdb</includeGroupIds>
+              <includeArtifactIds>jmh-core,jopt-simple,commons-math3,duckdb_jdbc</includeArtifactIds>
             </configuration>
           </execution>
         </executions>

@@ -11,7 +11,9 @@ import dev.jangada.api.function.Operator;
 import dev.jangada.api.function.PairFlatMapFunction;
 import dev.jangada.api.type.Type;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
 
 /**
  * A distributed collection of records, comparable to an RDD in Spark. A data set is an immutable description: each
@@ -225,38 +227,182 @@ public interface DataSet<T> {
     DataSet<T> distinct();
 
     /**
-     * Sorts all records in ascending order of a sort key. The sort is stable and total: the output parts, read in
-     * sequence, are sorted as a whole. The input is sampled to choose the key range of each part.
+     * Sorts all records by one or more keys. The output parts, read in sequence, are sorted as a whole. Records with equal
+     * keys are sorted by their own encoding, so the result does not depend on the order of the input.
      *
      * <pre>{@code
-     * visits.sortedBy(Visit::millis).writeText();
+     * visits.orderBy(by -> by.desc(Visit::millis).asc(Visit::user)).writeText();
      * }</pre>
      *
-     * @param <C> the type of the sort key; use a record to sort by several fields
-     * @param order computes the sort key of a record
-     * @param type omit this parameter
+     * @param order lists the sort keys
      * @return the sorted records
      * @throws JobDefinitionException if the records or the sort keys have no {@link Type}
      */
-    <C> DataSet<T> sortedBy(MapFunction<? super T, ? extends C> order, C... type);
+    DataSet<T> orderBy(UnaryOperator<Order<T>> order);
 
     /**
-     * Keeps the records with the largest sort keys, in descending order. Among records with equal sort keys, the
-     * record with the smaller encoding comes first.
+     * Keeps the first records. After {@link #orderBy}, these are the first in that order; a limit of up to 100,000 then
+     * needs no sort. Otherwise they are the first in input order. The whole input is read in any case.
      *
      * <pre>{@code
-     * DataSet<Visit> slowest = visits.top(10, Visit::millis);
+     * DataSet<Visit> slowest = visits.orderBy(by -> by.desc(Visit::millis)).limit(10);
      * }</pre>
      *
-     * @param <C> the type of the sort key
-     * @param limit the number of records to keep, from 1 to 100,000; they are held in memory
-     * @param order computes the sort key of a record
-     * @param type omit this parameter
-     * @return at most {@code limit} records
-     * @throws JobDefinitionException if {@code limit} is out of range, or if the records or the sort keys have no
-     *     {@link Type}
+     * @param count the number of records to keep
+     * @return at most {@code count} records, in one part
+     * @throws JobDefinitionException if {@code count} is negative, or the records have no {@link Type}
      */
-    <C> DataSet<T> top(int limit, MapFunction<? super T, ? extends C> order, C... type);
+    DataSet<T> limit(long count);
+
+    /**
+     * Keeps a random sample that is the same in every run. Each record is chosen by a hash of the seed, its content and its
+     * position in its file. After a grouping or a join, records have no position, so equal records are chosen together.
+     *
+     * <pre>{@code
+     * DataSet<Visit> onePercent = visits.sample(0.01, 42);
+     * }</pre>
+     *
+     * @param fraction the probability that a record is kept, from 0 to 1
+     * @param seed any number; another seed gives an independent sample
+     * @return the chosen records
+     * @throws JobDefinitionException if {@code fraction} is out of range, or the records have no {@link Type}
+     */
+    DataSet<T> sample(double fraction, long seed);
+
+    /**
+     * Computes aggregates of all records. For aggregates by key, see {@link KeyedDataSet#aggregate}.
+     *
+     * <pre>{@code
+     * record Totals(long visits, Optional<Long> slowest) {}
+     *
+     * DataSet<Totals> totals = visits.aggregate(Totals.class, all -> all.count().max(Visit::millis));
+     * }</pre>
+     *
+     * @param <R> the result type
+     * @param result a record class with one component for each aggregate
+     * @param aggregates lists the aggregates
+     * @return exactly one record, even if this data set is empty
+     * @throws JobDefinitionException if the components of the result do not match the aggregates
+     */
+    <R extends Record> DataSet<R> aggregate(Class<R> result, UnaryOperator<Aggregates<T>> aggregates);
+
+    /**
+     * Performs an inner join, which matches each record with each record of {@code other} that has the same key.
+     *
+     * <pre>{@code
+     * record User(String name, String country) {}
+     *
+     * DataSet<User> users = job.readTsv(User.class, "users");
+     * DataSet<String> pages = visits.join(users, Visit::user, User::name).map((visit, user) -> user.country() + visit.url());
+     * }</pre>
+     *
+     * <p>Pass the smaller data set as {@code other}. {@link KeyedDataSet#join} describes how a join runs, and its limits. To
+     * join on several columns, use a record as the key.
+     *
+     * @param <U> the record type of the other data set
+     * @param <K> the key type; both functions must return the same class
+     * @param other the right side
+     * @param key computes the key of a record of this data set
+     * @param otherKey computes the key of a record of {@code other}
+     * @param type omit this parameter
+     * @return the matches
+     * @throws JobDefinitionException if the keys have no {@link Type}
+     */
+    <U, K> Joined<T, U> join(
+            DataSet<U> other,
+            MapFunction<? super T, ? extends K> key,
+            MapFunction<? super U, ? extends K> otherKey,
+            K... type);
+
+    /**
+     * Performs a left outer join. It is like {@link #join}, but a record without a match is kept once.
+     *
+     * <pre>{@code
+     * DataSet<String> countries = visits.leftJoin(users, Visit::user, User::name)
+     *         .map((visit, user) -> user.map(User::country).orElse("unknown"));
+     * }</pre>
+     *
+     * @param <U> the record type of the other data set
+     * @param <K> the key type; both functions must return the same class
+     * @param other the right side
+     * @param key computes the key of a record of this data set
+     * @param otherKey computes the key of a record of {@code other}
+     * @param type omit this parameter
+     * @return the matches, and the unmatched records of this data set
+     * @throws JobDefinitionException if the keys have no {@link Type}
+     */
+    <U, K> Joined<T, Optional<U>> leftJoin(
+            DataSet<U> other,
+            MapFunction<? super T, ? extends K> key,
+            MapFunction<? super U, ? extends K> otherKey,
+            K... type);
+
+    /**
+     * Performs a full outer join. It is like {@link #join}, but each record of either side without a match is kept once.
+     *
+     * <pre>{@code
+     * DataSet<Boolean> isMatched = visits.fullJoin(users, Visit::user, User::name)
+     *         .map((visit, user) -> visit.isPresent() && user.isPresent());
+     * }</pre>
+     *
+     * @param <U> the record type of the other data set
+     * @param <K> the key type; both functions must return the same class
+     * @param other the right side
+     * @param key computes the key of a record of this data set
+     * @param otherKey computes the key of a record of {@code other}
+     * @param type omit this parameter
+     * @return the matches, and the unmatched records of both data sets
+     * @throws JobDefinitionException if the keys have no {@link Type}
+     */
+    <U, K> Joined<Optional<T>, Optional<U>> fullJoin(
+            DataSet<U> other,
+            MapFunction<? super T, ? extends K> key,
+            MapFunction<? super U, ? extends K> otherKey,
+            K... type);
+
+    /**
+     * Keeps the records whose key occurs in {@code other}, like {@code EXISTS} in SQL.
+     *
+     * <pre>{@code
+     * DataSet<User> active = users.semiJoin(visits, User::name, Visit::user);
+     * }</pre>
+     *
+     * @param <U> the record type of the other data set
+     * @param <K> the key type; both functions must return the same class
+     * @param other the right side
+     * @param key computes the key of a record of this data set
+     * @param otherKey computes the key of a record of {@code other}
+     * @param type omit this parameter
+     * @return each such record once, in unspecified order
+     * @throws JobDefinitionException if the keys have no {@link Type}
+     */
+    <U, K> DataSet<T> semiJoin(
+            DataSet<U> other,
+            MapFunction<? super T, ? extends K> key,
+            MapFunction<? super U, ? extends K> otherKey,
+            K... type);
+
+    /**
+     * Keeps the records whose key does not occur in {@code other}, like {@code NOT EXISTS} in SQL.
+     *
+     * <pre>{@code
+     * DataSet<User> inactive = users.antiJoin(visits, User::name, Visit::user);
+     * }</pre>
+     *
+     * @param <U> the record type of the other data set
+     * @param <K> the key type; both functions must return the same class
+     * @param other the right side
+     * @param key computes the key of a record of this data set
+     * @param otherKey computes the key of a record of {@code other}
+     * @param type omit this parameter
+     * @return each such record once, in unspecified order
+     * @throws JobDefinitionException if the keys have no {@link Type}
+     */
+    <U, K> DataSet<T> antiJoin(
+            DataSet<U> other,
+            MapFunction<? super T, ? extends K> key,
+            MapFunction<? super U, ? extends K> otherKey,
+            K... type);
 
     /**
      * Applies a loop body repeatedly. Each iteration starts with the result of the previous iteration. The loop ends
@@ -369,19 +515,32 @@ public interface DataSet<T> {
     void writeRaw();
 
     /**
-     * Writes the records in a user-defined format, as the job's only output.
+     * Writes the records in a format, as the job's only output. The module {@code jangada-tables} has the formats CSV, JSON
+     * lines, Parquet and Avro.
      *
      * <pre>{@code
      * job.readText().map(Utf8::parseLong).write(new LongsFormat());
      * }</pre>
      *
-     * <p><b>Experimental:</b> this method may change in any release.
+     * @param format writes the records of a part file
+     * @throws JobDefinitionException if the format cannot store the records or has an invalid extension, the job already
+     *     has an output, or this is called in a loop body
+     */
+    void write(WriteFormat<? super T> format);
+
+    /**
+     * Writes the records in a format, to a named output; see {@link #writeText(String)}.
+     *
+     * <pre>{@code
+     * job.readText().map(Utf8::parseLong).write(new LongsFormat(), "numbers");
+     * }</pre>
      *
      * @param format writes the records of a part file
-     * @throws JobDefinitionException if the records have no {@link Type}, the format's extension is invalid, the job
-     *     already has an output, or this is called in a loop body
+     * @param output the name of the output
+     * @throws JobDefinitionException if the format cannot store the records or has an invalid extension, the name is in use
+     *     or is not a valid directory name, or the job already has an unnamed output
      */
-    void write(WriteFormat<T> format);
+    void write(WriteFormat<? super T> format, String output);
 
     /**
      * Computes the records and writes nothing. Use it for a job that is run for its counters or side effects. Such a

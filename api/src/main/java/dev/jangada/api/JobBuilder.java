@@ -126,13 +126,11 @@ public interface JobBuilder {
     DataSet<Utf8> readFixed(int recordBytes, Newline newline, String... inputs);
 
     /**
-     * Reads files in a user-defined format.
+     * Reads files in a format. The module {@code jangada-tables} has the formats CSV, JSON lines, Parquet and Avro.
      *
      * <pre>{@code
      * DataSet<Long> numbers = job.read(new LongsFormat(), "numbers");
      * }</pre>
-     *
-     * <p><b>Experimental:</b> this method may change in any release.
      *
      * @param <T> the record type
      * @param format reads the records of a file

@@ -12,6 +12,7 @@ import dev.jangada.api.type.Type;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.UnaryOperator;
 
 /**
  * A distributed collection of key-value pairs, comparable to a pair RDD in Spark. A key can occur any number of
@@ -225,8 +226,8 @@ public interface KeyedDataSet<K, V> {
     KeyedDataSet<K, V> reduce(MergeFunction<V> merge);
 
     /**
-     * Adds the values of each key. A value is a {@code Long}, an {@code Integer}, a {@code Double}, or a record of
-     * {@code long}, {@code int} and {@code double} components, which are added separately.
+     * Adds the values of each key. A value is a number, or a record of numbers, whose components are added
+     * separately. Decimals are added exactly.
      *
      * <pre>{@code
      * KeyedDataSet<String, Long> totalMillis = byUser.mapValues(Visit::millis).sum();
@@ -249,10 +250,10 @@ public interface KeyedDataSet<K, V> {
      * }</pre>
      *
      * @return one pair for each key
-     * @throws JobDefinitionException if the values are not of {@link Type#LONG}, or if {@link #combine} or
+     * @throws JobDefinitionException if the values have no {@link Type}, or if {@link #combine} or
      *     {@link #sortedBy} was called for this grouping
      */
-    KeyedDataSet<K, Long> min();
+    KeyedDataSet<K, V> min();
 
     /**
      * Finds the largest value of each key.
@@ -262,10 +263,10 @@ public interface KeyedDataSet<K, V> {
      * }</pre>
      *
      * @return one pair for each key
-     * @throws JobDefinitionException if the values are not of {@link Type#LONG}, or if {@link #combine} or
+     * @throws JobDefinitionException if the values have no {@link Type}, or if {@link #combine} or
      *     {@link #sortedBy} was called for this grouping
      */
-    KeyedDataSet<K, Long> max();
+    KeyedDataSet<K, V> max();
 
     /**
      * Counts the pairs of each key. The values are not shuffled.
@@ -289,10 +290,29 @@ public interface KeyedDataSet<K, V> {
      * }</pre>
      *
      * @return one pair for each key
-     * @throws JobDefinitionException if the values are not of {@link Type#LONG} or {@link Type#DOUBLE}, or if
+     * @throws JobDefinitionException if the values are not numbers, or if
      *     {@link #combine} or {@link #sortedBy} was called for this grouping
      */
     KeyedDataSet<K, Double> average();
+
+    /**
+     * Computes several aggregates of the values of each key, like {@code GROUP BY} in SQL. The result record has the key
+     * first, and then one component for each aggregate. A key that is a record may also be spread over several components.
+     *
+     * <pre>{@code
+     * record Summary(String user, long visits, double meanMillis) {}
+     *
+     * DataSet<Summary> summaries = byUser.aggregate(Summary.class, all -> all.count().average(Visit::millis));
+     * }</pre>
+     *
+     * @param <R> the result type
+     * @param result the class of the result records
+     * @param aggregates lists the aggregates
+     * @return one record for each key
+     * @throws JobDefinitionException if the components of the result do not match the key and the aggregates, or if
+     *     {@link #combine} or {@link #sortedBy} was called for this grouping
+     */
+    <R extends Record> DataSet<R> aggregate(Class<R> result, UnaryOperator<Aggregates<V>> aggregates);
 
     /**
      * Keeps the largest values of each key, in descending order. Values are compared by their encoding.
@@ -488,8 +508,7 @@ public interface KeyedDataSet<K, V> {
             R... type);
 
     /**
-     * Calls a function once for each key that occurs in either data set, with the values of both. Use it for full
-     * outer joins and anti-joins. The values of {@code other} are held in memory, at most 64 MiB for one key.
+     * Calls a function once for each key that occurs in either data set, with the values of both. The values of {@code other} are held in memory, at most 64 MiB for one key.
      *
      * <pre>{@code
      * KeyedDataSet<String, Boolean> isInactive =

@@ -9,6 +9,8 @@ import dev.jangada.cli.admin.StatusCommand;
 import dev.jangada.cli.admin.SupportCommand;
 import dev.jangada.cli.admin.TopCommand;
 import dev.jangada.cli.admin.WorkersCommand;
+import dev.jangada.cli.file.CatCommand;
+import dev.jangada.cli.file.SchemaCommand;
 import dev.jangada.cli.job.DataCommand;
 import dev.jangada.cli.job.JobsCommand;
 import dev.jangada.cli.job.LogsCommand;
@@ -77,6 +79,8 @@ public final class JangadaCommand {
         Map<String, Function<Terminal, Object>> commands = new LinkedHashMap<>();
         commands.put("run", RunCommand::new);
         commands.put("plan", PlanCommand::new);
+        commands.put("cat", CatCommand::new);
+        commands.put("schema", SchemaCommand::new);
         commands.put("jobs", JobsCommand::new);
         commands.put("why", WhyCommand::new);
         commands.put("logs", LogsCommand::new);

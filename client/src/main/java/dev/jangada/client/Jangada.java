@@ -154,6 +154,26 @@ public interface Jangada extends AutoCloseable {
     }
 
     /**
+     * Runs a job and returns the records that it writes, instead of leaving them in files. The job ends with one write
+     * method, whose format is not used. The client needs no access to the cluster's storage.
+     *
+     * <pre>{@code
+     * record WordCount(String word, long count) {}
+     *
+     * List<WordCount> counts = jangada.collect(Job.builtIn("wordcount").input("README.md"), WordCount.class);
+     * }</pre>
+     *
+     * @param <R> the class of the records
+     * @param job a job without an output path
+     * @param result the class of the records, or one with the same components; for key-value pairs, a record of the two
+     * @return the records in the order of the output
+     * @throws InvalidJobException if the job has an output path or named outputs, or the class does not fit
+     * @throws JobFailedException if the job fails
+     * @throws ResultUnavailableException if the encoded records take more than 64 MiB, or cannot be fetched
+     */
+    <R> List<R> collect(Job job, Class<R> result);
+
+    /**
      * Returns the default location of named data sets.
      *
      * @return the warehouse named by {@code JANGADA_WAREHOUSE} if that is set; otherwise the cluster's warehouse, or

@@ -1,12 +1,15 @@
 package dev.jangada.client;
 
 import dev.jangada.api.JobDefinition;
+import dev.jangada.api.format.Codec;
 import dev.jangada.data.Warehouse;
+import dev.jangada.planner.graph.OutputOptions;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
@@ -250,6 +253,17 @@ public final class Job {
      */
     public Job overwrite() {
         return with(job -> job.overwrite = true);
+    }
+
+    /**
+     * Compresses the output. Text files get the suffix {@code .gz} or {@code .zst}. Parquet and Avro use the codec inside
+     * their files.
+     *
+     * @param codec the compression
+     * @return the changed job
+     */
+    public Job compress(Codec codec) {
+        return arg(OutputOptions.COMPRESS, codec.name().toLowerCase(Locale.ROOT));
     }
 
     /**

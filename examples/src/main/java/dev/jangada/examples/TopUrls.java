@@ -24,7 +24,8 @@ public final class TopUrls implements JobDefinition {
                 .map(Visit::url)
                 .count()
                 .map(Hits::new)
-                .top(top, Hits::count)
+                .orderBy(by -> by.desc(Hits::count))
+                .limit(top)
                 .writeText();
     }
 }

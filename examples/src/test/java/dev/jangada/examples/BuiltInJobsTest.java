@@ -41,6 +41,8 @@ class BuiltInJobsTest {
                         "term-vector",
                         "tf-idf",
                         "top-urls",
+                        "tpch",
+                        "tpch-data",
                         "url-frequency",
                         "url-index",
                         "visits-by-country",
@@ -48,7 +50,7 @@ class BuiltInJobsTest {
         for (BuiltInJobs.BuiltInJob job : BuiltInJobs.all().values()) {
             Arguments arguments = job.arguments().startsWith("--arg pattern")
                     ? Arguments.of(Map.of("pattern", "x"))
-                    : Arguments.none();
+                    : Arguments.of(job.name().equals("tpch") ? Map.of("query", "1") : Map.of());
             PhysicalStep plan = PhysicalStep.of(Class.forName(job.className()), arguments);
 
             assertThat(job.description()).isNotEmpty();

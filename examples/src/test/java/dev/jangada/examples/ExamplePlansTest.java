@@ -16,8 +16,8 @@ class ExamplePlansTest {
 
     private static final Path PLANS = Path.of("src/test/resources/plans.txt");
 
-    private static final Map<String, Map<String, String>> REQUIRED_ARGUMENTS =
-            Map.of("grep", Map.of("pattern", "error"), "match", Map.of("pattern", "error"));
+    private static final Map<String, Map<String, String>> REQUIRED_ARGUMENTS = Map.of(
+            "grep", Map.of("pattern", "error"), "match", Map.of("pattern", "error"), "tpch", Map.of("query", "3"));
 
     @Test
     void plansMatchTheCommittedFile() throws IOException, ClassNotFoundException {

@@ -41,6 +41,7 @@ class ExamplesInLocalRunTest {
     void noJobIsMissing() {
         Set<String> all = new TreeSet<>(BuiltInJobs.all().keySet());
         all.remove("crawl"); // The crawler needs a server and is covered by CrawlIT.
+        all.removeAll(Set.of("tpch", "tpch-data")); // TpchIT covers these.
         assertThat(cases().stream().map(ExampleCase::job).collect(Collectors.toSet()))
                 .isEqualTo(all);
     }

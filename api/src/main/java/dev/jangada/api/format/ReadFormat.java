@@ -3,6 +3,8 @@ package dev.jangada.api.format;
 import dev.jangada.api.type.Type;
 import java.io.Closeable;
 import java.io.IOException;
+import java.util.List;
+import java.util.Optional;
 
 /**
  * Reads records from input files. Pass a format to {@code JobBuilder.read}:
@@ -67,6 +69,38 @@ public interface ReadFormat<T> {
     }
 
     /**
+     * Chooses the files to read from those that the inputs contain. The framework calls this once, while it plans the job.
+     * A format can thereby skip files by their directory, or refuse an empty file.
+     *
+     * @param files the files in input order
+     * @return the files to read, in the same order; all of them by default
+     * @throws FormatException if the job cannot run on these files
+     */
+    default List<ListedFile> select(List<ListedFile> files) throws FormatException {
+        return files;
+    }
+
+    /**
+     * Returns whether a reader reads its range from start to end. If so, an object store fetches the range with one request.
+     * A columnar format returns false, and then only the bytes that it asks for are transferred.
+     *
+     * @param fileName the name of the file
+     * @return true by default
+     */
+    default boolean readsSequentially(String fileName) {
+        return true;
+    }
+
+    /**
+     * Returns the output for the bad records that this format's readers leave out.
+     *
+     * @return the output, or empty (the default) if a bad record fails the job
+     */
+    default Optional<RejectOutput<?>> rejectOutput() {
+        return Optional.empty();
+    }
+
+    /**
      * Opens a reader for the records that start in a range.
      *
      * @param range the range to read
@@ -99,7 +133,7 @@ public interface ReadFormat<T> {
          * not read from the range. The job may keep the result, so do not reuse the object or its arrays.
          *
          * @return the record, never null
-         * @throws RuntimeException if the record is malformed
+         * @throws RuntimeException if the record is malformed, preferably a {@link BadRecordException}
          */
         T record();
 
@@ -109,6 +143,15 @@ public interface ReadFormat<T> {
          * @return the offset of the record in the decompressed file
          */
         long offset();
+
+        /**
+         * Describes the position of the current record in error messages. Override it if records have no byte offsets.
+         *
+         * @return a phrase such as {@code row 17}; by default, {@code byte offset} and the {@link #offset()}
+         */
+        default String position() {
+            return "byte offset " + offset();
+        }
 
         /**
          * Returns the line number of the current record, for error messages and {@code TaskContext.lineNumber()}.

@@ -1,9 +1,11 @@
 package dev.jangada.api.format;
 
+import dev.jangada.api.function.MapFunction;
 import dev.jangada.api.type.Type;
 import java.io.Closeable;
 import java.io.IOException;
 import java.io.OutputStream;
+import java.util.Optional;
 
 /**
  * Writes records to output files. Pass a format to {@code DataSet.write}:
@@ -37,6 +39,37 @@ public interface WriteFormat<T> {
      *     the suffix {@code .files} is reserved
      */
     String extension();
+
+    /**
+     * Checks that this format can store records of a type. The framework calls this while the job is defined, so that the
+     * job is refused before it starts. The default does nothing.
+     *
+     * @param type the type of the records
+     * @throws dev.jangada.api.error.JobDefinitionException if the format cannot store them
+     */
+    default void check(Type<T> type) {}
+
+    /**
+     * Returns a function that chooses a subdirectory of the output for each record. The framework then groups the records by
+     * directory, which needs a shuffle, and writes one file into each.
+     *
+     * @param type the type of the records
+     * @return a function that returns a relative path such as {@code country=BR/year=2026}, or empty (the default)
+     */
+    default Optional<MapFunction<T, String>> directories(Type<T> type) {
+        return Optional.empty();
+    }
+
+    /**
+     * Returns this format with the compression that the user has asked for, if it compresses the inside of its files.
+     *
+     * @param codec the compression
+     * @return the changed format, or empty (the default) to let the framework compress each file as a whole and append
+     *     {@code .gz} or {@code .zst} to its name
+     */
+    default Optional<WriteFormat<T>> withCodec(Codec codec) {
+        return Optional.empty();
+    }
 
     /**
      * Opens a writer for one part file.

@@ -18,9 +18,17 @@ public interface TaskContext {
     String file();
 
     /**
+     * Returns whether the current record has a location.
+     *
+     * @return false if {@link #offset()} would throw an exception
+     */
+    boolean hasLocation();
+
+    /**
      * Returns the position of the current record in its file.
      *
-     * @return the offset in bytes, after decompression; in a generated source, the number of the record
+     * @return the offset in bytes, after decompression; in a generated source or a Parquet file, the number of the
+     *     record
      * @throws IllegalStateException if the record has no location
      */
     long offset();

@@ -6,6 +6,7 @@ import java.nio.charset.CharacterCodingException;
 import java.nio.charset.StandardCharsets;
 import java.util.Optional;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /** Validates the names of a job's named outputs. A name may come from the data, and it becomes a directory name. */
 public final class OutputNames {
@@ -22,6 +23,17 @@ public final class OutputNames {
     private static final Pattern UNMODIFIED_PART = Pattern.compile("part-[mr]-[0-9]+(\\..+-job-[0-9]+)?");
 
     private OutputNames() {}
+
+    /** The maximum number of levels of an output's path: its name, and the directories that its format chooses. */
+    private static final int MAX_LEVELS = 16;
+
+    /** Like {@link #problem}, for a relative path whose names are separated by slashes. */
+    public static Optional<String> pathProblem(String path) {
+        String[] names = path.split("/", -1);
+        return names.length > MAX_LEVELS
+                ? Optional.of("it has more than " + MAX_LEVELS + " levels")
+                : Stream.of(names).flatMap(name -> problem(name).stream()).findFirst();
+    }
 
     /** Returns the reason why a name is invalid, as a clause, or empty if the name is valid. */
     public static Optional<String> problem(String name) {
@@ -56,8 +68,16 @@ public final class OutputNames {
 
     /** Returns the error message for an invalid name, or empty if the name is valid. */
     public static Optional<String> errorMessage(String name) {
-        return problem(name)
-                .map(reason -> "the output name " + PrintableText.quoted(name) + " is invalid because " + reason
-                        + ": choose another name, or filter out such records");
+        return problem(name).map(reason -> message(name, reason));
+    }
+
+    /** Returns the error message for an invalid path, or empty if the path is valid. */
+    public static Optional<String> pathErrorMessage(String path) {
+        return pathProblem(path).map(reason -> message(path, reason));
+    }
+
+    private static String message(String name, String reason) {
+        return "the output name " + PrintableText.quoted(name) + " is invalid because " + reason
+                + ": choose another name, or filter out such records";
     }
 }

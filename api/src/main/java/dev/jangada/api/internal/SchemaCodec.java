@@ -5,6 +5,7 @@ import dev.jangada.api.internal.codec.ColumnLayout;
 import dev.jangada.api.internal.codec.ColumnParser;
 import dev.jangada.api.internal.codec.ColumnWriter;
 import dev.jangada.api.internal.codec.FieldCodec;
+import dev.jangada.api.internal.codec.FieldReader;
 import dev.jangada.api.internal.codec.RecordCodec;
 import dev.jangada.api.text.ByteSink;
 import dev.jangada.api.text.Utf8;
@@ -75,6 +76,11 @@ public final class SchemaCodec {
             return false;
         }
         return (endsLine && isRaw()) || ColumnLayout.count(rendered) == line.columns();
+    }
+
+    /** Decodes a value. A record becomes an array of its components, and an enum constant its name. */
+    public Object decode(Utf8 encoded) {
+        return codec.decode(new FieldReader(encoded.bytes(), encoded.offset(), encoded.offset() + encoded.length()));
     }
 
     /** Returns an encoded value as text, with tabs between the components of a record. */

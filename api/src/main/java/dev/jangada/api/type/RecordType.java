@@ -54,7 +54,7 @@ public final class RecordType<R extends Record> implements Type<R> {
     private static final ClassValue<RecordType<?>> INSTANCES = new ClassValue<>() {
         @Override
         protected RecordType<?> computeValue(Class<?> record) {
-            return new RecordType<>(record.asSubclass(Record.class));
+            return new RecordType<>(record.asSubclass(Record.class), false);
         }
     };
 
@@ -63,11 +63,16 @@ public final class RecordType<R extends Record> implements Type<R> {
     private final ColumnLayout columns;
     private final String name;
 
-    private RecordType(Class<R> record) {
+    private final RecordType<R> keyType;
+
+    private RecordType(Class<R> record, boolean isKey) {
         this.record = record;
-        this.codec = TypeDerivation.recordCodec(record);
+        this.codec = TypeDerivation.recordCodec(record, isKey);
         this.columns = ColumnLayout.of(codec);
         this.name = codec.declaration();
+        this.keyType = isKey || !TypeDerivation.hasDecimals(TypeDerivation.schemaOf(record))
+                ? this
+                : new RecordType<>(record, true);
     }
 
     @SuppressWarnings("unchecked") // The cache holds the type of each class.
@@ -148,6 +153,11 @@ public final class RecordType<R extends Record> implements Type<R> {
     @Override
     public String name() {
         return name;
+    }
+
+    @Override
+    public Type<R> asKey() {
+        return keyType;
     }
 
     @Override

@@ -26,6 +26,11 @@ abstract class ScalarType<T> implements Type<T> {
         return name;
     }
 
+    @Override
+    public ScalarType<T> asKey() {
+        return this;
+    }
+
     /** Returns the schema. The name of a primitive type is the name of its constant. */
     Schema schema() {
         return Schema.Primitive.valueOf(name);

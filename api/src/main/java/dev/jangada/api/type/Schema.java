@@ -2,7 +2,11 @@ package dev.jangada.api.type;
 
 import dev.jangada.api.error.JobDefinitionException;
 import dev.jangada.api.text.Utf8;
+import java.math.BigDecimal;
 import java.time.Instant;
+import java.time.LocalDate;
+import java.time.LocalDateTime;
+import java.time.LocalTime;
 import java.util.List;
 import java.util.Locale;
 
@@ -77,7 +81,7 @@ public sealed interface Schema {
         /** A {@code long} or {@code Long}; see {@link Type#LONG}. */
         LONG(Type.LONG, Long.class),
         /** An {@code int} or {@code Integer}, encoded like a {@code long}. */
-        INT(new IntType(), Integer.class),
+        INT(new IntegerType<>("INT", "an int", value -> (int) value), Integer.class),
         /** A {@code double} or {@code Double}; see {@link Type#DOUBLE}. */
         DOUBLE(Type.DOUBLE, Double.class),
         /** A {@code boolean} or {@code Boolean}, encoded as one byte. False sorts before true. */
@@ -85,7 +89,26 @@ public sealed interface Schema {
         /** An {@link Instant}, encoded as 12 bytes and rendered like {@code 2026-01-31T23:59:59Z}. */
         INSTANT(new InstantType(), Instant.class),
         /** An {@link ExactSum}, rendered as its rounded value. */
-        EXACT_SUM(new ExactSumType(), ExactSum.class);
+        EXACT_SUM(new ExactSumType(), ExactSum.class),
+        /** A {@code short} or {@code Short}, encoded like a {@code long}. */
+        SHORT(new IntegerType<>("SHORT", "a short", value -> (short) value), Short.class),
+        /** A {@code byte} or {@code Byte}, encoded like a {@code long}. */
+        BYTE(new IntegerType<>("BYTE", "a byte", value -> (byte) value), Byte.class),
+        /** A {@code float} or {@code Float}, encoded like a {@code double}. */
+        FLOAT(new FloatType(), Float.class),
+        /**
+         * A {@link BigDecimal} of at most 1,000 digits, rendered without an exponent. A value keeps its scale; a
+         * {@linkplain Type#asKey() key} loses its trailing zeros.
+         */
+        DECIMAL(new DecimalType(), BigDecimal.class),
+        /** A {@link LocalDate}, rendered like {@code 2026-01-31}. */
+        DATE(new LocalType.OfDate(), LocalDate.class),
+        /** A {@link LocalTime}, rendered like {@code 23:59:59}. */
+        TIME(new LocalType.OfTime(), LocalTime.class),
+        /** A {@link LocalDateTime}, rendered like {@code 2026-01-31T23:59:59}. */
+        DATE_TIME(new LocalType.OfDateTime(), LocalDateTime.class),
+        /** A {@link java.util.UUID}, sorted like its text form. */
+        UUID(new UuidType(), java.util.UUID.class);
 
         @SuppressWarnings("ImmutableEnumChecker") // Types are stateless.
         private final ScalarType<?> type;

@@ -87,6 +87,17 @@ public interface Type<T> {
     String name();
 
     /**
+     * Returns the type that encodes these values when they are keys. It differs from this type only if values that are
+     * equal as keys have different encodings. That is the case for decimals: as values, 1.0 and 1.00 keep their scales, and
+     * as keys, both become 1. The two types have the same name, and each decodes the encodings of the other.
+     *
+     * @return the type of keys, which is the same instance for each call; by default, this type
+     */
+    default Type<T> asKey() {
+        return this;
+    }
+
+    /**
      * Appends the encoding of a value.
      *
      * @param value the value

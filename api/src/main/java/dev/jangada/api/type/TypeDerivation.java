@@ -13,6 +13,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -34,7 +35,8 @@ final class TypeDerivation {
             return RecordType.of(valueClass.asSubclass(Record.class));
         }
         throw new JobDefinitionException("there is no type for " + valueClass.getTypeName()
-                + ": make it a record, whose components may also be Lists, Maps and Optionals, or use an enum or one of "
+                + (valueClass == Optional.class ? ": replace a missing value with orElse(...), or" : ":")
+                + " make it a record, whose components may also be Lists, Maps and Optionals, or use an enum or one of "
                 + primitiveNames());
     }
 
@@ -64,7 +66,7 @@ final class TypeDerivation {
                         .toList());
     }
 
-    /** Returns the schema of a Java type that {@link #recordCodec(Class)} has already accepted. */
+    /** Returns the schema of a Java type that {@link #recordCodec(Class, boolean)} has already accepted. */
     static Schema schemaOf(java.lang.reflect.Type type) {
         Class<?> raw = (Class<?>) (type instanceof ParameterizedType generic ? generic.getRawType() : type);
         ScalarType<?> scalar = scalarType(raw);
@@ -83,8 +85,23 @@ final class TypeDerivation {
         return raw == List.class ? new Schema.ListOf(first) : new Schema.OptionalOf(first);
     }
 
+    /** Returns whether values of a schema contain decimals, which are encoded differently as keys. */
+    static boolean hasDecimals(Schema schema) {
+        if (schema instanceof Schema.Struct struct) {
+            return struct.fields().stream().anyMatch(field -> hasDecimals(field.schema()));
+        } else if (schema instanceof Schema.ListOf list) {
+            return hasDecimals(list.element());
+        } else if (schema instanceof Schema.MapOf map) {
+            return hasDecimals(map.value());
+        } else if (schema instanceof Schema.OptionalOf optional) {
+            return hasDecimals(optional.element());
+        }
+        return schema == Schema.Primitive.DECIMAL;
+    }
+
     /**
-     * Returns a codec that needs no user classes: it represents records as arrays, and enum constants as their names.
+     * Returns a codec that needs no user classes: it represents records as arrays, and enum constants as their names. It
+     * encodes values as keys, because only keys are entered as text.
      */
     static FieldCodec codecOf(Schema schema) {
         return codecOf(schema, true);
@@ -92,7 +109,7 @@ final class TypeDerivation {
 
     private static FieldCodec codecOf(Schema schema, boolean isLast) {
         if (schema instanceof Schema.Primitive primitive) {
-            return ScalarCodec.of(primitive.toString(), (ScalarType<?>) primitive.type(), isLast);
+            return ScalarCodec.of(primitive.toString(), ((ScalarType<?>) primitive.type()).asKey(), isLast);
         } else if (schema instanceof Schema.Enumeration enumeration) {
             return ScalarCodec.of("enum", EnumType.ofNames(enumeration.constants()), isLast);
         } else if (schema instanceof Schema.ListOf list) {
@@ -111,7 +128,8 @@ final class TypeDerivation {
     }
 
     private static MapCodec mapCodec(String owner, FieldCodec key, FieldCodec value) {
-        boolean equalsMatchesEncoding = key instanceof ScalarCodec scalar && (Object) scalar.type() != Type.DOUBLE;
+        boolean equalsMatchesEncoding = key instanceof ScalarCodec scalar
+                && !Set.of("DOUBLE", "FLOAT", "DECIMAL").contains(scalar.type().name());
         return new MapCodec(owner, key, value, equalsMatchesEncoding);
     }
 
@@ -120,17 +138,17 @@ final class TypeDerivation {
      *
      * @throws JobDefinitionException if a component is not supported
      */
-    static RecordCodec recordCodec(Class<?> record) {
-        return recordCodec(record, true, List.of());
+    static RecordCodec recordCodec(Class<?> record, boolean isKey) {
+        return recordCodec(record, true, isKey, List.of());
     }
 
-    private static RecordCodec recordCodec(Class<?> record, boolean isLast, List<Class<?>> enclosing) {
+    private static RecordCodec recordCodec(Class<?> record, boolean isLast, boolean isKey, List<Class<?>> enclosing) {
         List<Class<?>> records = new ArrayList<>(enclosing);
         records.add(record);
         RecordComponent[] components = RecordCodec.components(record);
         List<FieldCodec> codecs = new ArrayList<>();
         for (int i = 0; i < components.length; i++) {
-            Component component = new Component(components[i].getName(), records);
+            Component component = new Component(components[i].getName(), isKey, records);
             codecs.add(component.codec(components[i].getGenericType(), isLast && i == components.length - 1));
         }
         return RecordCodec.of(record, codecs);
@@ -140,9 +158,10 @@ final class TypeDerivation {
      * A record component whose codec is being derived.
      *
      * @param name the name of the component
+     * @param isKey whether the component is part of a key
      * @param records the enclosing record classes, outermost first, which are needed to detect recursion
      */
-    private record Component(String name, List<Class<?>> records) {
+    private record Component(String name, boolean isKey, List<Class<?>> records) {
         FieldCodec codec(java.lang.reflect.Type type, boolean isLast) {
             if (type instanceof Class<?> plain) {
                 return ofClass(plain, isLast);
@@ -161,7 +180,10 @@ final class TypeDerivation {
                 if (arguments[0] == byte[].class) {
                     throw invalid("a byte[] cannot be a Map key, because it is compared by identity: use Utf8");
                 }
-                return mapCodec(toString(), codec(arguments[0], false), codec(arguments[1], false));
+                return mapCodec(
+                        toString(),
+                        new Component(name, true, records).codec(arguments[0], false),
+                        codec(arguments[1], false));
             }
             return ofClass(type, isLast);
         }
@@ -170,11 +192,11 @@ final class TypeDerivation {
             ScalarType<?> scalar = scalarType(type);
             String simpleName = type.getSimpleName();
             if (scalar != null) {
-                return ScalarCodec.of(simpleName, scalar, isLast);
+                return ScalarCodec.of(simpleName, isKey ? scalar.asKey() : scalar, isLast);
             } else if (records.contains(type)) {
                 throw invalid("a " + simpleName + " cannot contain itself: store an id instead");
             } else if (type.isRecord()) {
-                return recordCodec(type, isLast, records);
+                return recordCodec(type, isLast, isKey, records);
             } else if (type == List.class || type == Map.class || type == Optional.class) {
                 throw invalid("a " + simpleName + " needs type arguments, such as "
                         + (type == Map.class ? "Map<String, Long>" : simpleName + "<String>"));

@@ -58,7 +58,7 @@ class SchemaCodecTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"", "float", "list", "record(", "record(a)", "map(long)"})
+    @ValueSource(strings = {"", "char", "list", "record(", "record(a)", "map(long)"})
     void malformedSchemasAreRejected(String text) {
         assertThatThrownBy(() -> SchemaCodec.parse(text)).isInstanceOf(IllegalArgumentException.class);
     }

@@ -20,7 +20,7 @@ final class JobCommandLine {
             paramLabel = "[JOB] INPUT...",
             hideParamSyntax = true,
             description = {
-                "JOB: a built-in job, or a class in the --jar file. Omit it if you use --class.",
+                "JOB: a built-in job, a Java source file, or a class in the --jar file. Omit it if you use --class.",
                 "INPUT: a file, directory, quoted glob pattern or data:NAME. Write NAME=INPUT for a named input."
             })
     private List<String> positionals = new ArrayList<>();
@@ -76,13 +76,17 @@ final class JobCommandLine {
                             + "; see jangada " + command + " --help");
         }
         String job = positionals.get(0);
+        if (jar == null && job.endsWith(".java")) {
+            return SourceJob.of(Path.of(job), libraries);
+        }
         return jar == null ? builtInJob(job) : Job.jar(jar, job);
     }
 
     private static Job builtInJob(String name) {
         if (!BuiltInJobs.all().containsKey(name)) {
             throw CommandException.usage("there is no built-in job '" + name
-                    + "' (for your own job, add --jar FILE). The built-in jobs are:\n" + builtIns());
+                    + "' (for your own job, name its .java file, or add --jar FILE). The built-in jobs are:\n"
+                    + builtIns());
         }
         return Job.builtIn(name);
     }

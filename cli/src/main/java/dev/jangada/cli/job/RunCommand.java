@@ -1,12 +1,18 @@
 package dev.jangada.cli.job;
 
+import dev.jangada.api.format.Codec;
+import dev.jangada.api.internal.ElementTypes;
 import dev.jangada.cli.options.ClusterOptions;
 import dev.jangada.cli.options.OutputOption;
 import dev.jangada.cli.options.WarehouseOption;
+import dev.jangada.cli.render.Format;
+import dev.jangada.cli.render.JobReport;
+import dev.jangada.cli.render.ResultTable;
 import dev.jangada.cli.terminal.CommandException;
 import dev.jangada.cli.terminal.ExitCode;
 import dev.jangada.cli.terminal.InterruptHook;
 import dev.jangada.cli.terminal.Terminal;
+import dev.jangada.client.InvalidJobException;
 import dev.jangada.client.Jangada;
 import dev.jangada.client.JangadaException;
 import dev.jangada.client.Job;
@@ -14,7 +20,9 @@ import dev.jangada.client.address.MasterAddresses;
 import dev.jangada.client.internal.rpc.JobWatch;
 import dev.jangada.client.internal.rpc.MasterClient;
 import dev.jangada.client.internal.shipping.JobSubmission;
+import dev.jangada.client.internal.shipping.ReturnedOutput;
 import dev.jangada.client.internal.shipping.SharedPathCheck;
+import dev.jangada.data.Warehouse;
 import dev.jangada.embedded.EmbeddedCluster;
 import dev.jangada.embedded.EmbeddedStartException;
 import dev.jangada.planner.loader.ClassLoaderHandoff;
@@ -27,6 +35,7 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.UUID;
 import java.util.concurrent.Callable;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -40,6 +49,7 @@ import picocli.CommandLine.Option;
         footerHeading = "%nExamples:%n",
         footer = {
             "  jangada run wordcount README.md docs --output counts",
+            "  jangada run SalesReport.java sales.csv",
             "  jangada run grep 'logs/*.log' --arg pattern=ERROR --output errors --overwrite",
             "  jangada run com.example.TopUsers visits --jar jobs.jar --output top --masters PROFILE",
             "  jangada run --jar jobs.jar --class com.example.TopUsers visits --name top-users --output top",
@@ -52,16 +62,28 @@ import picocli.CommandLine.Option;
 public final class RunCommand implements Callable<Integer> {
     private static final Duration CANCEL_WAIT = Duration.ofSeconds(5);
 
+    private static final int SHOWN_RECORDS = 20;
+
     private final Terminal terminal;
+
+    /** Set if the job has no output path, so that its first records are printed. */
+    private @Nullable ReturnedOutput shown;
 
     @Option(
             names = "--output",
             paramLabel = "DIR",
-            description = "output directory or data:NAME; must not exist, unless you use --overwrite or --append")
+            description =
+                    "output directory or data:NAME; must not exist, unless you use --overwrite or --append. Without it, the first records are printed")
     private @Nullable String output;
 
     @Option(names = "--overwrite", description = "replace an existing output when the job succeeds")
     private boolean overwrite;
+
+    @Option(
+            names = "--compress",
+            paramLabel = "gzip|zstd",
+            description = "compress the output; Parquet and Avro use the codec inside their files")
+    private @Nullable Codec compress;
 
     @Option(
             names = "--append",
@@ -172,8 +194,36 @@ public final class RunCommand implements Callable<Integer> {
         if (masters.isEmpty() && detach) {
             throw CommandException.usage("--detach requires a cluster: add --masters or set JANGADA_MASTERS");
         }
-        JobSubmission submission = JobSubmission.of(job, masters.isEmpty(), () -> warehouse.find(terminal, masters));
+        Supplier<Warehouse> storage = () -> warehouse.find(terminal, masters);
+        JobSubmission submission;
+        try {
+            submission = JobSubmission.of(job, masters.isEmpty(), storage);
+        } catch (InvalidJobException e) {
+            if (!JobSubmission.lacksOutputPath(e) || detach || form.json() || overwrite || append || compress != null) {
+                throw e;
+            }
+            try (ReturnedOutput returned = ReturnedOutput.create(masters.isEmpty(), storage)) {
+                shown = returned;
+                return run(returned.redirect(job, SHOWN_RECORDS));
+            }
+        }
         return masters.isPresent() ? runOnCluster(masters.get(), job, submission) : runEmbedded(submission);
+    }
+
+    /** Makes a waiter print the first records of a job that has no output path. */
+    private JobWaiter showingResult(JobWaiter waiter, MasterClient client, JobSubmission submission) {
+        ReturnedOutput returned = shown;
+        if (returned == null) {
+            return waiter;
+        }
+        ElementTypes types = submission.resultTypes().orElseThrow();
+        return waiter.reportingSuccess(end -> {
+            long wanted = SHOWN_RECORDS * (types.keyType().isPresent() ? 2L : 1L);
+            ResultTable.print(types, returned.fetch(client, end, wanted), SHOWN_RECORDS, terminal.out());
+            JobReport.notes(end, terminal.err());
+            terminal.printMessage((end.outputRecords() > SHOWN_RECORDS ? "the first " + SHOWN_RECORDS + " of " : "")
+                    + Format.count(end.outputRecords(), "record") + "; add --output DIR to write the result");
+        });
     }
 
     private int runOnCluster(MasterAddresses masters, Job job, JobSubmission submission) {
@@ -192,7 +242,8 @@ public final class RunCommand implements Callable<Integer> {
                 terminal.err().println();
                 terminal.printMessage(id + " is still running" + wait.resumeHint(" --masters " + masters));
             })) {
-                return wait.await(Optional.ofNullable(timeout), form, cluster.verbose());
+                return showingResult(wait, client, submission)
+                        .await(Optional.ofNullable(timeout), form, cluster.verbose());
             }
         }
     }
@@ -204,7 +255,7 @@ public final class RunCommand implements Callable<Integer> {
             String id = submit(client, submission);
             announce(id);
             embedded.onExit(exit -> handleExit(embedded, id, exit));
-            return new JobWaiter(terminal, client, id, Optional.empty())
+            return showingResult(new JobWaiter(terminal, client, id, Optional.empty()), client, submission)
                     .requireConvergence(requireConvergence || formerRequireConvergence)
                     .await(Optional.ofNullable(timeout), form, cluster.verbose());
         }
@@ -224,7 +275,7 @@ public final class RunCommand implements Callable<Integer> {
     }
 
     private void announce(String id) {
-        if (!form.json()) {
+        if (!form.json() && shown == null) {
             terminal.out().println(id);
             terminal.out().flush();
         }
@@ -269,6 +320,9 @@ public final class RunCommand implements Callable<Integer> {
         Job job = jobCommandLine.job("run");
         if (output != null) {
             job = job.output(output);
+        }
+        if (compress != null) {
+            job = job.compress(compress);
         }
         if (overwrite) {
             job = job.overwrite();

@@ -18,6 +18,7 @@ public final class JobReport {
     private static final String INPUT_RECORDS = "map.input.records";
     private static final String SKIPPED_RECORDS = "jangada.records.skipped";
     private static final String LOOPS_UNSETTLED = "jangada.loops.unsettled";
+    private static final String REJECTED = "rejected.";
     private static final int LOG_LINES = 20;
 
     private JobReport() {}
@@ -55,6 +56,17 @@ public final class JobReport {
             read.add(Format.count(records, "record"));
         }
         to.println("  read    " + (read.isEmpty() ? "nothing" : String.join(", ", read)));
+        notes(job, to);
+        if (job.output().isPresent()) {
+            to.println("  wrote   " + Format.count(job.parts().size(), "part") + ", " + Format.bytes(job.outputBytes())
+                    + ", " + Format.count(job.outputRecords(), "record"));
+            to.println("  output  " + job.output().get());
+        }
+        to.flush();
+    }
+
+    /** Prints what a successful job has left out or left unfinished. */
+    public static void notes(JobStatus job, PrintStream to) {
         long skipped = job.counters().getOrDefault(SKIPPED_RECORDS, 0L);
         if (skipped > 0) {
             to.println(
@@ -63,12 +75,12 @@ public final class JobReport {
         if (hasNotConverged(job)) {
             to.println("  note    a loop reached its iteration limit without converging: consider raising the limit");
         }
-        if (job.output().isPresent()) {
-            to.println("  wrote   " + Format.count(job.parts().size(), "part") + ", " + Format.bytes(job.outputBytes())
-                    + ", " + Format.count(job.outputRecords(), "record"));
-            to.println("  output  " + job.output().get());
-        }
-        to.flush();
+        job.counters().forEach((name, count) -> {
+            if (name.startsWith(REJECTED) && count > 0) {
+                to.println("  note    rejected " + Format.count(count, "bad record") + ": see the output "
+                        + name.substring(REJECTED.length()));
+            }
+        });
     }
 
     /** Returns whether a loop reached its iteration limit before its stop condition was met. */

@@ -1,6 +1,7 @@
 package dev.jangada.client.internal;
 
 import dev.jangada.api.internal.DataSetNames;
+import dev.jangada.client.InvalidJobException;
 import dev.jangada.client.Jangada;
 import dev.jangada.client.Job;
 import dev.jangada.client.JobHandle;
@@ -11,6 +12,7 @@ import dev.jangada.client.WorkerStatus;
 import dev.jangada.client.internal.rpc.MasterClient;
 import dev.jangada.client.internal.rpc.StatusDecoder;
 import dev.jangada.client.internal.shipping.JobSubmission;
+import dev.jangada.client.internal.shipping.ReturnedOutput;
 import dev.jangada.client.internal.shipping.SharedPathCheck;
 import dev.jangada.client.spi.EmbeddedClusterProvider.RunningCluster;
 import dev.jangada.data.DataSetAddress;
@@ -44,7 +46,28 @@ final class ClusterClient implements Jangada {
 
     @Override
     public JobHandle submit(Job job) {
-        JobSubmission submission = JobSubmission.of(job, embedded != null, this::warehouse);
+        return submit(job, JobSubmission.of(job, embedded != null, this::warehouse));
+    }
+
+    @Override
+    public <R> List<R> collect(Job job, Class<R> result) {
+        if (job.outputPath().isPresent()) {
+            throw new InvalidJobException(
+                    InvalidJobException.Fault.REQUEST,
+                    "collect returns the records and writes no files: remove the job's output path",
+                    null);
+        }
+        try (ReturnedOutput output =
+                ReturnedOutput.create(embedded != null, () -> job.warehouse().orElseGet(this::warehouse))) {
+            Job redirected = output.redirect(job, Long.MAX_VALUE);
+            JobSubmission submission = JobSubmission.of(redirected, embedded != null, this::warehouse);
+            var decoder = ReturnedOutput.decoder(submission.resultTypes().orElseThrow(), result);
+            return decoder.apply(
+                    output.fetch(masters, submit(redirected, submission).await(), Long.MAX_VALUE));
+        }
+    }
+
+    private JobHandle submit(Job job, JobSubmission submission) {
         if (embedded != null) {
             job.type().ifPresent(embeddedClasses::add);
         }

@@ -76,7 +76,8 @@ public final class Crawl implements JobDefinition {
         Broadcast<List<String>> hosts =
                 seeds.map(known -> WebPage.host(known.url())).distinct().toList();
         DataSet<Known> crawled = seeds.distinct()
-                .top(maxPages, Known::status)
+                .orderBy(by -> by.desc(Known::status))
+                .limit(maxPages)
                 .iterate(depth + 1, (known, iteration) -> {
                     iteration.until(fetched, n -> n == 0);
                     // Group the new URLs by host, so that one task makes all requests to a host.
@@ -103,11 +104,12 @@ public final class Crawl implements JobDefinition {
                             .keyBy(Known::url)
                             .reduce((one, other) -> one.status() > other.status() ? one : other)
                             .values()
-                            .top(maxPages, Known::status);
+                            .orderBy(by -> by.desc(Known::status))
+                            .limit(maxPages);
                 })
                 .filter(known -> known.status() > FORBIDDEN);
         if (dataSet.isEmpty()) {
-            crawled.sortedBy(Known::url).writeText("urls");
+            crawled.orderBy(by -> by.asc(Known::url)).writeText("urls");
         } else {
             save(crawled, store, dataSet);
         }

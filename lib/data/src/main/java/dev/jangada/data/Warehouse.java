@@ -78,11 +78,11 @@ public final class Warehouse {
     /**
      * Returns a typed view of a data set, which need not exist yet.
      *
-     * @throws dev.jangada.api.JobDefinitionException if the name is invalid, or a class has no Jangada type
+     * @throws dev.jangada.api.error.JobDefinitionException if the name is invalid, or a class has no Jangada type
      * @throws StorageException if no storage supports the warehouse's location
      */
     public <K, V> NamedDataSet<K, V> data(String name, Class<K> keyClass, Class<V> valueClass) throws StorageException {
-        return new NamedDataSet<>(versions(name), Type.of(keyClass), Type.of(valueClass));
+        return new NamedDataSet<>(versions(name), Type.of(keyClass).asKey(), Type.of(valueClass));
     }
 
     /** Returns the version log of a data set, for tools that do not have its key and value classes. */

@@ -110,14 +110,25 @@ class DataSetJobTest {
     void globalSortAndTop(int reducers, long memory) throws Exception {
         List<Visit> sorted = new ArrayList<>(visits);
         sorted.sort(Comparator.comparing(Visit::time));
-        assertThat(run(job -> job.readTsv(Visit.class).sortedBy(Visit::time).writeText(), reducers, memory))
+        assertThat(run(
+                        job -> job.readTsv(Visit.class)
+                                .orderBy(by -> by.asc(Visit::time))
+                                .writeText(),
+                        reducers,
+                        memory))
                 .isEqualTo(lines(sorted).lines().toList());
 
         Comparator<Visit> order = Comparator.comparing(Visit::time)
                 .reversed()
                 .thenComparing(Visit::user)
                 .thenComparing(Visit::url);
-        assertThat(run(job -> job.readTsv(Visit.class).top(20, Visit::time).writeText(), reducers, memory))
+        assertThat(run(
+                        job -> job.readTsv(Visit.class)
+                                .orderBy(by -> by.desc(Visit::time))
+                                .limit(20)
+                                .writeText(),
+                        reducers,
+                        memory))
                 .isEqualTo(lines(visits.stream().sorted(order).limit(20).toList())
                         .lines()
                         .toList());

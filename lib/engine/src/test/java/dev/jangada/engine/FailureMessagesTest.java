@@ -135,12 +135,15 @@ class FailureMessagesTest {
     void aNullFromAnyFunctionIsNamed() {
         MergeFunction<String> none = (a, b) -> null;
         List<JobDefinition> programs = List.of(
-                job -> words(job).top(1, word -> (Long) null).writeText(),
+                job -> words(job)
+                        .orderBy(by -> by.desc(word -> (Long) null))
+                        .limit(1)
+                        .writeText(),
                 job -> words(job)
                         .keyBy(word -> word)
                         .top(1, word -> (Long) null)
                         .writeText(),
-                job -> words(job).sortedBy(word -> (Long) null).writeText(),
+                job -> words(job).orderBy(by -> by.asc(word -> (Long) null)).writeText(),
                 job -> words(job)
                         .keyBy(word -> word)
                         .sortedBy(word -> (Long) null)

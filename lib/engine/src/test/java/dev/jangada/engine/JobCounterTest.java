@@ -141,7 +141,10 @@ class JobCounterTest {
     void samplesAreNotCounted() throws Exception {
         JobDefinition program = job -> {
             Counter seen = job.counter("seen");
-            words(job).map(word -> counted(seen, word)).sortedBy(word -> word).writeText();
+            words(job)
+                    .map(word -> counted(seen, word))
+                    .orderBy(by -> by.asc(word -> word))
+                    .writeText();
         };
         assertThat(both().counters(program).user("seen")).isEqualTo(4);
     }

@@ -45,7 +45,7 @@ class LoopScopeTest {
     }
 
     private static DataSet<Long> ten(JobBuilder job) {
-        return nums(job).top(1, n -> n);
+        return nums(job).orderBy(by -> by.desc(n -> n)).limit(1);
     }
 
     /** Returns a loop that adds 1 in each of three iterations and leaks an object from its body. */
@@ -156,7 +156,8 @@ class LoopScopeTest {
                     });
                     return next;
                 })
-                .top(1, x -> x)
+                .orderBy(by -> by.desc(x -> x))
+                .limit(1)
                 .writeText();
     }
 

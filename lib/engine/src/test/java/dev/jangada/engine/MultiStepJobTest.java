@@ -102,7 +102,12 @@ class MultiStepJobTest {
     @ParameterizedTest
     @ValueSource(ints = {1, 3})
     void groupsTwice(int reducers) throws Exception {
-        assertThat(run(job -> hits(job).top(2, Hits::count).writeText(), reducers))
+        assertThat(run(
+                        job -> hits(job)
+                                .orderBy(by -> by.desc(Hits::count))
+                                .limit(2)
+                                .writeText(),
+                        reducers))
                 .containsExactly("d\t4", "a\t3");
         assertThat(steps).isEqualTo(2);
         assertThat(run(job -> hits(job).keyBy(Hits::count).count().writeText(), reducers))
@@ -112,7 +117,7 @@ class MultiStepJobTest {
     @ParameterizedTest
     @ValueSource(ints = {1, 3})
     void sortsGroupedRecordsAcrossParts(int reducers) throws Exception {
-        assertThat(run(job -> hits(job).sortedBy(Hits::word).writeText(), reducers))
+        assertThat(run(job -> hits(job).orderBy(by -> by.asc(Hits::word)).writeText(), reducers))
                 .containsExactly("a\t3", "b\t2", "c\t2", "d\t4", "e\t2");
         assertThat(steps).isEqualTo(2);
     }

@@ -69,7 +69,10 @@ class OncePerRecordTest {
     @EnumSource
     void topComputesTheOrderOfARecordOnce(ProgramRunner runner) throws Exception {
         Result result = run(runner, job -> {
-            words(job).top(2, countedRandom(job, "records")).writeText("records");
+            words(job)
+                    .orderBy(by -> by.desc(countedRandom(job, "records")))
+                    .limit(2)
+                    .writeText("records");
             words(job).keyBy(String::length).top(2, countedRandom(job, "pairs")).writeText("pairs");
         });
 
@@ -88,7 +91,8 @@ class OncePerRecordTest {
                                 out.emit(n);
                             }
                         })
-                        .top(1000, n -> ThreadLocalRandom.current().nextDouble())
+                        .orderBy(by -> by.desc(n -> ThreadLocalRandom.current().nextDouble()))
+                        .limit(1000)
                         .filter(n -> n == 1)
                         .writeText());
 
@@ -114,7 +118,10 @@ class OncePerRecordTest {
     @EnumSource
     void sampleForATotalOrderIsNotCounted(ProgramRunner runner) throws Exception {
         Result result = run(
-                runner, job -> words(job).sortedBy(countedRandom(job, "calls")).writeText());
+                runner,
+                job -> words(job)
+                        .orderBy(by -> by.asc(countedRandom(job, "calls")))
+                        .writeText());
 
         assertThat(result.counters()).containsEntry("calls", 4L);
     }

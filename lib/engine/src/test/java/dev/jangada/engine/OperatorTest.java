@@ -501,7 +501,11 @@ class OperatorTest {
     void samplingForATotalOrderRunsTheWholeLifeCycle() throws Exception {
         InMemoryStorage storage = new InMemoryStorage().with("in", "d\nb\na\nc\n");
 
-        job(job -> traced(words(job), "a", "").sortedBy(word -> word).writeText(), storage)
+        job(
+                        job -> traced(words(job), "a", "")
+                                .orderBy(by -> by.asc(word -> word))
+                                .writeText(),
+                        storage)
                 .reducers(2)
                 .run();
 

@@ -156,8 +156,8 @@ record RandomProgram(int seed) implements JobDefinition {
         switch (random.nextInt(7)) {
             case 0 -> items.distinct().writeText();
             case 1 -> items.count().writeText();
-            case 2 -> items.sortedBy(Item::number).writeText();
-            case 3 -> items.top(3, Item::number).writeText();
+            case 2 -> items.orderBy(by -> by.asc(Item::number)).writeText();
+            case 3 -> items.orderBy(by -> by.desc(Item::number)).limit(3).writeText();
             case 4 -> items.map(Item::word).writeRaw();
             case 5 -> items.keyBy(Item::number).writeText();
             default -> items.writeText();

@@ -206,7 +206,8 @@ class UserFormatTest {
 
     @Test
     void theKeysAndValuesOfAGroupingAreWrittenAsObjects() throws Exception {
-        JobDefinition sorted = job -> job.read(DIGITS).sortedBy(n -> n).write(BRACKETED);
+        JobDefinition sorted =
+                job -> job.read(DIGITS).orderBy(by -> by.asc(n -> n)).write(BRACKETED);
         JobDefinition distinct = job -> job.read(DIGITS).distinct().write(BRACKETED);
 
         assertThat(run(sorted, bytes("3121"), 2)).isEqualTo("[1123]");

@@ -14,7 +14,6 @@ import java.util.Optional;
  */
 record BinaryFileType(String description, String advice, int offset, String signature) {
 
-    private static final String EXPORT = "export it as text, or read it with a ReadFormat of your own";
     private static final String UNSUPPORTED = "compressed in an unsupported format";
     private static final String RECOMPRESS = "decompress it, or compress it with gzip or zstd";
 
@@ -22,8 +21,9 @@ record BinaryFileType(String description, String advice, int offset, String sign
             new BinaryFileType("a zip archive", "extract it with unzip", 0, "PK\3\4"),
             new BinaryFileType("a tar archive", "extract it with tar -xf", 257, "ustar\0"),
             new BinaryFileType("a tar archive", "extract it with tar -xf", 257, "ustar  \0"),
-            new BinaryFileType("a Parquet file", EXPORT, 0, "PAR1\u0015"),
-            new BinaryFileType("an Avro file", EXPORT, 0, "Obj\1"),
+            new BinaryFileType(
+                    "a Parquet file", "read it with Parquet.of(...), or print it with jangada cat", 0, "PAR1\u0015"),
+            new BinaryFileType("an Avro file", "read it with Avro.of(...), or print it with jangada cat", 0, "Obj\1"),
             new BinaryFileType("a Hadoop SequenceFile", "convert it with hadoop fs -text", 0, "SEQ\6"),
             new BinaryFileType("a part of a named data set", "read it as data:NAME", 0, "JGDTAB\0"),
             new BinaryFileType("a PDF document", "extract its text with pdftotext", 0, "%PDF-1."),

@@ -17,7 +17,7 @@ import java.util.Optional;
  *
  * <p>The window is {@code bytes()[start()..limit())}, and holds the content from {@link #position()} on.
  */
-final class InputWindow {
+public final class InputWindow {
 
     /** The maximum number of bytes in one read. */
     static final int CHUNK_BYTES = 256 << 10;
@@ -64,12 +64,21 @@ final class InputWindow {
     }
 
     /**
-     * Opens a window on lines of text. Unless the range starts the file, the window starts one byte before the range, so
-     * that the reader can see whether a line ends there.
+     * Opens a window on lines of text. Unless the range starts the file, the window starts one byte before the range, so that
+     * the reader can see whether a line ends there.
      */
     static InputWindow ofLines(InputRange range) throws IOException {
-        InputWindow window = ofBytes(range, Math.max(0, range.start() - 1));
-        if (range.start() == 0 && range.end() > 0) {
+        return ofText(range, Math.max(0, range.start() - 1), range.start() == 0 && range.end() > 0);
+    }
+
+    /**
+     * Opens a window on text, from a position on.
+     *
+     * @param checksHead whether to apply the rules of {@link TextEncoding}; the position must then be 0
+     */
+    public static InputWindow ofText(InputRange range, long position, boolean checksHead) throws IOException {
+        InputWindow window = ofBytes(range, position);
+        if (checksHead) {
             window.transcodeIfDeclared();
             window.require(TextEncoding.HEAD_BYTES);
             TextEncoding.requireText(range.fileName(), window.bytes, window.start, window.limit);
@@ -121,25 +130,25 @@ final class InputWindow {
     }
 
     /** Returns the array that holds the window. {@link #readMore()} may replace it. */
-    byte[] bytes() {
+    public byte[] bytes() {
         return bytes;
     }
 
-    int start() {
+    public int start() {
         return start;
     }
 
-    int limit() {
+    public int limit() {
         return limit;
     }
 
     /** Returns the number of bytes in the window. */
-    int length() {
+    public int length() {
         return limit - start;
     }
 
     /** Returns the offset in the content of the window's first byte. */
-    long position() {
+    public long position() {
         return position;
     }
 
@@ -154,13 +163,13 @@ final class InputWindow {
     }
 
     /** Removes bytes from the start of the window. */
-    void drop(int count) {
+    public void drop(int count) {
         start += count;
         position += count;
     }
 
     /** Extends the window to at least {@code count} bytes; returns false if the content ends first. */
-    boolean require(int count) throws IOException {
+    public boolean require(int count) throws IOException {
         while (limit - start < count) {
             if (!readMore()) {
                 return false;
@@ -170,7 +179,7 @@ final class InputWindow {
     }
 
     /** Extends the window by at least one byte; returns false at the end of the content. */
-    boolean readMore() throws IOException {
+    public boolean readMore() throws IOException {
         makeRoom();
         int count = in.read(bytes, limit, Math.min(CHUNK_BYTES, bytes.length - limit));
         if (count < 0) {

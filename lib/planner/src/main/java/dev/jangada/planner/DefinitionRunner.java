@@ -4,6 +4,7 @@ import dev.jangada.api.Arguments;
 import dev.jangada.api.JobDefinition;
 import dev.jangada.api.error.JobDefinitionException;
 import dev.jangada.api.internal.EngineAccess;
+import dev.jangada.planner.graph.OutputOptions;
 import dev.jangada.planner.transform.Throwables;
 import java.util.Set;
 
@@ -11,7 +12,8 @@ import java.util.Set;
 final class DefinitionRunner {
     private DefinitionRunner() {}
 
-    static JobGraph run(JobDefinition definition, Arguments arguments) {
+    static JobGraph run(JobDefinition definition, Arguments given) {
+        Arguments arguments = OutputOptions.remove(given);
         GraphBuilder builder = new GraphBuilder(arguments);
         try {
             definition.define(builder);
@@ -24,7 +26,7 @@ final class DefinitionRunner {
         if (!EngineAccess.unknownArguments(arguments).isEmpty()) {
             throw new JobDefinitionException(unknownArgument(arguments));
         }
-        return builder.graph();
+        return builder.graph(OutputOptions.of(given.asMap()));
     }
 
     static JobGraph run(Class<?> definitionClass, Arguments arguments) {

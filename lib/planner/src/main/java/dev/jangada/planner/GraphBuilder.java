@@ -13,6 +13,7 @@ import dev.jangada.api.WriteOnceStore;
 import dev.jangada.api.error.JobDefinitionException;
 import dev.jangada.api.format.Newline;
 import dev.jangada.api.format.ReadFormat;
+import dev.jangada.api.format.RejectOutput;
 import dev.jangada.api.function.MapFunction;
 import dev.jangada.api.internal.DataSetNames;
 import dev.jangada.api.internal.ElementTypes;
@@ -33,6 +34,7 @@ import dev.jangada.planner.graph.Destination;
 import dev.jangada.planner.graph.JobTraits;
 import dev.jangada.planner.graph.Node;
 import dev.jangada.planner.graph.NodeTable;
+import dev.jangada.planner.graph.OutputOptions;
 import dev.jangada.planner.graph.OutputSpec;
 import dev.jangada.planner.graph.SaveTarget;
 import dev.jangada.planner.graph.SinkNode;
@@ -87,7 +89,7 @@ final class GraphBuilder implements JobBuilder {
         this.arguments = arguments;
     }
 
-    JobGraph graph() {
+    JobGraph graph(OutputOptions options) {
         if (!reads) {
             throw new JobDefinitionException("the job reads nothing: begin with readText() or another read method");
         }
@@ -101,7 +103,7 @@ final class GraphBuilder implements JobBuilder {
                             + " map return a new data set, so use the result or remove the call");
         }
         JobGraph graph = new JobGraph(
-                nodes, sinks, List.copyOf(outputNames), values, new JobTraits(deterministic, inMemory, saveTarget));
+                nodes, options.applyTo(sinks, nodes), values, new JobTraits(deterministic, inMemory, saveTarget));
         return saveTarget.isPresent() ? graph.intoDataSet() : graph;
     }
 
@@ -152,18 +154,29 @@ final class GraphBuilder implements JobBuilder {
 
     @Override
     public <T> DataSet<T> read(ReadFormat<T> format, String... inputs) {
+        format.rejectOutput().ifPresent(rejects -> writeRejects(rejects, inputs));
         return read(new SourceKind.Files(format), LazyType.from(format::type), inputs);
+    }
+
+    private <B> void writeRejects(RejectOutput<B> rejects, String... inputs) {
+        Counter rejected = counter("rejected." + rejects.name());
+        read(rejects.source(), inputs)
+                .filter(record -> {
+                    rejected.add(1);
+                    return true;
+                })
+                .write(rejects.sink(), rejects.name());
     }
 
     @Override
     public <K, V> KeyedDataSet<K, V> load(String name, Class<K> keyClass, Class<V> valueClass) {
-        return stored(name, Type.of(keyClass), Type.of(valueClass), Optional.empty());
+        return stored(name, Type.of(keyClass).asKey(), Type.of(valueClass), Optional.empty());
     }
 
     @Override
     public <K, V> KeyedDataSet<K, V> load(
             String name, Class<K> keyClass, Class<V> valueClass, Collection<? extends K> keys) {
-        Type<K> keyType = Type.of(keyClass);
+        Type<K> keyType = Type.of(keyClass).asKey();
         SortedSet<Utf8> encoded = new TreeSet<>();
         keys.forEach(key -> encoded.add(Encoding.encode(keyType, key)));
         return stored(name, keyType, Type.of(valueClass), Optional.of(encoded));
@@ -318,7 +331,8 @@ final class GraphBuilder implements JobBuilder {
                 sink.naming().isEmpty() || (isInLoop() && sink.output().destination() != Destination.NAMED_OUTPUTS);
         if (!sinks.isEmpty() && (isUnnamed || sinks.get(0).naming().isEmpty())) {
             throw new JobDefinitionException("a job has either one output or several named outputs: call one write"
-                    + " method or discard() once, or call writeText(name) for each output");
+                    + " method or discard() once, or name each output, as in writeText(name) or write(format, name)"
+                    + (outputNames.isEmpty() ? "" : "; the named outputs so far are " + outputNames));
         }
         if (isInLoop() && isUnnamed) {
             throw new JobDefinitionException(
@@ -336,12 +350,16 @@ final class GraphBuilder implements JobBuilder {
         // The last step of the job writes all outputs, but a function in a loop must run during its iteration.
         addSink(
                 isInLoop()
-                        ? SinkNode.of(nodes.tagged(data, NamedOutputRecord.tag(name)), NamedOutputRecord.byTag(), types)
-                        : SinkNode.of(data, NamedOutputRecord.by(name), types));
+                        ? SinkNode.of(
+                                nodes.tagged(data, NamedOutputRecord.tag(name)),
+                                NamedOutputRecord.byTag(),
+                                types,
+                                OutputSpec.NAMED_TEXT)
+                        : SinkNode.of(data, NamedOutputRecord.by(name), types, OutputSpec.NAMED_TEXT));
     }
 
-    /** Reserves an output name and returns the transform that routes records to that output. */
-    Transform namedOutput(String name) {
+    /** Reserves an output name and returns it. */
+    String namedOutput(String name) {
         OutputNames.errorMessage(name).ifPresent(reason -> {
             throw new JobDefinitionException(reason);
         });
@@ -349,6 +367,6 @@ final class GraphBuilder implements JobBuilder {
             throw new JobDefinitionException("two data sets are written to the output '" + name
                     + "': give them different names, or write their union");
         }
-        return NamedOutputRecord.by(element -> name);
+        return name;
     }
 }

@@ -56,7 +56,7 @@ public final class JobGraph {
 
     private final NodeTable nodes;
     private final List<SinkNode> sinks;
-    private final List<String> outputNames;
+
     private final List<BroadcastValue<?>> broadcastValues;
     private final JobTraits traits;
     private final PhysicalPlan physicalPlan;
@@ -67,15 +67,10 @@ public final class JobGraph {
     /** The results of earlier steps, as set by {@link #bind}. Broadcast joins read their build side from here. */
     private StepResults results = StepResults.NONE;
 
-    JobGraph(
-            NodeTable nodes,
-            List<SinkNode> sinks,
-            List<String> outputNames,
-            List<BroadcastValue<?>> broadcastValues,
-            JobTraits traits) {
+    JobGraph(NodeTable nodes, List<SinkNode> sinks, List<BroadcastValue<?>> broadcastValues, JobTraits traits) {
         this.nodes = nodes;
         this.sinks = List.copyOf(sinks);
-        this.outputNames = outputNames;
+
         this.broadcastValues = List.copyOf(broadcastValues);
         this.traits = traits;
         this.physicalPlan = PhysicalPlan.of(
@@ -148,7 +143,7 @@ public final class JobGraph {
 
     /** Returns the constant output names of the definition. Functions can add other names at run time. */
     public List<String> outputNames() {
-        return outputNames;
+        return sinks.stream().flatMap(sink -> sink.name().stream()).toList();
     }
 
     /** Returns the element types of the first sink, or empty if the output is discarded. */
@@ -178,11 +173,7 @@ public final class JobGraph {
      */
     public JobGraph intoDataSet() {
         return new JobGraph(
-                nodes,
-                List.of(TableSink.of(nodes, sinks.get(0), broadcastValues)),
-                outputNames,
-                broadcastValues,
-                traits);
+                nodes, List.of(TableSink.of(nodes, sinks.get(0), broadcastValues)), broadcastValues, traits);
     }
 
     /**

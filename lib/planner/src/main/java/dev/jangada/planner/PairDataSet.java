@@ -2,6 +2,7 @@ package dev.jangada.planner;
 
 import static dev.jangada.planner.transform.Erasure.erase;
 
+import dev.jangada.api.Aggregates;
 import dev.jangada.api.Broadcast;
 import dev.jangada.api.DataSet;
 import dev.jangada.api.Iteration;
@@ -18,7 +19,12 @@ import dev.jangada.api.function.Values;
 import dev.jangada.api.internal.ElementTypes;
 import dev.jangada.api.internal.Encoding;
 import dev.jangada.api.internal.codec.EncodedKeyMap;
+import dev.jangada.api.type.RecordType;
 import dev.jangada.api.type.Type;
+import dev.jangada.planner.aggregate.AggregateColumn;
+import dev.jangada.planner.aggregate.AggregateList;
+import dev.jangada.planner.aggregate.Aggregation;
+import dev.jangada.planner.aggregate.PartialAggregator;
 import dev.jangada.planner.graph.BroadcastValue;
 import dev.jangada.planner.graph.GroupingOptions;
 import dev.jangada.planner.graph.Join;
@@ -27,11 +33,12 @@ import dev.jangada.planner.graph.OutputSpec;
 import dev.jangada.planner.graph.SaveTarget;
 import dev.jangada.planner.graph.SinkNode;
 import dev.jangada.planner.shuffle.Aggregator;
-import dev.jangada.planner.shuffle.LongMean;
 import dev.jangada.planner.shuffle.Partitioning;
 import dev.jangada.planner.shuffle.Reduction;
 import dev.jangada.planner.shuffle.SumType;
 import dev.jangada.planner.shuffle.TopValues;
+import dev.jangada.planner.transform.DuplicateKeyFilter;
+import dev.jangada.planner.transform.Erasure;
 import dev.jangada.planner.transform.FunctionResults;
 import dev.jangada.planner.transform.LazyType;
 import dev.jangada.planner.transform.Pair;
@@ -43,6 +50,8 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /** Implements {@link KeyedDataSet} by adding nodes to the job graph. It carries the options for the next grouping. */
@@ -193,7 +202,8 @@ final class PairDataSet<K, V> implements KeyedDataSet<K, V> {
      */
     private Node tagged(MapFunction<Object, Object> order, LazyType orderType) {
         job.use(this);
-        return job.nodes().tagged(node, TaggedValue.order(order, orderType.type()));
+        return job.nodes()
+                .tagged(node, TaggedValue.order(order, orderType.asKey().type()));
     }
 
     @Override
@@ -219,31 +229,82 @@ final class PairDataSet<K, V> implements KeyedDataSet<K, V> {
                 result);
     }
 
-    private KeyedDataSet<K, Long> aggregate(Aggregator aggregator) {
+    /** Adds a grouping that the engine computes in a table of {@code long} values. */
+    private <R> KeyedDataSet<K, R> aggregateLongs(Aggregator aggregator) {
         String name = aggregator.name().toLowerCase(Locale.ROOT);
         options.requireNoCombiner(name);
         options.requireNoOrder(name);
-        if (aggregator != Aggregator.COUNT) {
-            requireLongValues(name, "LONG");
-        }
         LazyType numbers = LazyType.of(Type.LONG);
         return grouped(options, numbers.type(), new Reduction.Aggregate(aggregator), keyType, numbers);
     }
 
-    private void requireLongValues(String name, String taken) {
-        if ((Object) valueType.type() != Type.LONG) {
-            throw new JobDefinitionException(name + "() needs values of type " + taken + ", not "
-                    + valueType.type().name() + ": use reduce(...) for other types");
+    /**
+     * Adds a grouping that computes any aggregates. Each task first turns its values into partial results.
+     *
+     * @param extra pairs of further partial results
+     */
+    private <R> KeyedDataSet<K, R> aggregated(
+            String method, Aggregation aggregation, LazyType result, Optional<Node> extra) {
+        options.requireNoOrder(method);
+        job.use(this);
+        Type<Object> keys = keyType.type();
+        Node partials = new Node.Transformed(
+                node,
+                new Transform.Stateful("partial-aggregate", next -> new PartialAggregator(aggregation, keys, next)));
+        job.nodes().add(partials, Optional.of(keyType), LazyType.of(aggregation));
+        if (extra.isPresent()) {
+            partials = new Node.Union(partials, extra.get());
+            job.nodes().add(partials, Optional.of(keyType), LazyType.of(aggregation));
         }
+        Reduction reduction = Reduction.ByFunction.keyPreserving(keyType, result, aggregation.reduce());
+        Node grouping = options.withImpliedCombiner(method, aggregation.combine())
+                .group(partials, keys, aggregation, reduction);
+        return job.register(new PairDataSet<>(job, grouping, keyType, result));
+    }
+
+    /** Aggregates the values themselves into a result of the same type. */
+    private KeyedDataSet<K, V> aggregateValues(Aggregator ofLongs, AggregateColumn.Kind kind) {
+        Type<Object> values = valueType.type();
+        return (Object) values == Type.LONG
+                ? aggregateLongs(ofLongs)
+                : aggregated(
+                        kind.toString(),
+                        Aggregation.ofValues(kind, values, AggregateColumn.classOf(values)),
+                        valueType,
+                        Optional.empty());
+    }
+
+    @Override
+    public <R extends Record> DataSet<R> aggregate(Class<R> result, UnaryOperator<Aggregates<V>> aggregates) {
+        Aggregation aggregation =
+                Aggregation.ofRecords(Optional.of(keyType.type()), AggregateList.of(aggregates), Type.record(result));
+        return this.<R>aggregated("aggregate", aggregation, LazyType.of(Type.record(result)), Optional.empty())
+                .values();
+    }
+
+    /** Aggregates pairs that all have the same key. A generated pair makes sure that there is a result. */
+    <R extends Record> DataSet<R> aggregateAll(K key, Class<R> result, UnaryOperator<Aggregates<V>> aggregates) {
+        Aggregation aggregation =
+                Aggregation.ofRecords(Optional.empty(), AggregateList.of(aggregates), Type.record(result));
+        PairDataSet<K, Object> empty = (PairDataSet<K, Object>) job.generate(1)
+                .map(
+                        Erasure.<Type<K>>erase(keyType.type()),
+                        aggregation,
+                        (task, out) -> out.emit(key, aggregation.empty()));
+        return this.<R>aggregated("aggregate", aggregation, LazyType.of(Type.record(result)), Optional.of(empty.use()))
+                .values();
     }
 
     @Override
     public KeyedDataSet<K, V> sum() {
-        if ((Object) valueType.type() == Type.LONG) {
-            return erase(aggregate(Aggregator.SUM));
+        Type<Object> values = valueType.type();
+        SumType sums = (Object) values == Type.LONG ? null : SumType.of(values).orElse(null);
+        if (sums == null) {
+            return (Object) values instanceof RecordType<?> records
+                    ? aggregated("sum", Aggregation.ofComponentSums(erase(records)), valueType, Optional.empty())
+                    : aggregateValues(Aggregator.SUM, AggregateColumn.Kind.SUM);
         }
         options.requireNoOrder("sum");
-        SumType sums = SumType.of(valueType.type());
         return grouped(
                 options.withImpliedCombiner("sum", sums.combine()),
                 sums,
@@ -253,65 +314,72 @@ final class PairDataSet<K, V> implements KeyedDataSet<K, V> {
     }
 
     @Override
-    public KeyedDataSet<K, Long> min() {
-        return aggregate(Aggregator.MIN);
+    public KeyedDataSet<K, V> min() {
+        return aggregateValues(Aggregator.MIN, AggregateColumn.Kind.MIN);
     }
 
     @Override
-    public KeyedDataSet<K, Long> max() {
-        return aggregate(Aggregator.MAX);
+    public KeyedDataSet<K, V> max() {
+        return aggregateValues(Aggregator.MAX, AggregateColumn.Kind.MAX);
     }
 
     @Override
     public KeyedDataSet<K, Long> count() {
-        return aggregate(Aggregator.COUNT);
+        return aggregateLongs(Aggregator.COUNT);
     }
 
     @Override
     public KeyedDataSet<K, Double> average() {
-        options.requireNoOrder("average");
-        LazyType mean = LazyType.of(Type.DOUBLE);
-        if ((Object) valueType.type() == Type.DOUBLE) {
-            SumType sums = SumType.ofMeans();
-            return grouped(
-                    options.withImpliedCombiner("average", sums.combine()),
-                    sums,
-                    Reduction.ByFunction.keyPreserving(keyType, mean, SumType.means()),
-                    keyType,
-                    mean);
-        }
-        requireLongValues("average", "LONG or DOUBLE");
-        return grouped(
-                options.withImpliedCombiner("average", LongMean.COMBINE),
-                LongMean.TYPE,
-                Reduction.ByFunction.keyPreserving(keyType, mean, LongMean.REDUCE),
-                keyType,
-                mean);
+        Aggregation mean = Aggregation.ofValues(AggregateColumn.Kind.AVERAGE, valueType.type(), Double.class);
+        return aggregated("average", mean, LazyType.of(Type.DOUBLE), Optional.empty());
     }
 
     @Override
     public KeyedDataSet<K, V> top(int limit) {
-        return top(limit, node);
+        return top(limit, node, valueType);
     }
 
     @Override
     public <C> KeyedDataSet<K, V> top(int limit, MapFunction<? super V, ? extends C> order, C... type) {
-        return topBy(limit, erase(order), LazyType.inferred(type));
+        return top(limit, tagged(erase(order), LazyType.inferred(type)), valueType);
     }
 
-    KeyedDataSet<K, V> topBy(int limit, MapFunction<Object, Object> order, LazyType orderType) {
-        return top(limit, tagged(order, orderType));
+    /** Keeps the greatest of values that are already {@link TaggedValue}s, and removes their tags. */
+    <R> KeyedDataSet<K, R> topOfTagged(int limit, LazyType untagged) {
+        return top(limit, node, untagged);
     }
 
-    private KeyedDataSet<K, V> top(int limit, Node candidates) {
+    /** Keeps the first values of each key. */
+    KeyedDataSet<K, V> firstValues(long count) {
+        return reduced(
+                options.withImpliedCombiner("limit", (key, values, out) -> emitFirst(count, values, out::emit)),
+                valueType,
+                (key, values, out) -> emitFirst(count, values, value -> out.emit(key, value)));
+    }
+
+    private static void emitFirst(long count, Values<Object> values, Consumer<Object> out) {
+        Iterator<Object> all = values.iterator();
+        for (long i = 0; i < count && all.hasNext(); i++) {
+            out.accept(all.next());
+        }
+    }
+
+    /** Drops many of the pairs whose key has occurred in the same task. It remembers a bounded number of keys. */
+    KeyedDataSet<K, V> withFewerDuplicateKeys() {
+        Type<Object> keys = keyType.type();
+        return thenPairs(
+                new Transform.Stateful("drop-duplicate-keys", next -> new DuplicateKeyFilter(keys, next)), valueType);
+    }
+
+    private <R> KeyedDataSet<K, R> top(int limit, Node candidates, LazyType result) {
         options.requireNoOrder("top");
         job.use(this);
         Type<Object> values = job.nodes().types(candidates).valueType();
         TopValues greatest = new TopValues(limit, values);
-        Reduction reduction = Reduction.ByFunction.keyPreserving(keyType, valueType, greatest.reduce());
+        Reduction reduction = Reduction.ByFunction.keyPreserving(keyType, result, greatest.reduce());
         Node top = options.withImpliedCombiner("top", greatest.combine())
                 .group(candidates, keyType.type(), values, reduction);
-        return job.register(new PairDataSet<>(job, top, keyType, valueType));
+        return job.register(new PairDataSet<>(job, top, keyType, result));
     }
 
     @Override
@@ -345,7 +413,7 @@ final class PairDataSet<K, V> implements KeyedDataSet<K, V> {
     @Override
     public <K2, V2> KeyedDataSet<K2, V2> reduce(
             Type<K2> resultKey, Type<V2> result, ReduceFunction<K, V, K2, V2> function) {
-        LazyType key = LazyType.of(resultKey);
+        LazyType key = LazyType.of(resultKey).asKey();
         LazyType value = LazyType.of(result);
         return grouped(
                 options, valueType.type(), new Reduction.ByFunction(key, value, erase(function), false), key, value);
@@ -374,11 +442,16 @@ final class PairDataSet<K, V> implements KeyedDataSet<K, V> {
 
     @Override
     public KeyedDataSet<K, V> sorted() {
-        job.use(this);
-        return job.register(new PairDataSet<>(job, sortedNode(), keyType, valueType));
+        return job.register(new PairDataSet<>(job, sortedByKey(), keyType, valueType));
     }
 
-    private <W, R> KeyedDataSet<K, R> joined(KeyedDataSet<K, W> other, LazyType result, Join.GroupMatcher matcher) {
+    /** Marks this data set as used, and returns the node of its pairs after a shuffle. */
+    Node sortedByKey() {
+        job.use(this);
+        return sortedNode();
+    }
+
+    <W, R> KeyedDataSet<K, R> joined(KeyedDataSet<K, W> other, LazyType result, Join.GroupMatcher matcher) {
         PairDataSet<K, W> build = (PairDataSet<K, W>) other;
         options.requireDefault();
         build.options.requireDefault();
@@ -411,7 +484,11 @@ final class PairDataSet<K, V> implements KeyedDataSet<K, V> {
     @Override
     public <W, R> KeyedDataSet<K, R> leftJoin(
             KeyedDataSet<K, W> other, BiMapFunction<? super V, Optional<W>, ? extends R> function, R... type) {
-        return joined(other, LazyType.inferred(type), Join.left(erase(function)));
+        BiMapFunction<Object, Object, Object> both = erase(function);
+        return joined(
+                other,
+                LazyType.inferred(type),
+                Join.left((left, right) -> Collections.singletonList(both.map(left, right))));
     }
 
     @Override
@@ -463,7 +540,7 @@ final class PairDataSet<K, V> implements KeyedDataSet<K, V> {
     @Override
     public void writeText(String output) {
         checkText();
-        job.addSink(SinkNode.of(use(), job.namedOutput(output), types()));
+        job.addSink(SinkNode.named(use(), job.namedOutput(output), types(), OutputSpec.NAMED_TEXT));
     }
 
     @Override

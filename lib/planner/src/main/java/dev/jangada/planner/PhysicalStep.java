@@ -61,7 +61,7 @@ public record PhysicalStep(
     /** Returns the output parts that the tasks of a branch write, or empty if this is not the last step. */
     public Optional<StepSink.Parts> parts(int branch) {
         if (sink instanceof StepSink.MultipleOutputs several) {
-            return Optional.of(new StepSink.Parts(Optional.of(several.types().get(branch)), OutputSpec.NAMED_TEXT));
+            return Optional.of(several.branches().get(branch));
         }
         return sink instanceof StepSink.Parts only ? Optional.of(only) : Optional.empty();
     }

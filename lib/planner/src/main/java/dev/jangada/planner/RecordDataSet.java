@@ -2,10 +2,14 @@ package dev.jangada.planner;
 
 import static dev.jangada.planner.transform.Erasure.erase;
 
+import dev.jangada.api.Aggregates;
 import dev.jangada.api.Broadcast;
 import dev.jangada.api.DataSet;
 import dev.jangada.api.Iteration;
+import dev.jangada.api.Joined;
 import dev.jangada.api.KeyedDataSet;
+import dev.jangada.api.Order;
+import dev.jangada.api.error.JobDefinitionException;
 import dev.jangada.api.format.WriteFormat;
 import dev.jangada.api.function.BiMapFunction;
 import dev.jangada.api.function.FilterFunction;
@@ -19,47 +23,92 @@ import dev.jangada.api.type.Type;
 import dev.jangada.formats.TextWriteFormat;
 import dev.jangada.planner.graph.BroadcastValue;
 import dev.jangada.planner.graph.CallSite;
+import dev.jangada.planner.graph.Join;
 import dev.jangada.planner.graph.Node;
 import dev.jangada.planner.graph.OutputSpec;
 import dev.jangada.planner.graph.SinkNode;
+import dev.jangada.planner.shuffle.SortOrder;
+import dev.jangada.planner.shuffle.TopValues;
 import dev.jangada.planner.transform.Erasure;
 import dev.jangada.planner.transform.FunctionResults;
 import dev.jangada.planner.transform.LazyType;
+import dev.jangada.planner.transform.NamedOutputRecord;
 import dev.jangada.planner.transform.Pair;
+import dev.jangada.planner.transform.Sampler;
+import dev.jangada.planner.transform.TaggedValue;
 import dev.jangada.planner.transform.Transform;
+import java.lang.reflect.Modifier;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
+import org.jspecify.annotations.Nullable;
 
 /** Implements {@link DataSet} by adding nodes to the job graph. */
 @SuppressWarnings("unchecked") // The R... arrays only carry the class of R.
 final class RecordDataSet<T> implements DataSet<T> {
+    /** The key under which all records form one group. */
+    private static final Long ONLY_KEY = 0L;
+
     private final GraphBuilder job;
-    private final Node node;
     private final LazyType type;
+
+    /** Returns the node. The nodes of a sort are created on first use, because {@link #limit} does not need them. */
+    private final Supplier<Node> node;
+
+    /** Set if this data set is the result of {@link #orderBy}. */
+    private final @Nullable PendingSort sort;
 
     RecordDataSet(GraphBuilder job, Node node, LazyType type) {
         this.job = job;
-        this.node = node;
+        this.node = () -> node;
         this.type = type;
+        this.sort = null;
         job.nodes().add(node, Optional.empty(), type);
+    }
+
+    private RecordDataSet(GraphBuilder job, PendingSort sort, LazyType type) {
+        this.job = job;
+        this.node = sort::sorted;
+        this.type = type;
+        this.sort = sort;
+    }
+
+    /** Marks this data set as used and returns its node. */
+    private Node use() {
+        job.use(this);
+        return node.get();
     }
 
     private ElementTypes types() {
         return new ElementTypes(Optional.empty(), type.type());
     }
 
-    private <R> DataSet<R> then(Transform transform, LazyType next) {
-        job.use(this);
-        return job.register(new RecordDataSet<>(job, new Node.Transformed(node, transform), next));
+    private <R> RecordDataSet<R> then(Transform transform, LazyType next) {
+        return job.register(new RecordDataSet<>(job, new Node.Transformed(use(), transform), next));
     }
 
     private <K, V> PairDataSet<K, V> pairs(
-            PairFlatMapFunction<Object, Object, Object> function, LazyType keyType, LazyType valueType) {
-        job.use(this);
-        Node pairs = new Node.Transformed(node, new Transform.ToPairs(function, keyType, valueType));
+            PairFlatMapFunction<Object, Object, Object> function, LazyType keys, LazyType valueType) {
+        LazyType keyType = keys.asKey();
+        Node pairs = new Node.Transformed(use(), new Transform.ToPairs(function, keyType, valueType));
         return job.register(new PairDataSet<>(job, pairs, keyType, valueType));
+    }
+
+    private <K, V> PairDataSet<K, V> keyed(MapFunction<?, ?> key, LazyType keyType) {
+        MapFunction<Object, Object> function = erase(key);
+        return pairs(
+                (record, out) -> out.emit(FunctionResults.requireNonNull("key", function.map(record)), record),
+                keyType,
+                type);
+    }
+
+    /** Gives all records the same key, and sends them to one reduce task. */
+    private PairDataSet<Long, T> asOneGroup() {
+        Object key = ONLY_KEY;
+        return this.<Long, T>pairs((record, out) -> out.emit(key, record), LazyType.of(Type.LONG), type)
+                .inSinglePartition();
     }
 
     @Override
@@ -96,18 +145,12 @@ final class RecordDataSet<T> implements DataSet<T> {
     @Override
     public DataSet<T> union(DataSet<T> other) {
         RecordDataSet<T> second = (RecordDataSet<T>) other;
-        job.use(this);
-        job.use(second);
-        return job.register(new RecordDataSet<>(job, new Node.Union(node, second.node), type));
+        return job.register(new RecordDataSet<>(job, new Node.Union(use(), second.use()), type));
     }
 
     @Override
     public <K> KeyedDataSet<K, T> keyBy(MapFunction<? super T, ? extends K> key, K... result) {
-        MapFunction<Object, Object> function = erase(key);
-        return pairs(
-                (record, out) -> out.emit(FunctionResults.requireNonNull("key", function.map(record)), record),
-                LazyType.inferred(result),
-                type);
+        return keyed(key, LazyType.inferred(result));
     }
 
     @Override
@@ -128,38 +171,139 @@ final class RecordDataSet<T> implements DataSet<T> {
     }
 
     @Override
-    public <C> DataSet<T> sortedBy(MapFunction<? super T, ? extends C> order, C... result) {
-        MapFunction<Object, Object> function = erase(order);
-        PairDataSet<C, T> pairs = pairs(
-                (record, out) -> out.emit(FunctionResults.requireNonNull("order", function.map(record)), record),
-                LazyType.inferred(result),
-                type);
-        return pairs.totalOrder().sorted().values();
+    public DataSet<T> orderBy(UnaryOperator<Order<T>> order) {
+        Node tagged = job.nodes().tagged(use(), SortOrder.of(order)::tag);
+        return job.register(new RecordDataSet<>(job, new PendingSort(job, tagged, type), type));
     }
 
     @Override
-    public <C> DataSet<T> top(int limit, MapFunction<? super T, ? extends C> order, C... result) {
-        LazyType orderType = LazyType.inferred(result);
-        Object all = 0L;
-        PairDataSet<Long, T> pairs = pairs((record, out) -> out.emit(all, record), LazyType.of(Type.LONG), type);
-        return pairs.inSinglePartition().topBy(limit, erase(order), orderType).values();
+    public DataSet<T> limit(long count) {
+        if (count < 0) {
+            throw new JobDefinitionException("limit(" + count + "): the count must be at least 0");
+        } else if (sort == null || count == 0 || count > TopValues.MAX_LIMIT) {
+            Transform firstOfTask = new Transform.Stateful("limit " + count, next -> {
+                long[] seen = {0};
+                return record -> {
+                    if (seen[0]++ < count) {
+                        next.accept(record);
+                    }
+                };
+            });
+            return this.<T>then(firstOfTask, type)
+                    .asOneGroup()
+                    .firstValues(count)
+                    .values();
+        }
+        job.use(this);
+        LazyType tagged = LazyType.of(job.nodes().types(sort.tagged()).valueType());
+        return new RecordDataSet<>(job, sort.tagged(), tagged)
+                .then(new Transform.Map(record -> SortOrder.reversed((TaggedValue) record)), tagged)
+                .asOneGroup()
+                .<T>topOfTagged((int) count, type)
+                .values();
+    }
+
+    @Override
+    public DataSet<T> sample(double fraction, long seed) {
+        return then(new Transform.FlatMap(new Sampler(type.type(), fraction, seed)), type);
+    }
+
+    @Override
+    public <R extends Record> DataSet<R> aggregate(Class<R> result, UnaryOperator<Aggregates<T>> aggregates) {
+        return asOneGroup().aggregateAll(ONLY_KEY, result, aggregates);
+    }
+
+    @Override
+    public <U, K> Joined<T, U> join(
+            DataSet<U> other,
+            MapFunction<? super T, ? extends K> key,
+            MapFunction<? super U, ? extends K> otherKey,
+            K... keys) {
+        LazyType keyType = joinKey(keys, LazyType.inferred(keys));
+        return new RecordJoin<>(keyed(key, keyType), ((RecordDataSet<U>) other).keyed(otherKey, keyType), Join::inner);
+    }
+
+    @Override
+    public <U, K> Joined<T, Optional<U>> leftJoin(
+            DataSet<U> other,
+            MapFunction<? super T, ? extends K> key,
+            MapFunction<? super U, ? extends K> otherKey,
+            K... keys) {
+        LazyType keyType = joinKey(keys, LazyType.inferred(keys));
+        return new RecordJoin<>(keyed(key, keyType), ((RecordDataSet<U>) other).keyed(otherKey, keyType), Join::left);
+    }
+
+    @Override
+    public <U, K> Joined<Optional<T>, Optional<U>> fullJoin(
+            DataSet<U> other,
+            MapFunction<? super T, ? extends K> key,
+            MapFunction<? super U, ? extends K> otherKey,
+            K... keys) {
+        LazyType keyType = joinKey(keys, LazyType.inferred(keys));
+        return new RecordJoin<>(keyed(key, keyType), ((RecordDataSet<U>) other).keyed(otherKey, keyType), Join::full);
+    }
+
+    @Override
+    public <U, K> DataSet<T> semiJoin(
+            DataSet<U> other,
+            MapFunction<? super T, ? extends K> key,
+            MapFunction<? super U, ? extends K> otherKey,
+            K... keys) {
+        LazyType keyType = joinKey(keys, LazyType.inferred(keys));
+        return filteredBy(keyed(key, keyType), ((RecordDataSet<U>) other).distinctKeys(otherKey, keyType), true);
+    }
+
+    @Override
+    public <U, K> DataSet<T> antiJoin(
+            DataSet<U> other,
+            MapFunction<? super T, ? extends K> key,
+            MapFunction<? super U, ? extends K> otherKey,
+            K... keys) {
+        LazyType keyType = joinKey(keys, LazyType.inferred(keys));
+        return filteredBy(keyed(key, keyType), ((RecordDataSet<U>) other).distinctKeys(otherKey, keyType), false);
+    }
+
+    /** Rejects key functions of different classes, for which the compiler has inferred a common supertype. */
+    private static LazyType joinKey(Object[] keys, LazyType keyType) {
+        Class<?> inferred = keys.getClass().getComponentType();
+        if (inferred == Object.class
+                || (Modifier.isAbstract(inferred.getModifiers()) && !inferred.isArray() && !inferred.isEnum())) {
+            throw new JobDefinitionException(CallSite.current() + " needs two key functions that return the same class:"
+                    + " convert one key, as in row -> (long) row.id()");
+        }
+        return keyType;
+    }
+
+    /** Returns only the keys of the records, with few duplicates, as the build side of a semi or anti join. */
+    private KeyedDataSet<Object, Object> distinctKeys(MapFunction<?, ?> key, LazyType keyType) {
+        MapFunction<Object, Object> function = erase(key);
+        return pairs(
+                        (record, out) -> out.emit(FunctionResults.requireNonNull("key", function.map(record)), true),
+                        keyType,
+                        LazyType.of(Type.of(Boolean.class)))
+                .withFewerDuplicateKeys();
+    }
+
+    private DataSet<T> filteredBy(
+            PairDataSet<Object, T> records, KeyedDataSet<Object, Object> keys, boolean keepsMatches) {
+        return records.<Object, T>joined(keys, type, Join.filtering(keepsMatches))
+                .values();
     }
 
     @Override
     public DataSet<T> iterate(int maxIterations, BiMapFunction<DataSet<T>, Iteration, DataSet<T>> body) {
-        job.use(this);
-        IterationBuilder loop = new IterationBuilder(job, node, maxIterations);
+        IterationBuilder loop = new IterationBuilder(job, use(), maxIterations);
         RecordDataSet<T> last =
                 (RecordDataSet<T>) loop.run(body, job.register(new RecordDataSet<>(job, loop.input(), type)));
-        job.use(last);
+        Node result = last.use();
         loop.requireSame(type, last.type);
-        return job.register(new RecordDataSet<>(job, loop.end(last.node), type));
+        return job.register(new RecordDataSet<>(job, loop.end(result), type));
     }
 
     @Override
     public Broadcast<List<T>> toList() {
-        job.use(this);
-        if (node instanceof Node.Transformed values && values.transform() == Pair.VALUES) {
+        Node records = use();
+        if (records instanceof Node.Transformed values && values.transform() == Pair.VALUES) {
             // Broadcast the pairs, which are usually materialized already. This avoids a step that copies the values.
             return job.addBroadcastValue(new BroadcastValue.Collected<>(
                     values.input(),
@@ -169,15 +313,12 @@ final class RecordDataSet<T> implements DataSet<T> {
                     job.nodes()));
         }
         return job.addBroadcastValue(new BroadcastValue.Collected<>(
-                node, all -> Collections.unmodifiableList(Erasure.<List<T>>erase(all)), job.nodes()));
+                records, all -> Collections.unmodifiableList(Erasure.<List<T>>erase(all)), job.nodes()));
     }
 
     @Override
     public Broadcast<T> fold(T none, MergeFunction<T> merge) {
-        Object all = 0L;
-        PairDataSet<Long, T> one =
-                this.<Long, T>pairs((record, out) -> out.emit(all, record), LazyType.of(Type.LONG), type);
-        return ((PairDataSet<Long, T>) one.inSinglePartition().reduce(merge)).onlyValue(none);
+        return ((PairDataSet<Long, T>) asOneGroup().reduce(merge)).onlyValue(none);
     }
 
     @Override
@@ -189,15 +330,13 @@ final class RecordDataSet<T> implements DataSet<T> {
     @Override
     public void writeTextBy(MapFunction<? super T, String> name) {
         type.checkText(true);
-        job.use(this);
-        job.addDynamicSink(node, erase(name), types());
+        job.addDynamicSink(use(), erase(name), types());
     }
 
     @Override
     public void writeText(String output) {
         type.checkText(true);
-        job.use(this);
-        job.addSink(SinkNode.of(node, job.namedOutput(output), types()));
+        job.addSink(SinkNode.named(use(), job.namedOutput(output), types(), OutputSpec.NAMED_TEXT));
     }
 
     @Override
@@ -206,18 +345,38 @@ final class RecordDataSet<T> implements DataSet<T> {
     }
 
     @Override
-    public void write(WriteFormat<T> format) {
-        write(OutputSpec.directory(erase(format)));
+    public void write(WriteFormat<? super T> format) {
+        write(erase(format), Optional.empty());
+    }
+
+    @Override
+    public void write(WriteFormat<? super T> format, String output) {
+        write(erase(format), Optional.of(job.namedOutput(output)));
+    }
+
+    private void write(WriteFormat<Object> format, Optional<String> name) {
+        format.check(type.type());
+        OutputSpec output = OutputSpec.directory(format);
+        Optional<MapFunction<Object, String>> directories = format.directories(type.type());
+        if (directories.isPresent()) {
+            // A task then receives the records of a directory together, and keeps only one file open.
+            String prefix = name.map(each -> each + "/").orElse("");
+            PairDataSet<String, T> byDirectory = keyed(directories.get(), LazyType.of(Type.STRING));
+            job.addSink(
+                    SinkNode.of(byDirectory.sortedByKey(), NamedOutputRecord.byKey(prefix), types(), output.named()));
+        } else if (name.isPresent()) {
+            job.addSink(SinkNode.named(use(), name.get(), types(), output.named()));
+        } else {
+            write(output);
+        }
     }
 
     private void write(OutputSpec output) {
-        job.use(this);
-        job.addSink(SinkNode.of(node, Optional.of(types()), output));
+        job.addSink(SinkNode.of(use(), Optional.of(types()), output));
     }
 
     @Override
     public void discard() {
-        job.use(this);
-        job.addSink(SinkNode.of(node, Optional.empty(), OutputSpec.NONE));
+        job.addSink(SinkNode.of(use(), Optional.empty(), OutputSpec.NONE));
     }
 }

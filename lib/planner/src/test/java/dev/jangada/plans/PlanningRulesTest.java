@@ -177,7 +177,7 @@ class PlanningRulesTest {
     @Test
     void globalSortUsesRangePartitioning() {
         JobDefinition definition =
-                job -> lines(job, "a").sortedBy(String::length).writeText();
+                job -> lines(job, "a").orderBy(by -> by.asc(String::length)).writeText();
         assertThat(plan(definition)).isEqualTo("""
                 step 1: sortedBy
                   map      files text [a] > map > emit
@@ -189,8 +189,8 @@ class PlanningRulesTest {
 
     @Test
     void sortAfterAGroupingMaterializesItsInputForSampling() {
-        JobDefinition definition =
-                job -> lines(job, "a").count().values().sortedBy(n -> -n).writeText();
+        JobDefinition definition = job ->
+                lines(job, "a").count().values().orderBy(by -> by.asc(n -> -n)).writeText();
         assertThat(plan(definition)).isEqualTo("""
                 step 1: count
                   map      files text [a] > map > emit
@@ -233,7 +233,8 @@ class PlanningRulesTest {
 
     @Test
     void globalTopUsesASinglePartition() {
-        JobDefinition definition = job -> lines(job, "a").top(3, String::length).writeText();
+        JobDefinition definition = job ->
+                lines(job, "a").orderBy(by -> by.desc(String::length)).limit(3).writeText();
         assertThat(plan(definition)).isEqualTo("""
                 step 1: top
                   map      files text [a] > map > to-pairs > map > emit

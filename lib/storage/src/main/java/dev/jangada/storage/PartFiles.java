@@ -18,14 +18,15 @@ public interface PartFiles extends Closeable {
      * Appends records to the file of a named output, and creates the file on first use. Writes may be unbuffered, so
      * pass many records at once.
      *
-     * @param output a name that {@link OutputNames} accepts, or an empty string for the top-level output directory
+     * @param output a path that {@link OutputNames} accepts, or an empty string for the top-level output directory
+     * @param extension the suffix of the file's name, which is the same in each call for an output
      * @param records the number of records
      * @param bytes the encoded records, starting at index 0
      * @param length their length in bytes
      * @throws StorageException if the storage fails or cannot distinguish this name from another; the writer can then
      *     only be closed
      */
-    void append(String output, long records, byte[] bytes, int length) throws StorageException;
+    void append(String output, String extension, long records, byte[] bytes, int length) throws StorageException;
 
     /**
      * Makes all files durable and ends writing.

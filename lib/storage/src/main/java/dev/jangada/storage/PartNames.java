@@ -10,7 +10,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 
 /**
  * Validates and builds the names of part files. A valid name cannot escape its directory or collide with Jangada's own
@@ -41,11 +40,11 @@ public final class PartNames {
     }
 
     /**
-     * Returns the name, or throws unless it is a valid part name, optionally preceded by an output name and a slash.
+     * Returns the name, or throws unless it is a valid part name, optionally preceded by an output's path and a slash.
      */
     public static String checkFile(String name) {
-        int slash = name.indexOf('/');
-        Optional<String> problem = slash < 0 ? Optional.empty() : OutputNames.problem(name.substring(0, slash));
+        int slash = name.lastIndexOf('/');
+        Optional<String> problem = slash < 0 ? Optional.empty() : OutputNames.pathProblem(name.substring(0, slash));
         if (problem.isPresent()) {
             throw new IllegalArgumentException(
                     "invalid output name before the slash in " + PrintableText.ofLine(name) + ": " + problem.get());
@@ -56,20 +55,30 @@ public final class PartNames {
 
     /** Returns the named output that a file belongs to, or an empty string for a top-level file. */
     public static String output(String fileName) {
-        return fileName.substring(0, Math.max(0, fileName.indexOf('/')));
+        return fileName.substring(0, Math.max(0, fileName.lastIndexOf('/')));
     }
 
-    /** Returns the named outputs that the files belong to. */
+    /** Returns the directories that contain the files, at all levels. A directory precedes its subdirectories. */
     public static Set<String> outputs(List<PartSummary> files) {
-        return files.stream()
-                .map(file -> output(file.name()))
-                .filter(output -> !output.isEmpty())
-                .collect(Collectors.toCollection(TreeSet::new));
+        Set<String> directories = new TreeSet<>();
+        for (PartSummary file : files) {
+            String directory = output(file.name());
+            while (!directory.isEmpty() && directories.add(directory)) {
+                directory = output(directory);
+            }
+        }
+        return directories;
     }
 
     /** Returns the name of a part's file in a named output. {@code output} is empty for a top-level file. */
     public static String file(String output, String partName) {
         return output.isEmpty() ? partName : output + "/" + partName;
+    }
+
+    /** Returns a file's name with a tag, which goes before the extension because other programs recognize a file by that. */
+    public static String tagged(String fileName, String tag) {
+        int dot = fileName.indexOf('.', fileName.lastIndexOf('/') + 1);
+        return dot < 0 ? fileName + tag : fileName.substring(0, dot) + tag + fileName.substring(dot);
     }
 
     /** Returns the name of the file that lists a part's files. */

@@ -2,6 +2,7 @@ package dev.jangada.testing;
 
 import dev.jangada.api.Document;
 import dev.jangada.api.format.FormatException;
+import dev.jangada.api.format.ListedFile;
 import dev.jangada.api.format.ReadFormat;
 import dev.jangada.api.text.Utf8;
 import dev.jangada.api.type.Type;
@@ -13,8 +14,10 @@ import dev.jangada.planner.graph.SourceKind;
 import dev.jangada.planner.transform.Throwables;
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.SortedSet;
 import java.util.TreeSet;
@@ -52,14 +55,27 @@ final class InputReader {
                     .toList();
         }
         SourceKind.Files source = (SourceKind.Files) read.source();
-        List<InputRecord> records = new ArrayList<>();
+        List<ListedFile> listed = new ArrayList<>();
+        IdentityHashMap<ListedFile, Utf8> contents = new IdentityHashMap<>();
         for (InputFile file : files) {
             InputNames.Input input = names.parse(file.given());
             if (read.inputNames().isEmpty()
                     ? input.name().isEmpty()
                     : read.inputNames().contains(input.name())) {
-                records.addAll(readFile(source, input.path(), file.content().toByteArray()));
+                listed.add(new ListedFile(input.path(), file.content().length()));
+                contents.put(listed.get(listed.size() - 1), file.content());
             }
+        }
+        List<InputRecord> records = new ArrayList<>();
+        try {
+            for (ListedFile file : source.format().select(listed)) {
+                records.addAll(readFile(
+                        source,
+                        file.name(),
+                        Objects.requireNonNull(contents.get(file)).toByteArray()));
+            }
+        } catch (FormatException e) {
+            throw new LocalRunException(String.valueOf(e.getMessage()), e);
         }
         return records;
     }

@@ -15,7 +15,6 @@ import dev.jangada.planner.shuffle.ShuffleSpec;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
-import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.BiFunction;
@@ -36,7 +35,7 @@ final class Interpreter {
     private final List<OutputRecord> written = new ArrayList<>();
     private final MaterializedResults materialized;
     private LocalTask attempt;
-    private Optional<Utf8> formattedFile = Optional.empty();
+    private final WrittenOutputs outputs = new WrittenOutputs();
 
     private Interpreter(ProgramGraph program, InputReader inputs, Variation variation) {
         this.program = program;
@@ -51,9 +50,9 @@ final class Interpreter {
      *
      * @param records the output records
      * @param counters the totals of the user's counters
-     * @param formattedFile the output file, if the job writes a user-defined format
+     * @param outputs the written objects, and the files of user-defined formats
      */
-    record Outcome(List<OutputRecord> records, SortedMap<String, Long> counters, Optional<Utf8> formattedFile) {}
+    record Outcome(List<OutputRecord> records, SortedMap<String, Long> counters, WrittenOutputs outputs) {}
 
     /** Runs the job with one variation. */
     static Outcome run(ProgramGraph program, InputReader inputs, Variation variation) {
@@ -61,14 +60,14 @@ final class Interpreter {
         interpreter.computeBroadcasts(ProgramGraph.NO_LOOP);
         interpreter.write(ProgramGraph.NO_LOOP);
         interpreter.attempt.end();
-        return new Outcome(interpreter.written, interpreter.counters, interpreter.formattedFile);
+        return new Outcome(interpreter.written, interpreter.counters, interpreter.outputs);
     }
 
     /** Writes the outputs that are defined in the body of a loop, or outside all loops. */
     private void write(int loop) {
         for (int end : program.sinksIn(loop)) {
             SinkNode ending = program.graph().sinks().get(end);
-            OutputWriter output = new OutputWriter(ending, written);
+            OutputWriter output = new OutputWriter(ending, written, outputs);
             LocalPipeline sink = LocalPipeline.into(output::write);
             try {
                 each(
@@ -82,7 +81,7 @@ final class Interpreter {
                 output.abort(e);
                 throw e;
             }
-            formattedFile = output.finish();
+            output.finish();
         }
     }
 

@@ -13,25 +13,29 @@ import java.util.TreeMap;
  */
 public final class LocalResult {
     private final byte[] bytes;
+    private final WrittenOutputs written;
     private final SortedMap<String, List<String>> outputs;
     private final SortedMap<String, Long> counters;
 
-    private LocalResult(byte[] bytes, SortedMap<String, List<String>> outputs, SortedMap<String, Long> counters) {
+    private LocalResult(
+            byte[] bytes,
+            SortedMap<String, List<String>> outputs,
+            SortedMap<String, Long> counters,
+            WrittenOutputs written) {
         this.bytes = bytes;
+        this.written = written;
         this.outputs = Collections.unmodifiableSortedMap(outputs);
         this.counters = Collections.unmodifiableSortedMap(counters);
     }
 
     static LocalResult of(Interpreter.Outcome outcome, List<String> names) {
-        if (outcome.formattedFile().isPresent()) {
-            return new LocalResult(outcome.formattedFile().get().toByteArray(), new TreeMap<>(), outcome.counters());
-        }
         SortedMap<String, ByteArrayOutputStream> outputs = new TreeMap<>();
         names.forEach(name -> outputs.put(name, new ByteArrayOutputStream()));
-        for (OutputRecord written : outcome.records()) {
-            outputs.computeIfAbsent(written.output(), absent -> new ByteArrayOutputStream())
-                    .writeBytes(written.bytes().toByteArray());
+        for (OutputRecord record : outcome.records()) {
+            outputs.computeIfAbsent(record.output(), absent -> new ByteArrayOutputStream())
+                    .writeBytes(record.bytes().toByteArray());
         }
+        outputs.putAll(outcome.outputs().files());
         ByteArrayOutputStream all = new ByteArrayOutputStream();
         SortedMap<String, List<String>> lines = new TreeMap<>();
         outputs.forEach((name, bytes) -> {
@@ -40,7 +44,7 @@ public final class LocalResult {
                 lines.put(name, lines(bytes.toByteArray()));
             }
         });
-        return new LocalResult(all.toByteArray(), lines, outcome.counters());
+        return new LocalResult(all.toByteArray(), lines, outcome.counters(), outcome.outputs());
     }
 
     /**
@@ -69,6 +73,31 @@ public final class LocalResult {
         }
         String[] lines = (text.endsWith("\n") ? text.substring(0, text.length() - 1) : text).split("\n", -1);
         return Collections.unmodifiableList(Arrays.asList(lines));
+    }
+
+    /**
+     * Returns the records that the job wrote to its unnamed output, in any format.
+     *
+     * @param <R> the record type
+     * @param type the class of the records
+     * @return the records in output order; none if the job writes key-value pairs
+     * @throws ClassCastException if the records have another class
+     */
+    public <R> List<R> records(Class<R> type) {
+        return records(type, "");
+    }
+
+    /**
+     * Returns the records that the job wrote to a named output, including its partition directories.
+     *
+     * @param <R> the record type
+     * @param type the class of the records
+     * @param output the name of the output
+     * @return the records in output order; none if the job writes key-value pairs
+     * @throws ClassCastException if the records have another class
+     */
+    public <R> List<R> records(Class<R> type, String output) {
+        return written.objects(output).stream().map(type::cast).toList();
     }
 
     /**

@@ -2,6 +2,7 @@ package dev.jangada.testing;
 
 import dev.jangada.api.WriteOnceStore;
 import dev.jangada.api.error.JobDefinitionException;
+import dev.jangada.api.format.BadRecordException;
 import dev.jangada.api.function.Collector;
 import dev.jangada.api.function.Operator;
 import dev.jangada.api.function.TaskContext;
@@ -124,7 +125,9 @@ final class LocalTask implements TaskContext {
             String prefix = inOperator
                     .map(each -> each.description() + (currentLocation == null ? "" : " at " + currentLocation))
                     .orElseGet(failed);
-            Object what = cause instanceof JobDefinitionException ? cause.getMessage() : Throwables.describe(cause);
+            Object what = cause instanceof JobDefinitionException || cause instanceof BadRecordException
+                    ? cause.getMessage()
+                    : Throwables.describe(cause);
             throw new LocalRunException(prefix + ": " + what + (misuse == null ? "" : usedAt(misuse)), cause);
         }
         IllegalStateException misuse = EngineAccess.takeMisuse();
@@ -248,6 +251,11 @@ final class LocalTask implements TaskContext {
                             + " is not available after a grouping, a join or a transform: read it earlier and keep it in the record");
         }
         return currentLocation;
+    }
+
+    @Override
+    public boolean hasLocation() {
+        return currentLocation != null;
     }
 
     @Override

@@ -15,11 +15,12 @@ import dev.jangada.planner.graph.SinkNode;
 import dev.jangada.planner.transform.NamedOutputRecord;
 import dev.jangada.planner.transform.Pair;
 import dev.jangada.planner.transform.Throwables;
-import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Optional;
+import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
@@ -35,44 +36,59 @@ final class OutputWriter {
     private final List<OutputRecord> records;
     private final Set<Utf8> savedKeys = new HashSet<>();
 
-    /** The file that a user-defined format writes, and its writer. */
-    private final ByteArrayOutputStream file = new ByteArrayOutputStream();
+    /** Receives the files of a user-defined format and the written objects. */
+    private final WrittenOutputs written;
 
-    private WriteFormat.@Nullable Writer<Object> writer;
+    /** The open writers of a user-defined format, by output. */
+    private final Map<String, WriteFormat.Writer<Object>> writers = new LinkedHashMap<>();
 
     /** The first failure of the format. It ends the run even if a function catches it. */
     private @Nullable LocalRunException failure;
 
-    /** Creates a writer that appends to {@code records}. */
-    OutputWriter(SinkNode sink, List<OutputRecord> records) {
+    /** Creates a writer that appends to {@code records} and {@code written}. */
+    OutputWriter(SinkNode sink, List<OutputRecord> records, WrittenOutputs written) {
         this.spec = sink.output();
         this.types = sink.types().orElse(null);
         this.records = records;
-        if (types != null && spec.isUserDefined()) {
-            try {
-                writer = spec.format().open(file, types.valueType());
-            } catch (IOException | RuntimeException e) {
-                throw fail(e);
-            }
+        this.written = written;
+        if (types != null
+                && spec.isUserDefined()
+                && (sink.naming().isEmpty() || sink.name().isPresent())) {
+            writer(sink.name().orElse(""), types);
         }
     }
 
-    void write(Object written) {
+    private WriteFormat.Writer<Object> writer(String output, ElementTypes elementTypes) {
+        return writers.computeIfAbsent(output, absent -> {
+            try {
+                return spec.format().open(written.file(output), elementTypes.valueType());
+            } catch (IOException | RuntimeException e) {
+                throw fail(e);
+            }
+        });
+    }
+
+    void write(Object last) {
         if (types == null) {
             return;
         }
         String output = "";
-        Object element = written;
-        if (written instanceof NamedOutputRecord named) {
+        Object element = last;
+        if (last instanceof NamedOutputRecord named) {
             output = named.output();
-            OutputNames.errorMessage(output).ifPresent(message -> {
-                throw new LocalRunException(message);
-            });
+            (spec.isUserDefined() ? OutputNames.pathErrorMessage(output) : OutputNames.errorMessage(output))
+                    .ifPresent(message -> {
+                        throw new LocalRunException(message);
+                    });
             element = named.element();
         }
         ByteSink text = new ByteSink(64);
-        if (writer != null) {
-            writeUserDefined(writer, element);
+        if (types.keyType().isEmpty()) {
+            written.add(
+                    output, LocalShuffle.decode(types.valueType(), LocalShuffle.encode(types.valueType(), element)));
+        }
+        if (spec.isUserDefined()) {
+            writeUserDefined(writer(output, types), element);
             appendUnchecked(types.valueType(), element, text);
         } else if (spec.destination() == Destination.DATA_SET) {
             renderSaved(types, (Pair) element, text);
@@ -130,33 +146,28 @@ final class OutputWriter {
         return LocalShuffle.encode(type, value).toByteArray();
     }
 
-    /** Completes the output, and returns the file if a user-defined format has written one. */
-    Optional<Utf8> finish() {
-        Optional<Utf8> written = closeWriter();
+    /** Completes the files of a user-defined format. */
+    void finish() {
+        closeWriters();
         if (failure != null) {
             throw failure;
         }
-        return written;
     }
 
-    private Optional<Utf8> closeWriter() {
-        WriteFormat.Writer<Object> open = writer;
-        if (open == null) {
-            return Optional.empty();
+    private void closeWriters() {
+        for (String output : List.copyOf(writers.keySet())) {
+            try {
+                Objects.requireNonNull(writers.remove(output)).close();
+            } catch (IOException | RuntimeException e) {
+                throw fail(e);
+            }
         }
-        writer = null;
-        try {
-            open.close();
-        } catch (IOException | RuntimeException e) {
-            throw fail(e);
-        }
-        return Optional.of(Utf8.wrap(file.toByteArray()));
     }
 
     /** Closes the format's writer after the run has failed. */
     void abort(Throwable runFailure) {
         try {
-            closeWriter();
+            closeWriters();
         } catch (LocalRunException e) {
             runFailure.addSuppressed(e);
         }

@@ -29,6 +29,7 @@ final class ArchitectureRules {
             formats:    api
             planner:    api formats
             testing:    api formats planner
+            tables:     api formats
             security:
             protocol:   api security
             core:       api
@@ -39,11 +40,11 @@ final class ArchitectureRules {
             worker:     api formats planner data engine protocol security storage
             client:     api planner data protocol security storage
             embedded:   client master security storage worker
-            cli:        api planner client data embedded engine master protocol security storage worker
+            cli:        api planner client data embedded engine master protocol security storage tables worker
             simulator:  api core master protocol worker
-            examples:   api
+            examples:   api tables
             chaos:      api cli client core engine examples master protocol security simulator storage worker
-            benchmarks: api formats planner client core data engine examples master protocol security storage worker
+            benchmarks: api formats planner client core data engine examples master protocol security storage tables worker
             """;
 
     private static final Map<String, List<String>> MODULES = modules();

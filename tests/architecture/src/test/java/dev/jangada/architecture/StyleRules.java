@@ -86,7 +86,10 @@ final class StyleRules extends TreeScanner<@Nullable Void, Boolean> {
     public @Nullable Void visitMethod(MethodTree method, Boolean inRecord) {
         boolean constructor = method.getName().contentEquals("<init>");
         int parameters = method.getParameters().size();
-        if (parameters > PARAMETERS && !(constructor && inRecord)) {
+        // The parameters of an overriding method were chosen elsewhere, possibly by a library.
+        boolean isInherited = method.getModifiers().getAnnotations().stream()
+                .anyMatch(each -> each.toString().equals("@Override"));
+        if (parameters > PARAMETERS && !(constructor && inRecord) && !isInherited) {
             report(method, "%d parameters, more than %d: make some of them a record".formatted(parameters, PARAMETERS));
         }
         long length = line(end(method)) - line(start(method)) + 1;

@@ -155,6 +155,23 @@ public final class Benchmarks implements Callable<Integer> {
         return 0;
     }
 
+    @Command(
+            name = "tables",
+            description = "Measure scans of CSV, JSON lines and Parquet beside DuckDB, and the bytes fetched from S3.")
+    int tables(
+            @Option(
+                            names = "--scale",
+                            defaultValue = "1",
+                            description = "TPC-H scale factor (default: ${DEFAULT-VALUE})")
+                    String scale,
+            @Option(names = "--memory", description = "also find the heap that files of 1 GB and 10 GB need")
+                    boolean memory,
+            @Option(names = "--dir", description = "working directory (default: a temporary one)") @Nullable Path dir)
+            throws Exception {
+        new TableBenchmark(workDirectory(dir), out).run(scale, rounds, memory);
+        return 0;
+    }
+
     @Command(name = "failover", description = "Measure the time from killing the leader to the next task assignment.")
     int failover(
             @Option(

@@ -80,7 +80,7 @@ class HdfsPublicationIT extends LocalPublicationTest {
         try (PartFiles part = area.createFiles("part-m-00000", 1)) {
             for (int record = 0; record < 4_500; record++) {
                 byte[] line = (record + "\n").getBytes(UTF_8);
-                part.append("n" + record % 1_500, 1, line, line.length);
+                part.append("n" + record % 1_500, "", 1, line, line.length);
             }
             area.publish(new Manifest(job, "test", List.of(part.commit())));
         }

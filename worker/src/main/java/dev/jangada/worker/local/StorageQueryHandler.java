@@ -5,6 +5,7 @@ import dev.jangada.protocol.v1.DataFileRange;
 import dev.jangada.protocol.v1.StorageAnswer;
 import dev.jangada.protocol.v1.StorageQuery;
 import dev.jangada.storage.ReadableFile;
+import dev.jangada.storage.ResultPaths;
 import dev.jangada.storage.StorageException;
 import dev.jangada.storage.fingerprint.DirectoryFingerprint;
 import dev.jangada.storage.fingerprint.InputFingerprint;
@@ -24,7 +25,8 @@ import java.util.regex.Pattern;
  * Answers the storage queries that clients send through the leader. Thread-safe.
  *
  * <p>This code runs in the worker, outside the job sandbox, for any user who may submit jobs. It therefore writes
- * nothing, and returns the content only of files that are named like a data set's versions and tables. It never follows
+ * nothing, and returns the content only of files that are named like a data set's versions and tables, and of results
+ * whose secret the client knows. It never follows
  * a link with such a name.
  */
 public final class StorageQueryHandler {
@@ -69,9 +71,12 @@ public final class StorageQueryHandler {
     }
 
     private static Optional<byte[]> read(DataFileRange range) throws IOException {
-        String path = range.getPath();
+        Optional<String> result = ResultPaths.resolve(range.getPath());
+        String path = result.orElse(range.getPath());
         boolean isVersion = VERSION.matcher(path).matches();
-        if (!(isVersion || TABLE.matcher(path).matches()) || range.getOffset() < 0 || range.getLength() < 0) {
+        if (!(isVersion || result.isPresent() || TABLE.matcher(path).matches())
+                || range.getOffset() < 0
+                || range.getLength() < 0) {
             throw StorageException.permanent(
                     path + " is not a file of a data set, so workers do not read it for clients.");
         }

@@ -65,8 +65,9 @@ final class SinglePartOutput implements OutputArea, Closeable {
             private long size;
 
             @Override
-            public void append(String output, long more, byte[] bytes, int length) throws StorageException {
-                joined.append(output, more, bytes, length);
+            public void append(String output, String extension, long more, byte[] bytes, int length)
+                    throws StorageException {
+                joined.append(output, extension, more, bytes, length);
                 written += more;
                 size += length;
             }

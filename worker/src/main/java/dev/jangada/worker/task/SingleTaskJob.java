@@ -36,7 +36,7 @@ final class SingleTaskJob {
         return !graph.isOneStep()
                 && graph.deterministic()
                 && !graph.generates()
-                && !graph.output().isUserDefined() // The single task concatenates the parts of all tasks.
+                && graph.sinks().stream().allMatch(sink -> sink.output().canConcatenate())
                 && bytes <= MAX_INPUT_BYTES
                 && request.getOptions().getReducers() == 0
                 && request.getOptions().getSkippableRecords() == 0;

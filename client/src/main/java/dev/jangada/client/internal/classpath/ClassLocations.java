@@ -39,6 +39,7 @@ public final class ClassLocations {
             "dev/jangada/security/Security.class",
             "dev/jangada/simulator/Simulation.class",
             "dev/jangada/storage/Storage.class",
+            "dev/jangada/tables/Csv.class",
             "dev/jangada/worker/Worker.class");
 
     private ClassLocations() {}

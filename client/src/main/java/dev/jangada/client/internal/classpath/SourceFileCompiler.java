@@ -45,6 +45,11 @@ public final class SourceFileCompiler {
      * @throws InvalidJobException if the file does not compile, for example because it changed after launch
      */
     public static Path compile(Path source) {
+        return compile(source, System.getProperty("java.class.path", "") + File.pathSeparator);
+    }
+
+    /** Compiles a source file into a jar, against the classes on a class path; see {@link #compile(Path)}. */
+    public static Path compile(Path source, String classPath) {
         JavaCompiler compiler = ToolProvider.getSystemJavaCompiler();
         if (compiler == null) {
             throw new InvalidJobException(
@@ -55,7 +60,7 @@ public final class SourceFileCompiler {
         try {
             Path classes = Files.createTempDirectory("jangada-source");
             try {
-                compile(compiler, source, classes);
+                compile(compiler, source, classPath, classes);
                 Path jar = Files.createTempFile("jangada-source", ".jar");
                 jar.toFile().deleteOnExit();
                 return Files.write(jar, ClassDirectoryJar.of(classes));
@@ -70,16 +75,11 @@ public final class SourceFileCompiler {
         }
     }
 
-    private static void compile(JavaCompiler compiler, Path source, Path classes) throws IOException {
+    private static void compile(JavaCompiler compiler, Path source, String classPath, Path classes) throws IOException {
         StringWriter messages = new StringWriter();
         try (StandardJavaFileManager files = compiler.getStandardFileManager(null, null, null)) {
             List<String> options = List.of(
-                    "-proc:none",
-                    "-nowarn",
-                    "-d",
-                    classes.toString(),
-                    "-classpath",
-                    System.getProperty("java.class.path", "") + File.pathSeparator);
+                    "-proc:none", "-nowarn", "-d", classes.toString(), "-encoding", "UTF-8", "-classpath", classPath);
             if (!compiler.getTask(messages, files, null, options, null, files.getJavaFileObjects(source))
                     .call()) {
                 throw new InvalidJobException(Fault.DEFINITION, source + " does not compile:\n" + messages, null);

@@ -68,7 +68,9 @@ final class JobPaths {
             request.getOptionsBuilder().setOverwrite(!saveTarget.get().appends());
             return;
         }
-        refuseIf(graph.writes() && given.isEmpty(), "writes output, but no output was given: add --output DIR");
+        if (graph.writes() && given.isEmpty()) {
+            throw new MissingOutputException(job.name() + " writes output, but no output was given: add --output DIR");
+        }
         refuseIf(
                 !graph.writes() && given.isPresent(),
                 "discards its output, so nothing would be written: remove --output");
@@ -107,5 +109,15 @@ final class JobPaths {
         }
         return new DataSetAddress(warehouse.location(), location.substring(DataSetNames.PREFIX.length()), appends)
                 .toString();
+    }
+
+    /** Says that a job needs an output path. The command line then shows the output instead. */
+    static final class MissingOutputException extends RuntimeException {
+
+        private static final long serialVersionUID = 1L;
+
+        MissingOutputException(String message) {
+            super(message);
+        }
     }
 }

@@ -2,6 +2,7 @@ package dev.jangada.client.internal.shipping;
 
 import dev.jangada.api.Arguments;
 import dev.jangada.api.error.JobDefinitionException;
+import dev.jangada.api.internal.ElementTypes;
 import dev.jangada.client.InvalidJobException;
 import dev.jangada.client.InvalidJobException.Fault;
 import dev.jangada.client.Job;
@@ -10,6 +11,7 @@ import dev.jangada.client.internal.classpath.ClassLocations;
 import dev.jangada.data.Warehouse;
 import dev.jangada.planner.JobGraph;
 import dev.jangada.planner.PhysicalStep;
+import dev.jangada.planner.graph.ResultFormat;
 import dev.jangada.planner.loader.ClassLoaderHandoff;
 import dev.jangada.planner.loader.LinkageAdvice;
 import dev.jangada.planner.loader.LocalClassRegistry;
@@ -37,8 +39,10 @@ import java.util.function.Supplier;
  * @param request the request to submit
  * @param artifacts jars and uploaded inputs, by digest
  * @param places the path of each input of the request, as the user gave it
+ * @param resultTypes the types of the output, if the job returns it to the client
  */
-public record JobSubmission(JobRequest request, Map<String, byte[]> artifacts, List<String> places) {
+public record JobSubmission(
+        JobRequest request, Map<String, byte[]> artifacts, List<String> places, Optional<ElementTypes> resultTypes) {
     /** Jars are held in memory on the client and on every master. */
     private static final long MAX_JAR = 256L << 20;
     /** Leaves a margin below the masters' message limit of 4 MiB. */
@@ -63,7 +67,13 @@ public record JobSubmission(JobRequest request, Map<String, byte[]> artifacts, L
                             .parse(input.getDisplayName())
                             .path())
                     .toList();
-            return new JobSubmission(request, artifacts, places);
+            return new JobSubmission(
+                    request,
+                    artifacts,
+                    places,
+                    plan.graph().output().format() instanceof ResultFormat result
+                            ? Optional.of(result.types())
+                            : Optional.empty());
         } catch (RuntimeException e) {
             ClassLoaderHandoff.discard(artifacts.keySet());
             throw e;
@@ -86,6 +96,11 @@ public record JobSubmission(JobRequest request, Map<String, byte[]> artifacts, L
 
     /** The graph of a job and the request that would be submitted. */
     public record Preview(JobGraph graph, JobRequest request) {}
+
+    /** Returns whether a job was refused only because it writes an output and was given no path for it. */
+    public static boolean lacksOutputPath(InvalidJobException refusal) {
+        return refusal.getCause() instanceof JobPaths.MissingOutputException;
+    }
 
     private static void checkFiles(Job job) {
         job.jar().ifPresent(JobSubmission::checkJar);
@@ -201,7 +216,7 @@ public record JobSubmission(JobRequest request, Map<String, byte[]> artifacts, L
             if (withOutput) {
                 places.addOutput(request);
             }
-        } catch (JobDefinitionException e) {
+        } catch (JobDefinitionException | JobPaths.MissingOutputException e) {
             throw new InvalidJobException(Fault.REQUEST, String.valueOf(e.getMessage()), e);
         }
         JobRequest whole = request.build();

@@ -118,7 +118,11 @@ public final class SharedPathCheck {
                 .forEach(this::checkDataSet);
         if (request.hasOutput() && Storages.isLocal(request.getOutput())) {
             try {
-                checkOutput(request.getOutput());
+                if (submission.resultTypes().isPresent()) {
+                    checkResult(request.getOutput());
+                } else {
+                    checkOutput(request.getOutput());
+                }
             } catch (StorageException e) {
                 // The path is unusable. Planning the job reports why.
             }
@@ -140,6 +144,19 @@ public final class SharedPathCheck {
                     "The warehouse of the data set '" + dataSet.name() + "' is not shared: "
                             + describe(views, hasOwn, directory) + ". "
                             + (views.workersAgree() ? "Choose another --warehouse, or " + REMOTE : MOUNT) + ".",
+                    null);
+        }
+    }
+
+    /** The client reads a result through the cluster, so only the workers need to share its directory. */
+    private void checkResult(String output) throws StorageException {
+        String parent = DirectoryFingerprint.parentOf(output);
+        HostViews<DirectoryFingerprint> views = survey.directory(parent);
+        if (views.isStable() && !views.workersAgree()) {
+            throw new PathMismatchException(
+                    "The warehouse, through which a job returns its records, is not shared: "
+                            + describe(views, false, parent) + ". " + MOUNT
+                            + ", or choose another --warehouse, or give the job an output.",
                     null);
         }
     }
@@ -287,6 +304,6 @@ public final class SharedPathCheck {
         }
         notices.accept("uploading " + (indexes.size() == 1 ? name : indexes.size() + " inputs") + " (" + upload.bytes()
                 + " bytes) with the job" + (job.uploadsInputs() ? "" : ": only this host has the files"));
-        return new JobSubmission(request.build(), artifacts, submission.places());
+        return new JobSubmission(request.build(), artifacts, submission.places(), submission.resultTypes());
     }
 }

@@ -51,7 +51,7 @@ public final class FormatReader extends RecordReader {
             cancellation.check();
             StorageRange opened = new StorageRange(ranges.next(), ranges.open(), cancellation);
             range = opened;
-            opened.prepare();
+            opened.prepare(format);
             reader = format.open(opened);
             if (reader.next()) {
                 return true;
@@ -109,6 +109,11 @@ public final class FormatReader extends RecordReader {
     @Override
     public long offset() {
         return reader == null ? 0 : reader.offset();
+    }
+
+    @Override
+    public String position() {
+        return reader == null ? super.position() : reader.position();
     }
 
     @Override

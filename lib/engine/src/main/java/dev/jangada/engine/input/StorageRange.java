@@ -46,7 +46,7 @@ public final class StorageRange implements InputRange, Closeable {
     /** An {@link IOException} or a {@link TaskException}. */
     private @Nullable Exception failure;
 
-    /** Takes ownership of an open file. Call {@link #prepare()} or {@link #canSplit} next. */
+    /** Takes ownership of an open file. Call {@link #prepare} or {@link #canSplit} next. */
     public StorageRange(FileRange range, ReadableFile file, CancellationCheck cancellation) {
         this.range = range;
         this.file = file;
@@ -54,9 +54,11 @@ public final class StorageRange implements InputRange, Closeable {
     }
 
     /** Prepares the range for a reader. */
-    void prepare() throws IOException, TaskException {
-        // A line reader starts one byte early, to see whether a line ends there.
-        file.expect(Math.max(0, range.offset() - 1), range.end());
+    void prepare(ReadFormat<?> format) throws IOException, TaskException {
+        if (format.readsSequentially(fileName())) {
+            // A line reader starts one byte early, to see whether a line ends there.
+            file.expect(Math.max(0, range.offset() - 1), range.end());
+        }
         checkUnchanged();
         readHead();
     }

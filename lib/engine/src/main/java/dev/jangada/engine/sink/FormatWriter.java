@@ -7,12 +7,13 @@ import dev.jangada.api.type.Type;
 import dev.jangada.engine.task.OutputException;
 import dev.jangada.engine.task.TaskException;
 import dev.jangada.engine.task.UserCodeException;
-import dev.jangada.storage.PartWriter;
+import dev.jangada.planner.graph.OutputSpec;
 import dev.jangada.storage.StorageException;
 import java.io.BufferedOutputStream;
 import java.io.Closeable;
 import java.io.IOException;
 import java.io.OutputStream;
+import org.apache.commons.io.output.CloseShieldOutputStream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -25,19 +26,18 @@ final class FormatWriter implements Closeable {
 
     private final WriteFormat<Object> format;
     private final Type<Object> type;
-    private final PartWriter part;
     private final ByteSink encoded = new ByteSink(64);
-    private final OutputStream stream = new BufferedOutputStream(new PartStream(), BUFFER_BYTES);
+    private final PartStream part;
+    private final OutputStream stream;
 
     /** Opened by the first record, or by {@link #finish()} if there is none. Null again once it is closed. */
     private WriteFormat.@Nullable Writer<Object> writer;
 
-    private @Nullable StorageException failure;
-
-    FormatWriter(WriteFormat<Object> format, Type<Object> type, PartWriter part) {
-        this.format = format;
+    FormatWriter(OutputSpec spec, Type<Object> type, PartStream.Target target) throws IOException {
+        this.format = spec.format();
         this.type = type;
-        this.part = part;
+        this.part = new PartStream(spec.codec(), target);
+        this.stream = new BufferedOutputStream(CloseShieldOutputStream.wrap(part), BUFFER_BYTES);
     }
 
     void write(Object record) throws StorageException, TaskException {
@@ -58,12 +58,11 @@ final class FormatWriter implements Closeable {
             writer = null;
             open.close();
             stream.flush();
+            part.finish();
         } catch (Exception | LinkageError | AssertionError | StackOverflowError e) {
             throw explain(e);
         }
-        if (failure != null) {
-            throw failure;
-        }
+        part.checkNotFailed();
     }
 
     private WriteFormat.Writer<Object> writer() throws IOException {
@@ -74,9 +73,7 @@ final class FormatWriter implements Closeable {
     }
 
     private TaskException explain(Throwable thrown) throws StorageException {
-        if (failure != null) {
-            throw failure;
-        }
+        part.checkNotFailed();
         return thrown instanceof FormatException
                 ? new OutputException(String.valueOf(thrown.getMessage()))
                 : UserCodeException.of("the format '" + format.id() + "' failed to write the output", thrown);
@@ -85,29 +82,9 @@ final class FormatWriter implements Closeable {
     /** Releases the format's writer if the task failed before {@link #finish()}. */
     @Override
     public void close() throws IOException {
-        if (writer != null) {
-            writer.close();
-        }
-    }
-
-    /** Passes bytes to the part. Closing it has no effect, because only the engine commits or discards a part. */
-    private final class PartStream extends OutputStream {
-
-        @Override
-        public void write(int value) throws StorageException {
-            write(new byte[] {(byte) value}, 0, 1);
-        }
-
-        @Override
-        public void write(byte[] bytes, int offset, int length) throws StorageException {
-            if (failure != null) {
-                throw failure;
-            }
-            try {
-                part.write(bytes, offset, length);
-            } catch (StorageException e) {
-                failure = e;
-                throw e;
+        try (part) {
+            if (writer != null) {
+                writer.close();
             }
         }
     }

@@ -4,20 +4,28 @@ import dev.jangada.api.internal.OutputNames;
 import dev.jangada.api.internal.text.PrintableText;
 import dev.jangada.api.text.ByteSink;
 import dev.jangada.engine.task.OutputException;
+import dev.jangada.engine.task.TaskException;
+import dev.jangada.planner.graph.OutputSpec;
+import dev.jangada.planner.graph.SinkNode;
+import dev.jangada.planner.physical.StepSink;
 import dev.jangada.storage.PartFiles;
 import dev.jangada.storage.PartSummary;
 import java.io.Closeable;
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Buffers the records of each named output, and appends them to the part's files in large blocks. Records arrive for
- * the outputs in any order, and each append opens a file. Owned by one thread.
+ * the outputs in any order, and each append opens a file. In a user-defined format, the planner makes the records of an output
+ * arrive together, so only one writer is open. Owned by one thread.
  */
 final class NamedOutputs implements Closeable {
 
@@ -32,11 +40,18 @@ final class NamedOutputs implements Closeable {
     private static final int INITIAL_BUFFER_BYTES = 64;
 
     private final PartFiles files;
+    private final StepSink.Parts sink;
     private final Map<String, OutputBuffer> outputs = new HashMap<>();
     /** The output of the current record. */
     private OutputBuffer current = new OutputBuffer("");
 
     private long allocated;
+
+    /** Writes the current output if the format is user-defined. */
+    private @Nullable FormatWriter formatWriter;
+
+    /** The sinks whose outputs must exist even if they receive no records. */
+    private List<SinkNode> declared = List.of();
 
     /** The records of one output that are not yet flushed. */
     private static final class OutputBuffer {
@@ -55,31 +70,66 @@ final class NamedOutputs implements Closeable {
         }
     }
 
-    NamedOutputs(PartFiles files) {
+    NamedOutputs(PartFiles files, StepSink.Parts sink) {
         this.files = files;
+        this.sink = sink;
     }
 
-    /** Creates outputs that must exist even if they receive no records. */
-    void create(List<String> names) throws IOException {
-        for (String name : names) {
-            files.append(name, 0, new byte[0], 0);
-        }
+    /** Makes {@link #commit} write a valid, empty file to each of these outputs, unless it has received records. */
+    void createIfUnused(List<SinkNode> sinks) {
+        declared = sinks;
+    }
+
+    private PartStream.Target target(String name, OutputSpec spec) {
+        return (bytes, offset, length) -> files.append(
+                name,
+                spec.extension(),
+                0,
+                offset == 0 ? bytes : Arrays.copyOfRange(bytes, offset, offset + length),
+                length);
     }
 
     /** Selects the output of the next record, and returns the buffer into which to render the record. */
-    ByteSink select(String name) throws OutputException {
+    ByteSink select(String name) throws IOException, TaskException {
         OutputBuffer output = outputs.get(name);
         if (output == null) {
             check(name);
             output = new OutputBuffer(name);
             outputs.put(name, output);
+            if (sink.output().isUserDefined()) {
+                finishFormat();
+                formatWriter = new FormatWriter(
+                        sink.output(), sink.types().orElseThrow().valueType(), target(name, sink.output()));
+            }
+        } else if (output != current && sink.output().isUserDefined()) {
+            throw new IllegalStateException("the records of the output " + name + " are not consecutive");
         }
         current = output;
         return output.buffer;
     }
 
+    /** Writes a record to the selected output in a user-defined format. */
+    void writeObject(Object record) throws IOException, TaskException {
+        Objects.requireNonNull(formatWriter).write(record);
+        current.records++;
+    }
+
+    private void finishFormat() throws IOException, TaskException {
+        if (formatWriter != null) {
+            formatWriter.finish();
+            formatWriter = null;
+            count(current.name, sink.output(), current.records);
+            current.records = 0;
+        }
+    }
+
+    private void count(String name, OutputSpec spec, long records) throws IOException {
+        files.append(name, spec.extension(), records, new byte[0], 0);
+    }
+
     private void check(String name) throws OutputException {
-        Optional<String> error = OutputNames.errorMessage(name);
+        Optional<String> error =
+                sink.output().isUserDefined() ? OutputNames.pathErrorMessage(name) : OutputNames.errorMessage(name);
         if (error.isPresent()) {
             throw new OutputException(error.get());
         }
@@ -116,8 +166,17 @@ final class NamedOutputs implements Closeable {
     }
 
     private void write(OutputBuffer output) throws IOException {
-        if (output.records > 0) {
-            files.append(output.name, output.records, output.buffer.bytes(), output.buffer.length());
+        OutputSpec spec = sink.output();
+        if (output.records > 0 && spec.codec().isEmpty()) {
+            files.append(output.name, spec.extension(), output.records, output.buffer.bytes(), output.buffer.length());
+        } else if (output.records > 0) {
+            // Each block is a complete compressed stream, because thousands of open compressors would take too much
+            // memory.
+            try (PartStream block = new PartStream(spec.codec(), target(output.name, spec))) {
+                block.write(output.buffer.bytes(), 0, output.buffer.length());
+                block.finish();
+            }
+            count(output.name, spec, output.records);
         }
         allocated -= output.allocated;
         output.buffer = new ByteSink(INITIAL_BUFFER_BYTES);
@@ -125,15 +184,30 @@ final class NamedOutputs implements Closeable {
         output.allocated = 0;
     }
 
-    PartSummary commit() throws IOException {
+    PartSummary commit() throws IOException, TaskException {
+        finishFormat();
         for (OutputBuffer output : outputs.values()) {
             write(output);
+        }
+        for (SinkNode each : declared) {
+            String name = each.name().orElse(null);
+            if (name != null && !outputs.containsKey(name)) {
+                try (FormatWriter empty = new FormatWriter(
+                        each.output(), each.types().orElseThrow().valueType(), target(name, each.output()))) {
+                    empty.finish();
+                }
+                count(name, each.output(), 0);
+            }
         }
         return files.commit();
     }
 
     @Override
     public void close() throws IOException {
-        files.close();
+        try (files) {
+            if (formatWriter != null) {
+                formatWriter.close();
+            }
+        }
     }
 }

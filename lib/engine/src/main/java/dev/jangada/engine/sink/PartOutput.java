@@ -49,6 +49,9 @@ public final class PartOutput implements Closeable {
     /** Writes to {@link #part} if the format is user-defined. */
     private @Nullable FormatWriter formatWriter;
 
+    /** Writes to {@link #part} if the format is built in. */
+    private @Nullable PartStream text;
+
     private ByteSink buffer = new ByteSink(INITIAL_BUFFER_BYTES);
     private long records;
 
@@ -80,13 +83,15 @@ public final class PartOutput implements Closeable {
         PartOutput output = new PartOutput(spec);
         switch (spec.destination()) {
             case DIRECTORY -> {
-                output.part = area.createPart(name + spec.format().extension(), attempt);
+                output.part = area.createPart(name + spec.extension(), attempt);
                 if (spec.isUserDefined()) {
-                    output.formatWriter = new FormatWriter(
-                            spec.format(), sink.types().orElseThrow().valueType(), output.part);
+                    output.formatWriter =
+                            new FormatWriter(spec, sink.types().orElseThrow().valueType(), output.part::write);
+                } else {
+                    output.text = new PartStream(spec.codec(), output.part::write);
                 }
             }
-            case NAMED_OUTPUTS -> output.namedOutputs = new NamedOutputs(area.createFiles(name, attempt));
+            case NAMED_OUTPUTS -> output.namedOutputs = new NamedOutputs(area.createFiles(name, attempt), sink);
             case DATA_SET -> throw new IllegalStateException("only reduce tasks write data sets");
             case NONE -> {}
         }
@@ -94,14 +99,14 @@ public final class PartOutput implements Closeable {
     }
 
     /** In the first task, creates the outputs that the job declares by name, so that they exist even if they are empty. */
-    public void createNamedOutputs(JobGraph job, int task) throws IOException {
+    public void createNamedOutputs(JobGraph job, int task) {
         if (namedOutputs != null && task == 0) {
-            namedOutputs.create(job.outputNames());
+            namedOutputs.createIfUnused(job.sinks());
         }
     }
 
     /** Selects the named output for the next record. */
-    void select(String name) throws OutputException {
+    void select(String name) throws IOException, TaskException {
         if (namedOutputs != null) {
             buffer = namedOutputs.select(name);
         }
@@ -119,8 +124,12 @@ public final class PartOutput implements Closeable {
 
     /** Writes a record in a user-defined format. */
     void writeObject(Object record) throws IOException, TaskException {
-        Objects.requireNonNull(formatWriter).write(record);
-        records++;
+        if (namedOutputs != null) {
+            namedOutputs.writeObject(record);
+        } else {
+            Objects.requireNonNull(formatWriter).write(record);
+            records++;
+        }
     }
 
     /** Writes an encoded record. */
@@ -161,8 +170,8 @@ public final class PartOutput implements Closeable {
     }
 
     private void flush() throws IOException {
-        if (part != null && buffer.length() > 0) {
-            part.write(buffer.bytes(), 0, buffer.length());
+        if (text != null && buffer.length() > 0) {
+            text.write(buffer.bytes(), 0, buffer.length());
         }
         buffer.clear();
     }
@@ -179,6 +188,9 @@ public final class PartOutput implements Closeable {
                 formatWriter.finish();
             }
             flush();
+            if (text != null) {
+                text.finish();
+            }
             summary = part.commit(records);
         } else {
             return Optional.empty();
@@ -192,7 +204,8 @@ public final class PartOutput implements Closeable {
     public void close() throws IOException {
         try (PartWriter openPart = part;
                 NamedOutputs openOutputs = namedOutputs;
-                TableWriter openTable = table) {
+                TableWriter openTable = table;
+                PartStream openText = text) {
             if (formatWriter != null) {
                 formatWriter.close();
             }

@@ -1,5 +1,7 @@
 package dev.jangada.engine.source;
 
+import dev.jangada.api.format.FormatException;
+import dev.jangada.api.format.ListedFile;
 import dev.jangada.api.format.ReadFormat;
 import dev.jangada.data.Snapshot;
 import dev.jangada.engine.input.DataRange;
@@ -12,6 +14,7 @@ import dev.jangada.engine.task.FailureLatch;
 import dev.jangada.engine.task.InputException;
 import dev.jangada.engine.task.TaskEnvironment;
 import dev.jangada.engine.task.TaskException;
+import dev.jangada.engine.task.UserCodeException;
 import dev.jangada.formats.LineFormat;
 import dev.jangada.formats.WholeFileFormat;
 import dev.jangada.planner.physical.MapBranch;
@@ -20,9 +23,11 @@ import dev.jangada.storage.Storage;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.HashSet;
+import java.util.IdentityHashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 
@@ -36,8 +41,8 @@ record FileSource(ReadFormat<?> format) implements RecordSource {
 
     @Override
     public List<SourceInput> find(int number, MapBranch branch, SplitRequest request, TaskEnvironment environment)
-            throws IOException {
-        List<InputFile> files = list(branch, request, environment.storage());
+            throws IOException, TaskException {
+        List<InputFile> files = select(list(branch, request, environment.storage()));
         List<SourceInput> inputs = new ArrayList<>();
         inputs.add(
                 format.isSplittable()
@@ -51,6 +56,25 @@ record FileSource(ReadFormat<?> format) implements RecordSource {
             }
         }
         return inputs;
+    }
+
+    private List<InputFile> select(List<InputFile> files) throws TaskException {
+        IdentityHashMap<ListedFile, InputFile> byListing = new IdentityHashMap<>();
+        List<ListedFile> listed = new ArrayList<>();
+        for (InputFile file : files) {
+            listed.add(new ListedFile(file.displayName(), file.length()));
+            byListing.put(listed.get(listed.size() - 1), file);
+        }
+        try {
+            return format.select(listed).stream()
+                    .map(file ->
+                            Objects.requireNonNull(byListing.get(file), "select returned a file that it was not given"))
+                    .toList();
+        } catch (FormatException e) {
+            throw new InputException(String.valueOf(e.getMessage()));
+        } catch (RuntimeException e) {
+            throw UserCodeException.of("the format '" + format.id() + "' failed to select its files", e);
+        }
     }
 
     /** Lists the files in the order of the inputs. A file that several inputs or links lead to is listed once. */

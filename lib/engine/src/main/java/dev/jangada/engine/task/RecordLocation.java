@@ -41,6 +41,11 @@ public interface RecordLocation {
     /** Returns the byte offset of the record, or its number in a generated source. */
     long offset();
 
+    /** Describes {@link #offset()} in messages. */
+    default String position() {
+        return "byte offset " + offset();
+    }
+
     /** Returns the line number, or 0 if it is unknown. */
     long lineNumber();
 

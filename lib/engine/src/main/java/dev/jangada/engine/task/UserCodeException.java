@@ -1,6 +1,7 @@
 package dev.jangada.engine.task;
 
 import dev.jangada.api.error.JobDefinitionException;
+import dev.jangada.api.format.BadRecordException;
 import dev.jangada.planner.transform.Throwables;
 import java.util.OptionalLong;
 
@@ -41,6 +42,9 @@ public final class UserCodeException extends TaskException {
      * @param where a description of the record, such as {@code file a.txt, byte offset 17}
      */
     public static UserCodeException atRecord(String failed, long position, String where, Throwable cause) {
+        if (cause instanceof BadRecordException) {
+            return new UserCodeException("bad record in " + where + ": " + cause.getMessage(), cause, position, where);
+        }
         String hint = cause instanceof StackOverflowError
                 ? "; if a regular expression caused this, match with" + " Utf8.find, which uses a larger stack"
                 : "";

@@ -21,6 +21,11 @@ public final class LocatedTaskContext implements TaskContext {
     }
 
     @Override
+    public boolean hasLocation() {
+        return location.hasLocation();
+    }
+
+    @Override
     public String file() {
         checkLocation("file()");
         String file = location.fileOrNull();
@@ -78,6 +83,6 @@ public final class LocatedTaskContext implements TaskContext {
             return "record " + location.offset() + " of the generated source";
         }
         String line = location.lineNumber() == 0 ? "" : ", line " + location.lineNumber();
-        return "file " + file + ", byte offset " + location.offset() + line;
+        return "file " + file + ", " + location.position() + line;
     }
 }

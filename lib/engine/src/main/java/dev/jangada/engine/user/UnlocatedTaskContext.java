@@ -21,6 +21,11 @@ public final class UnlocatedTaskContext implements TaskContext {
     }
 
     @Override
+    public boolean hasLocation() {
+        return false;
+    }
+
+    @Override
     public String file() {
         throw noLocation("file()");
     }

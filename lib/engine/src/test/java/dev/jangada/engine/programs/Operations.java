@@ -57,6 +57,8 @@ final class Operations {
         table.addReduces();
         table.addOrders();
         table.addJoins();
+        table.addRecordJoins();
+        table.addRecordAggregates();
         return List.copyOf(table.all);
     }
 
@@ -201,15 +203,87 @@ final class Operations {
                 records,
                 RECORDS,
                 LOSES,
-                (in, f) -> in.records().sortedBy(item -> f.of(item.number())),
-                (rows, f) -> Rows.sorted(Rows.grouped(rows), row -> f.of(row.number())));
+                (in, f) -> in.records().orderBy(by -> by.asc(item -> f.of(item.number()))),
+                (rows, f) -> Rows.top(rows.size(), Rows.grouped(rows), row -> -f.of(row.number())));
         add(
                 "topRecords",
                 records,
                 RECORDS,
                 LOSES,
-                (in, f) -> in.records().top(6, item -> f.of(item.number())),
+                (in, f) -> in.records()
+                        .orderBy(by -> by.desc(item -> f.of(item.number())))
+                        .limit(6),
                 (rows, f) -> Rows.top(6, Rows.grouped(rows), row -> f.of(row.number())));
+    }
+
+    private void addRecordJoins() {
+        Set<Kind> records = Set.of(RECORDS);
+        addBinary(
+                "joinRecords",
+                records,
+                RECORDS,
+                (in, f) -> in.records()
+                        .join(
+                                in.otherRecords()
+                                        .distinct()
+                                        .keyBy(Item::word)
+                                        .mapValues(Item::number)
+                                        .max()
+                                        .map(Item::new),
+                                Item::word,
+                                Item::word)
+                        .map((a, b) -> new Item(a.word(), f.of(a.number() + b.number()))),
+                (in, f) -> Rows.joined(
+                        in,
+                        (left, right) ->
+                                right.isEmpty() ? List.of() : each(left, a -> f.of(a + Collections.max(right)))));
+        addBinary(
+                "fullJoinRecords",
+                records,
+                RECORDS,
+                (in, f) -> in.records()
+                        .fullJoin(in.otherRecords(), Item::word, Item::word)
+                        .flatMap((a, b) -> a.isPresent() && b.isPresent()
+                                ? List.<Item>of()
+                                : List.of(a.or(() -> b).orElseThrow())),
+                (in, f) ->
+                        Rows.joined(in, (left, right) -> left.isEmpty() ? right : right.isEmpty() ? left : List.of()));
+        addBinary(
+                "semiJoin",
+                records,
+                RECORDS,
+                (in, f) -> in.records().semiJoin(in.otherRecords(), Item::word, Item::word),
+                (in, f) -> Rows.joined(in, (left, right) -> right.isEmpty() ? List.of() : left));
+        addBinary(
+                "antiJoin",
+                records,
+                RECORDS,
+                (in, f) -> in.records().antiJoin(in.otherRecords(), Item::word, Item::word),
+                (in, f) -> Rows.joined(in, (left, right) -> right.isEmpty() ? left : List.of()));
+    }
+
+    record Totals(long count, long sum) {}
+
+    private void addRecordAggregates() {
+        Set<Kind> records = Set.of(RECORDS);
+        add(
+                "aggregateByKey",
+                records,
+                RECORDS,
+                LOSES,
+                (in, f) -> in.records()
+                        .keyBy(Item::word)
+                        .aggregate(Item.class, each -> each.max(item -> f.of(item.number()))),
+                (rows, f) -> byKey(rows, (word, numbers) -> List.of(Collections.max(each(numbers, n -> f.of(n))))));
+        add(
+                "aggregateAll",
+                records,
+                RECORDS,
+                LOSES,
+                (in, f) -> in.records()
+                        .aggregate(Totals.class, each -> each.count().sum(item -> f.of(item.number()) % 5))
+                        .map(totals -> new Item(word(totals.count()), totals.sum())),
+                (rows, f) -> List.of(Row.grouped(word(rows.size()), sum(each(rows, row -> f.of(row.number()) % 5)))));
     }
 
     private void addPairFunctions() {

@@ -134,14 +134,47 @@ public final class Join {
         });
     }
 
-    /** Returns a left outer join, which also calls the function once for each probe value without a match. */
-    public static GroupMatcher left(BiMapFunction<Object, Optional<Object>, Object> function) {
-        return new PerValueMatcher(true, (probe, build, out) -> {
-            if (build.isEmpty()) {
-                out.accept(function.map(probe, Optional.empty()));
+    /** Returns a left outer join. The second argument of the function is an {@code Optional}. */
+    public static GroupMatcher left(BiMapFunction<Object, Object, Iterable<Object>> function) {
+        return new PerValueMatcher(true, (probe, build, out) -> matchLeft(function, probe, build, out));
+    }
+
+    /** Returns a full outer join. Both arguments of the function are {@code Optional}s. */
+    public static GroupMatcher full(BiMapFunction<Object, Object, Iterable<Object>> function) {
+        return (probe, build, out) -> {
+            boolean isMatched = false;
+            for (Object value : probe) {
+                isMatched = true;
+                matchLeft(function, Optional.of(value), build, out);
             }
-            for (Object other : build) {
-                out.accept(function.map(probe, Optional.of(other)));
+            for (Object other : isMatched ? List.of() : build) {
+                FunctionResults.requireNonNull("join", function.map(Optional.empty(), Optional.of(other)))
+                        .forEach(out);
+            }
+        };
+    }
+
+    private static void matchLeft(
+            BiMapFunction<Object, Object, Iterable<Object>> function,
+            Object left,
+            List<Object> build,
+            Consumer<Object> out)
+            throws Exception {
+        if (build.isEmpty()) {
+            FunctionResults.requireNonNull("join", function.map(left, Optional.empty()))
+                    .forEach(out);
+        }
+        for (Object other : build) {
+            FunctionResults.requireNonNull("join", function.map(left, Optional.of(other)))
+                    .forEach(out);
+        }
+    }
+
+    /** Returns a semi join if {@code keepsMatches} is true, and an anti join otherwise. */
+    public static GroupMatcher filtering(boolean keepsMatches) {
+        return new PerValueMatcher(!keepsMatches, (probe, build, out) -> {
+            if (build.isEmpty() != keepsMatches) {
+                out.accept(probe);
             }
         });
     }

@@ -39,7 +39,7 @@ public final class NodeTable {
     }
 
     /** Adds a node and attributes it to the given call site. */
-    void add(Node node, Optional<LazyType> keyType, LazyType valueType, CallSite call) {
+    public void add(Node node, Optional<LazyType> keyType, LazyType valueType, CallSite call) {
         if (!entries.containsKey(node)) {
             int chain = node instanceof Node.Grouping
                     ? 0

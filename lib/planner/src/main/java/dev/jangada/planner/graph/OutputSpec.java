@@ -1,9 +1,11 @@
 package dev.jangada.planner.graph;
 
 import dev.jangada.api.error.JobDefinitionException;
+import dev.jangada.api.format.Codec;
 import dev.jangada.api.format.WriteFormat;
 import dev.jangada.api.internal.text.PrintableText;
 import dev.jangada.formats.TextWriteFormat;
+import java.util.Optional;
 import java.util.regex.Pattern;
 
 /**
@@ -11,8 +13,9 @@ import java.util.regex.Pattern;
  *
  * @param destination where the result is written
  * @param format the format of the part files; unused if the destination is a data set or none
+ * @param codec the compression of each part file as a whole
  */
-public record OutputSpec(Destination destination, WriteFormat<Object> format) {
+public record OutputSpec(Destination destination, WriteFormat<Object> format, Optional<Codec> codec) {
 
     /** Lines of text in the output directory. */
     public static final OutputSpec TEXT = new OutputSpec(Destination.DIRECTORY, TextWriteFormat.LINES);
@@ -49,6 +52,41 @@ public record OutputSpec(Destination destination, WriteFormat<Object> format) {
         return new OutputSpec(Destination.DIRECTORY, format);
     }
 
+    private OutputSpec(Destination destination, WriteFormat<Object> format) {
+        this(destination, format, Optional.empty());
+    }
+
+    /** Returns the same format in named outputs. */
+    public OutputSpec named() {
+        return new OutputSpec(Destination.NAMED_OUTPUTS, format, codec);
+    }
+
+    /** Returns the same destination and compression with another format. */
+    public OutputSpec with(WriteFormat<Object> other) {
+        return new OutputSpec(destination, other, codec);
+    }
+
+    /** Returns the same output with compression, either inside the format or around each file. */
+    OutputSpec compressed(Codec wanted) {
+        if (destination == Destination.DATA_SET || destination == Destination.NONE) {
+            throw new JobDefinitionException("the job writes no files that could be compressed: remove --compress");
+        }
+        return format.withCodec(wanted)
+                .map(this::with)
+                .orElseGet(() -> new OutputSpec(destination, format, Optional.of(wanted)));
+    }
+
+    /** Returns the suffix of the part files. */
+    public String extension() {
+        return format.extension()
+                + codec.map(each -> each == Codec.GZIP ? ".gz" : ".zst").orElse("");
+    }
+
+    /** Returns whether the parts of several tasks form a valid part without an extension when they are concatenated. */
+    public boolean canConcatenate() {
+        return (!isUserDefined() || format instanceof ResultFormat) && codec.isEmpty();
+    }
+
     /**
      * Returns whether the format is user-defined. Such a format takes objects instead of encoded bytes, and its files may
      * have headers or footers, so they must not be concatenated.
@@ -59,6 +97,7 @@ public record OutputSpec(Destination destination, WriteFormat<Object> format) {
 
     /** Returns a stable id of the destination and the format, for the graph fingerprint. */
     public String id() {
-        return destination.id() + " " + format.id();
+        return destination.id() + " " + format.id()
+                + codec.map(each -> " " + each.name()).orElse("");
     }
 }

@@ -85,9 +85,12 @@ public final class UserClassLoader extends URLClassLoader {
         return urls;
     }
 
-    /** Returns whether the class must come from the framework because both sides exchange its instances. */
+    /** Returns whether the class must come from the framework because both sides exchange its instances, or because it
+     * needs libraries that the job must not see. */
     private static boolean isShared(String name) {
-        return name.startsWith("dev.jangada.api.") || name.startsWith("dev.jangada.planner.");
+        return name.startsWith("dev.jangada.api.")
+                || name.startsWith("dev.jangada.planner.")
+                || name.startsWith("dev.jangada.tables.");
     }
 
     @Override

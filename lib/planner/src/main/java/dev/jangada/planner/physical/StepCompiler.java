@@ -4,6 +4,7 @@ import dev.jangada.api.function.PairFlatMapFunction;
 import dev.jangada.api.internal.ElementTypes;
 import dev.jangada.formats.TextWriteFormat;
 import dev.jangada.planner.graph.CoPartitioning;
+import dev.jangada.planner.graph.Destination;
 import dev.jangada.planner.graph.Join;
 import dev.jangada.planner.graph.Node;
 import dev.jangada.planner.graph.NodeTable;
@@ -75,7 +76,7 @@ public final class StepCompiler {
      * @param loopOutputs the steps whose results each sink inside a loop writes, by sink index
      */
     public CompiledStep outputStep(List<SinkNode> sinks, Map<Integer, List<String>> loopOutputs) {
-        List<ElementTypes> written = new ArrayList<>();
+        List<StepSink.Parts> written = new ArrayList<>();
         for (int i = 0; i < sinks.size(); i++) {
             SinkNode end = sinks.get(i);
             List<Transform> naming = end.naming().stream().toList();
@@ -87,10 +88,8 @@ public final class StepCompiler {
             } else {
                 add(end.input(), naming, Optional.empty());
             }
-            if (end.types().isPresent()) {
-                written.addAll(Collections.nCopies(
-                        branches.size() - written.size(), end.types().get()));
-            }
+            written.addAll(Collections.nCopies(
+                    branches.size() - written.size(), new StepSink.Parts(end.types(), end.output())));
         }
         SinkNode first = sinks.get(0);
         StepSink sink = sinks.size() == 1 && plan.loopOf(first.input()).isEmpty()
@@ -158,12 +157,12 @@ public final class StepCompiler {
 
     /** Lets the reduce task write only keys or only values directly from their bytes, without decoding them. */
     private static OutputSpec directOutput(List<Transform> after, OutputSpec output) {
-        if (!output.equals(OutputSpec.TEXT)) {
+        if (output.destination() != Destination.DIRECTORY || output.format() != TextWriteFormat.LINES) {
             return output;
         } else if (after.equals(List.of(Pair.KEYS))) {
-            return OutputSpec.directory(TextWriteFormat.KEYS);
+            return output.with(TextWriteFormat.KEYS);
         }
-        return after.equals(List.of(Pair.VALUES)) ? OutputSpec.directory(TextWriteFormat.VALUES) : output;
+        return after.equals(List.of(Pair.VALUES)) ? output.with(TextWriteFormat.VALUES) : output;
     }
 
     /** Adds the branches that read or compute a node and then apply the given transforms and function. */

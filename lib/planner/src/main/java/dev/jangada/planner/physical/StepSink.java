@@ -21,9 +21,9 @@ public sealed interface StepSink {
     /**
      * The parts of several named outputs. Each element carries the name of its output.
      *
-     * @param types the element types of each branch
+     * @param branches the element types and the format of each branch
      */
-    record MultipleOutputs(List<ElementTypes> types) implements StepSink {}
+    record MultipleOutputs(List<Parts> branches) implements StepSink {}
 
     /**
      * A run file on the worker, partitioned and sorted for the reduce tasks of a later step.

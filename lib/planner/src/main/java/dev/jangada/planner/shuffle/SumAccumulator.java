@@ -101,9 +101,4 @@ public final class SumAccumulator {
             }
         }
     }
-
-    /** Returns the first component divided by the second. */
-    double mean() {
-        return ExactAccumulator.divide(doubleSums[0].takeTerms(), longSums[1]);
-    }
 }

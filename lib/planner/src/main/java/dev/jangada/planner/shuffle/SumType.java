@@ -1,14 +1,13 @@
 package dev.jangada.planner.shuffle;
 
-import dev.jangada.api.error.JobDefinitionException;
 import dev.jangada.api.function.CombineFunction;
 import dev.jangada.api.function.ReduceFunction;
 import dev.jangada.api.function.Values;
 import dev.jangada.api.text.ByteSink;
 import dev.jangada.api.type.RecordType;
 import dev.jangada.api.type.Type;
-import dev.jangada.planner.transform.Erasure;
 import java.lang.reflect.RecordComponent;
+import java.util.Optional;
 import java.util.Set;
 
 /**
@@ -30,35 +29,25 @@ public final class SumType implements Type<Object> {
     }
 
     /**
-     * Returns the type for sums of values of the given type.
-     *
-     * @throws JobDefinitionException if the values are neither numbers nor records of numbers
+     * Returns the type for sums of values of the given type, or empty unless they are {@code long}, {@code int} or
+     * {@code double} numbers or records of these.
      */
-    public static SumType of(Type<Object> type) {
+    public static Optional<SumType> of(Type<Object> type) {
         Object known = type;
         if (known == Type.DOUBLE || known == Type.LONG || known == Type.of(Integer.class)) {
-            return new SumType(type, known == Type.DOUBLE);
+            return Optional.of(new SumType(type, known == Type.DOUBLE));
         } else if (known instanceof RecordType<?> records) {
             RecordComponent[] components = records.recordClass().getRecordComponents();
             boolean[] isDouble = new boolean[components.length];
             for (int i = 0; i < components.length; i++) {
-                Class<?> component = components[i].getType();
-                isDouble[i] = component == double.class;
-                if (!isDouble[i] && !INTEGRAL.contains(component)) {
-                    throw new JobDefinitionException(
-                            "sum() adds numbers, and component " + components[i].getName() + " of " + type.name()
-                                    + " is not a number: use reduce(...), or select the numbers with mapValues first");
+                isDouble[i] = components[i].getType() == double.class;
+                if (!isDouble[i] && !INTEGRAL.contains(components[i].getType())) {
+                    return Optional.empty();
                 }
             }
-            return new SumType(type, isDouble);
+            return Optional.of(new SumType(type, isDouble));
         }
-        throw new JobDefinitionException(
-                "sum() needs numbers, or records of numbers, not " + type.name() + ": use reduce(...) for other types");
-    }
-
-    /** Returns the type for means of {@link Type#DOUBLE}, which consists of a sum and a count. */
-    public static SumType ofMeans() {
-        return new SumType(Erasure.erase(new DoubleWithCount()), true, false);
+        return Optional.empty();
     }
 
     /** Returns a new accumulator for values of this type. */
@@ -115,14 +104,6 @@ public final class SumType implements Type<Object> {
         };
     }
 
-    public static ReduceFunction<Object, Object, Object, Object> means() {
-        SumAccumulator sums = ofMeans().accumulator();
-        return (key, parts, out) -> {
-            add(parts, sums);
-            out.emit(key, sums.mean());
-        };
-    }
-
     @Override
     public String name() {
         return type.name();
@@ -151,34 +132,5 @@ public final class SumType implements Type<Object> {
     @Override
     public void render(byte[] bytes, int offset, int length, ByteSink out) {
         type.render(bytes, offset, Math.min(length, isDouble.length * Long.BYTES), out);
-    }
-
-    /** Encodes a number followed by a count of 1. */
-    private static final class DoubleWithCount implements Type<Double> {
-        @Override
-        public String name() {
-            return DOUBLE.name();
-        }
-
-        @Override
-        public void encode(Double value, ByteSink out) {
-            DOUBLE.encode(value, out);
-            LONG.encodeLong(1, out);
-        }
-
-        @Override
-        public void encodeLong(long value, ByteSink out) {
-            encode((double) value, out);
-        }
-
-        @Override
-        public Decoder<Double> decoder() {
-            return (bytes, offset, length) -> DOUBLE.decoder().decode(bytes, offset, Double.BYTES);
-        }
-
-        @Override
-        public void render(byte[] bytes, int offset, int length, ByteSink out) {
-            DOUBLE.render(bytes, offset, Double.BYTES, out);
-        }
     }
 }

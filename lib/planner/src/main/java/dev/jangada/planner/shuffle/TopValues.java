@@ -17,7 +17,7 @@ import java.util.function.Consumer;
 /** The combiner and reducer of {@code top}. It keeps the greatest values of each key in a bounded heap. */
 public final class TopValues {
     /** Upper bound of the limit, because the values are held in memory. */
-    private static final int MAX_LIMIT = 100_000;
+    public static final int MAX_LIMIT = 100_000;
 
     private final int limit;
     private final Type<Object> type;

@@ -54,6 +54,11 @@ public final class LazyType {
         });
     }
 
+    /** Returns the type of the same values as keys; see {@link Type#asKey}. */
+    public LazyType asKey() {
+        return new LazyType(() -> type().asKey());
+    }
+
     /**
      * Resolves the type.
      *

@@ -39,4 +39,9 @@ public record NamedOutputRecord(String output, Object element) {
     public static Transform by(MapFunction<Object, String> name) {
         return new Transform.Map(element -> new NamedOutputRecord(name.map(element), element));
     }
+
+    /** Returns the final transform for pairs of a directory and a record. */
+    public static Transform byKey(String prefix) {
+        return new Transform.Map(pair -> new NamedOutputRecord(prefix + ((Pair) pair).key(), ((Pair) pair).value()));
+    }
 }

@@ -10,6 +10,7 @@ import dev.jangada.api.function.PairFlatMapFunction;
 import dev.jangada.api.function.TaskContext;
 import java.util.List;
 import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -170,6 +171,24 @@ public sealed interface Transform {
         @Override
         public String id() {
             return "operator";
+        }
+    }
+
+    /**
+     * A built-in operator that keeps state during a task, such as a table of partial aggregates.
+     *
+     * @param id a stable id of the operator
+     * @param factory creates the operator, given the one that receives its output
+     */
+    record Stateful(String id, UnaryOperator<Operator<Object, Object>> factory) implements Transform {
+        @Override
+        public Operator<Object, Object> createOperator(Operator<Object, Object> next) {
+            return factory.apply(next);
+        }
+
+        @Override
+        public boolean keepsLocation() {
+            return false;
         }
     }
 }

@@ -148,6 +148,11 @@ final class UserOperator implements Operator<Object, Object> {
         }
 
         @Override
+        public boolean hasLocation() {
+            return phase == Phase.ACCEPT && context.hasLocation();
+        }
+
+        @Override
         public String file() {
             return duringAccept("file()").file();
         }

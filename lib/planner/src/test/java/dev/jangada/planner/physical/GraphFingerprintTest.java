@@ -39,15 +39,16 @@ class GraphFingerprintTest {
                         (counts, loop) ->
                                 counts.partitionBy((word, partitions) -> 0).reduce(Long::sum))
                 .values()
-                .top(5, n -> n)
-                .sortedBy(n -> n)
+                .orderBy(by -> by.desc(n -> n))
+                .limit(5)
+                .orderBy(by -> by.asc(n -> n))
                 .writeText();
     }
 
     /** If this value changes, multi-step jobs that are running during the upgrade fail. Mention that in the changelog. */
     @Test
     void fingerprintIsStable() {
-        assertThat(fingerprint(GraphFingerprintTest::everyKindOfNode)).isEqualTo(101512798);
+        assertThat(fingerprint(GraphFingerprintTest::everyKindOfNode)).isEqualTo(-1209400887);
     }
 
     @Test

@@ -14,15 +14,16 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 import java.util.zip.CRC32C;
 
 /**
  * A file that will be published, and the location in which its attempt wrote it.
  *
  * @param part the file's entry in the manifest
- * @param isListed whether the file is one of several in its part
+ * @param list the name of the part that lists the file, if the file is one of several
  */
-record CommittedFile(PartSummary part, boolean isListed) {
+record CommittedFile(PartSummary part, Optional<String> list) {
 
     /** Returns the files of the committed parts: top-level files first, then the files of each named output. */
     static List<CommittedFile> of(OutputLayout layout, Manifest committed) throws IOException {
@@ -32,7 +33,7 @@ record CommittedFile(PartSummary part, boolean isListed) {
                 addListed(files, layout, part);
                 checkCount(files, layout);
             } else {
-                files.add(new CommittedFile(part, false));
+                files.add(new CommittedFile(part, Optional.empty()));
             }
         }
         files.sort(Comparator.comparing(CommittedFile::part, PartSummary.BY_OUTPUT));
@@ -52,18 +53,16 @@ record CommittedFile(PartSummary part, boolean isListed) {
         for (PartSummary file : listed(layout, part).parts()) {
             PartSummary mine =
                     new PartSummary(file.name(), part.attempt(), file.records(), file.bytes(), file.crc32c());
-            files.add(new CommittedFile(mine, true));
+            files.add(new CommittedFile(mine, Optional.of(part.name())));
         }
     }
 
     /** Returns the path at which the attempt wrote the file. */
     Path staged(StagingLayout staging) throws StorageException {
-        if (!isListed) {
+        if (list.isEmpty()) {
             return staging.attempt(part.name(), part.attempt());
         }
-        String output = PartNames.output(part.name());
-        String partName = part.name().substring(output.isEmpty() ? 0 : output.length() + 1);
-        return LocalPartFiles.privateFile(staging.files(PartNames.list(partName), part.attempt()), output);
+        return LocalPartFiles.privateFile(staging.files(list.get(), part.attempt()), PartNames.output(part.name()));
     }
 
     private static Manifest listed(OutputLayout layout, PartSummary part) throws IOException {

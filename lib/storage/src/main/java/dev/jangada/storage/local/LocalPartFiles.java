@@ -12,6 +12,7 @@ import dev.jangada.storage.fs.FileTrees;
 import dev.jangada.storage.fs.LocalPaths;
 import dev.jangada.storage.support.ManifestJson;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.FileSystems;
 import java.nio.file.Files;
@@ -24,7 +25,9 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
+import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -47,6 +50,10 @@ final class LocalPartFiles implements PartFiles {
     private final int attempt;
     private final Path directory;
     private final Map<String, AppendedFile> files = new HashMap<>();
+
+    /** The final name of the file of each output. */
+    private final Map<String, String> names = new HashMap<>();
+
     private final Deque<AppendedFile> open = new ArrayDeque<>();
     /** The files on a remote file system that stay open. */
     private final Set<AppendedFile> direct = new HashSet<>();
@@ -69,11 +76,13 @@ final class LocalPartFiles implements PartFiles {
     }
 
     /**
-     * Returns the attempt's file for a named output. The file has the output's name, so a name that the file system
-     * rejects fails early.
+     * Returns the attempt's file for a named output. The file has the output's name, so a name that the file system rejects
+     * fails early. The file of an output with several levels is named by a hash, because the path may be too long for a name.
      */
     static Path privateFile(Path directory, String output) throws StorageException {
-        return LocalPaths.child(directory, output.isEmpty() ? UNNAMED : output);
+        return output.contains("/")
+                ? directory.resolve(UNNAMED + UUID.nameUUIDFromBytes(output.getBytes(StandardCharsets.UTF_8)))
+                : LocalPaths.child(directory, output.isEmpty() ? UNNAMED : output);
     }
 
     /** Returns the exception for two names that the file system treats as equal, such as {@code BR} and {@code br}. */
@@ -85,11 +94,12 @@ final class LocalPartFiles implements PartFiles {
     }
 
     @Override
-    public void append(String output, long records, byte[] bytes, int length) throws StorageException {
+    public void append(String output, String extension, long records, byte[] bytes, int length)
+            throws StorageException {
         AppendedFile file = files.get(output);
         try {
             if (file == null) {
-                PartNames.checkFile(PartNames.file(output, partName));
+                names.put(output, PartNames.checkFile(PartNames.file(output, partName + extension)));
                 file = newFile(privateFile(directory, output));
                 files.put(output, file);
             }
@@ -129,7 +139,7 @@ final class LocalPartFiles implements PartFiles {
             sync();
             files.entrySet().stream()
                     .sorted(Map.Entry.comparingByKey(PartNames.BY_BYTES))
-                    .map(file -> file.getValue().summary(PartNames.file(file.getKey(), partName), attempt))
+                    .map(file -> file.getValue().summary(Objects.requireNonNull(names.get(file.getKey())), attempt))
                     .forEach(written::add);
         } catch (IOException e) {
             throw failed(e);

@@ -192,8 +192,11 @@ final class LocalPublication {
             }
         }
         Set<String> missing = new TreeSet<>(outputs);
-        for (Path made : LocalPaths.children(staging.complete())) {
-            missing.remove(made.getFileName().toString());
+        for (String parent : outputs.stream().map(PartNames::output).distinct().toList()) {
+            Path directory = parent.isEmpty() ? staging.complete() : LocalPaths.child(staging.complete(), parent);
+            for (Path made : LocalPaths.children(directory)) {
+                missing.remove(PartNames.file(parent, made.getFileName().toString()));
+            }
         }
         if (!missing.isEmpty()) {
             throw LocalPartFiles.alike(layout, missing.iterator().next());

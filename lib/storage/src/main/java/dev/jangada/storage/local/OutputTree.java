@@ -30,22 +30,25 @@ final class OutputTree {
     }
 
     /**
-     * Checks the entries in name order and returns the first problem. Descends only into the directories of named
-     * outputs. Any other directory counts as one entry.
+     * Checks the entries in name order and returns the first problem. Descends only into the directories of named outputs. Any
+     * other directory counts as one entry.
      *
      * @param files the files that the manifest lists
      */
     static Optional<String> firstProblem(Path directory, List<PartSummary> files, FileCheck check) throws IOException {
-        Set<String> outputs = PartNames.outputs(files);
+        return firstProblem(directory, "", PartNames.outputs(files), check);
+    }
+
+    private static Optional<String> firstProblem(Path directory, String prefix, Set<String> outputs, FileCheck check)
+            throws IOException {
         for (Path child : sorted(directory)) {
-            String name = child.getFileName().toString();
-            boolean isOutput = outputs.contains(name) && Files.isDirectory(child, LinkOption.NOFOLLOW_LINKS);
-            for (Path entry : isOutput ? sorted(child) : List.of(child)) {
-                StorageRetries.reportProgress();
-                Optional<String> problem = check.objection(isOutput ? name + "/" + entry.getFileName() : name, entry);
-                if (problem.isPresent()) {
-                    return problem;
-                }
+            StorageRetries.reportProgress();
+            String name = prefix + child.getFileName();
+            Optional<String> problem = outputs.contains(name) && Files.isDirectory(child, LinkOption.NOFOLLOW_LINKS)
+                    ? firstProblem(child, name + "/", outputs, check)
+                    : check.objection(name, child);
+            if (problem.isPresent()) {
+                return problem;
             }
         }
         return Optional.empty();

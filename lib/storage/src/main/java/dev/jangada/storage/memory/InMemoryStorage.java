@@ -176,8 +176,8 @@ public final class InMemoryStorage implements Storage {
         }
 
         @Override
-        public void append(String output, long more, byte[] bytes, int length) {
-            files.computeIfAbsent(output + "/" + name, absent -> new ByteArrayOutputStream())
+        public void append(String output, String extension, long more, byte[] bytes, int length) {
+            files.computeIfAbsent(output + "/" + name + extension, absent -> new ByteArrayOutputStream())
                     .write(bytes, 0, length);
             records += more;
         }

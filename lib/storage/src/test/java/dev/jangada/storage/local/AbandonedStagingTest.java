@@ -186,7 +186,7 @@ class AbandonedStagingTest {
         try (PartWriter writer = area.createPart("part-r-00000", 1);
                 PartFiles files = area.createFiles("part-r-00001", 1)) {
             writer.write(bytes, 0, bytes.length);
-            files.append(text.strip(), 1, bytes, bytes.length);
+            files.append(text.strip(), "", 1, bytes, bytes.length);
             return List.of(writer.commit(1), files.commit());
         }
     }

@@ -219,7 +219,8 @@ class LocalPartFilesTest {
                 ". | begins with '.'",
                 ".. | begins with '.'",
                 "_SUCCESS | begins with '_'",
-                "a/b | slash",
+                "a/../b | slash",
+"a//b | slash",
                 "a\\b | slash",
                 "part-r-00007 | name of a part file",
                 "part-m-00007.gz | name of a part file",
@@ -260,7 +261,7 @@ class LocalPartFilesTest {
 
     private static void append(PartFiles files, String name, String text) throws IOException {
         byte[] bytes = text.getBytes(StandardCharsets.UTF_8);
-        files.append(name, text.lines().count(), bytes, bytes.length);
+        files.append(name, "", text.lines().count(), bytes, bytes.length);
     }
 
     private void publish(String job, PartSummary... parts) throws IOException {

@@ -438,7 +438,7 @@ public class LocalPublicationTest {
         byte[] bytes = text(PARTS).getBytes(StandardCharsets.UTF_8);
         try (PartFiles files = area.createFiles(name(PARTS), 1)) {
             for (String name : OUTPUTS) {
-                files.append(name, 1, bytes, bytes.length);
+                files.append(name, "", 1, bytes, bytes.length);
             }
             listed = files.commit();
         }

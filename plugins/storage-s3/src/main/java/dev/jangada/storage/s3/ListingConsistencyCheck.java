@@ -7,6 +7,7 @@ import dev.jangada.storage.s3.client.S3Objects;
 import dev.jangada.storage.s3.output.S3OutputLayout;
 import dev.jangada.storage.support.ManifestJson;
 import dev.jangada.storage.support.ParallelRequests;
+import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -68,7 +69,7 @@ final class ListingConsistencyCheck {
         Set<String> candidates = new HashSet<>();
         for (String part : parts) {
             if (!claimed.contains(parent(part))) {
-                candidates.addAll(List.of(parent(part), parent(parent(part))));
+                candidates.addAll(possibleOutputs(part));
             }
         }
         Map<String, Set<String>> outputs = new TreeMap<>();
@@ -78,12 +79,24 @@ final class ListingConsistencyCheck {
             found.ifPresent(output -> outputs.put(output, new HashSet<>()));
         }
         for (String part : parts) {
-            Set<String> listed = outputs.get(outputs.containsKey(parent(part)) ? parent(part) : parent(parent(part)));
-            if (listed != null) {
-                listed.add(part);
-            }
+            possibleOutputs(part).stream()
+                    .filter(outputs::containsKey)
+                    .findFirst()
+                    .map(outputs::get)
+                    .ifPresent(listed -> listed.add(part));
         }
         return outputs;
+    }
+
+    /** Returns the directories that may be a part's output, the nearest first. Below it are a name and {@code key=value} levels. */
+    private static List<String> possibleOutputs(String part) {
+        List<String> directories = new ArrayList<>(List.of(parent(part)));
+        boolean isPartition = true;
+        for (String directory = parent(part); isPartition && !directory.isEmpty(); directory = parent(directory)) {
+            isPartition = directory.indexOf('=', parent(directory).length()) >= 0;
+            directories.add(parent(directory));
+        }
+        return directories;
     }
 
     private static String parent(String key) {

@@ -30,6 +30,7 @@ class TutorialsIT {
     void jobTutorialsPrintTheOutputThatTheyShow() throws Exception {
         new PageScript()
                 .follow(FIRST_JOB)
+                .follow("docs/tutorials/csv-to-parquet.md")
                 .follow("docs/tutorials/joins-and-iteration.md")
                 .run(clonePath(), Map.of());
     }

@@ -38,7 +38,7 @@ public final class GatedLocations implements JobDefinition {
                     gate.pass();
                     return new Hits(count, place);
                 })
-                .sortedBy(Hits::count)
+                .orderBy(by -> by.asc(Hits::count))
                 .writeText();
     }
 }

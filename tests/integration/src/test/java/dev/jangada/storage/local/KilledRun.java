@@ -72,7 +72,7 @@ public final class KilledRun {
         String name = "part-r-%05d".formatted(part);
         if (part % 2 == 1) {
             try (PartFiles files = area.createFiles(name, 1)) {
-                files.append("odd", 1, bytes, bytes.length);
+                files.append("odd", "", 1, bytes, bytes.length);
                 return files.commit();
             } catch (IOException e) {
                 throw new AssertionError(e);

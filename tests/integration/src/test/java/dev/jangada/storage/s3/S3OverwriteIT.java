@@ -337,7 +337,7 @@ class S3OverwriteIT {
         try (PartWriter plain = area.createPart("part-r-00000", 1);
                 PartFiles named = area.createFiles("part-r-00001", 1)) {
             plain.write(id, 0, id.length);
-            named.append("BR", 1, id, id.length);
+            named.append("BR", "", 1, id, id.length);
             return new Manifest(job, "test", List.of(plain.commit(1), named.commit()));
         }
     }

@@ -1,5 +1,6 @@
 package dev.jangada.storage.s3.output;
 
+import dev.jangada.storage.PartNames;
 import dev.jangada.storage.PartSummary;
 import dev.jangada.storage.StorageException;
 import dev.jangada.storage.s3.client.OpenUpload;
@@ -73,7 +74,7 @@ final class PendingUploadStore {
                         () -> layout.failed(location + " is lost; find out what removed it, and run the job again."));
         List<OpenUpload> uploads = PendingUploads.decode(bytes, location).uploads();
         boolean isFile = uploads.size() == 1
-                && List.of(layout.part(part.name()), layout.part(part.name() + layout.suffix()))
+                && List.of(layout.part(part.name()), layout.part(PartNames.tagged(part.name(), layout.suffix())))
                         .contains(uploads.get(0).location());
         long length = 0;
         List<CommittedUpload> winners = new ArrayList<>();

@@ -4,6 +4,7 @@ import dev.jangada.storage.JobIdentity;
 import dev.jangada.storage.Manifest;
 import dev.jangada.storage.OutputArea;
 import dev.jangada.storage.PartFiles;
+import dev.jangada.storage.PartNames;
 import dev.jangada.storage.PartSummary;
 import dev.jangada.storage.StorageException;
 import dev.jangada.storage.fs.FileTrees;
@@ -86,8 +87,9 @@ final class S3PartFiles implements PartFiles {
     }
 
     @Override
-    public void append(String output, long records, byte[] bytes, int length) throws StorageException {
-        files.append(output, records, bytes, length);
+    public void append(String output, String extension, long records, byte[] bytes, int length)
+            throws StorageException {
+        files.append(output, extension, records, bytes, length);
     }
 
     @Override
@@ -109,7 +111,8 @@ final class S3PartFiles implements PartFiles {
     }
 
     private OpenUpload upload(PartSummary file, String suffix) throws StorageException {
-        UploadStream stream = new UploadStream(uploads, layout.part(file.name() + suffix), layout.mark(attempt));
+        UploadStream stream =
+                new UploadStream(uploads, layout.part(PartNames.tagged(file.name(), suffix)), layout.mark(attempt));
         byte[] buffer = new byte[(int) Math.min(READ_BYTES, file.bytes() + 1)];
         try (InputStream in = Files.newInputStream(output().resolve(file.name()))) {
             for (int read = in.read(buffer); read >= 0; read = in.read(buffer)) {

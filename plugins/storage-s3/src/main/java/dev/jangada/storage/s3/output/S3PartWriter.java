@@ -1,5 +1,6 @@
 package dev.jangada.storage.s3.output;
 
+import dev.jangada.storage.PartNames;
 import dev.jangada.storage.PartSummary;
 import dev.jangada.storage.PartWriter;
 import dev.jangada.storage.StorageException;
@@ -26,7 +27,9 @@ final class S3PartWriter implements PartWriter {
         this.partName = partName;
         this.attempt = attempt;
         this.stream = new UploadStream(
-                new S3Uploads(objects), layout.part(partName + pendingUploads.suffix()), layout.mark(attempt));
+                new S3Uploads(objects),
+                layout.part(PartNames.tagged(partName, pendingUploads.suffix())),
+                layout.mark(attempt));
     }
 
     @Override

@@ -400,7 +400,7 @@ class S3PublicationIT {
         for (int part = 0; part < 2; part++) {
             PartFiles files = area.createFiles(name(part), 1);
             for (String output : List.of("São Tomé", "", "BR", "BR")) {
-                files.append(output, 1, new byte[] {'x', '\n'}, 2);
+                files.append(output, "", 1, new byte[] {'x', '\n'}, 2);
             }
             parts.add(files.commit());
             files.close();

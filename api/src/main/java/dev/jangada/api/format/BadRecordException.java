@@ -1,0 +1,21 @@
+package dev.jangada.api.format;
+
+/**
+ * Reports that one record of an input is malformed, while the rest of the file can be read. Throw it from
+ * {@link ReadFormat.Reader#record()}. The framework adds the file and the position to the message.
+ *
+ * <p><b>Experimental:</b> this class may change in any release.
+ */
+public final class BadRecordException extends RuntimeException {
+
+    private static final long serialVersionUID = 1L;
+
+    /**
+     * Creates an exception without a stack trace, because the fault is in the data.
+     *
+     * @param message says which column is wrong and why, and shows its value
+     */
+    public BadRecordException(String message) {
+        super(message, null, true, false);
+    }
+}

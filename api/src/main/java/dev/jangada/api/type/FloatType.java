@@ -1,0 +1,44 @@
+package dev.jangada.api.type;
+
+import dev.jangada.api.internal.codec.OrderedNumbers;
+import dev.jangada.api.text.ByteSink;
+import dev.jangada.api.text.Utf8;
+
+/** The type of {@code Float}. It has the same encoding as {@link Type#DOUBLE}. */
+final class FloatType extends ScalarType<Float> {
+
+    FloatType() {
+        super("FLOAT", Double.BYTES);
+    }
+
+    @Override
+    public void encode(Float value, ByteSink out) {
+        OrderedNumbers.writeDouble(value, out);
+    }
+
+    @Override
+    public Decoder<Float> decoder() {
+        return this::read;
+    }
+
+    private float read(byte[] bytes, int offset, int length) {
+        checkLength(length);
+        return (float) OrderedNumbers.readDouble(bytes, offset);
+    }
+
+    @Override
+    public void render(byte[] bytes, int offset, int length, ByteSink out) {
+        out.writeAscii(Float.toString(read(bytes, offset, length)));
+    }
+
+    /** Checks the syntax as for a {@code double}, but rounds only once. */
+    @Override
+    Float parse(Utf8 column) {
+        double wide = DoubleType.parseDouble(column);
+        float number = Float.parseFloat(column.toString());
+        if (Float.isInfinite(number) && !Double.isInfinite(wide)) {
+            throw new IllegalArgumentException("is too large for a float");
+        }
+        return number;
+    }
+}

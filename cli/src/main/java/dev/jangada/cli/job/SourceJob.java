@@ -1,0 +1,89 @@
+package dev.jangada.cli.job;
+
+import dev.jangada.api.JobDefinition;
+import dev.jangada.cli.terminal.CommandException;
+import dev.jangada.cli.terminal.ExitCode;
+import dev.jangada.client.Jangada;
+import dev.jangada.client.Job;
+import dev.jangada.client.internal.classpath.SourceFileCompiler;
+import dev.jangada.data.Warehouse;
+import dev.jangada.planner.loader.UserClassLoader;
+import dev.jangada.storage.StorageException;
+import dev.jangada.tables.Csv;
+import java.io.File;
+import java.io.IOException;
+import java.lang.reflect.Modifier;
+import java.net.URISyntaxException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.jar.JarFile;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import java.util.zip.ZipEntry;
+
+/** Compiles the source file of {@code jangada run X.java}, and finds the job in it. */
+final class SourceJob {
+
+    /** One class from each jar that a job may use. Other libraries of the framework are hidden from jobs at run time too. */
+    private static final List<Class<?>> VISIBLE =
+            List.of(JobDefinition.class, Csv.class, Jangada.class, Warehouse.class, StorageException.class);
+
+    private static final String CLASS = ".class";
+
+    private SourceJob() {}
+
+    static Job of(Path source, List<Path> libraries) {
+        if (!Files.isRegularFile(source)) {
+            throw CommandException.usage("the source file " + source + " does not exist");
+        }
+        String classPath = Stream.concat(VISIBLE.stream().map(SourceJob::locationOf), libraries.stream())
+                .map(Path::toString)
+                .collect(Collectors.joining(File.pathSeparator));
+        Path jar = SourceFileCompiler.compile(source, classPath);
+        List<String> jobs = jobsIn(jar, libraries);
+        String named = source.getFileName().toString().replaceFirst("\\.java$", "");
+        List<String> preferred = jobs.size() == 1
+                ? jobs
+                : jobs.stream().filter(job -> ("." + job).endsWith("." + named)).toList();
+        if (preferred.isEmpty()) {
+            throw CommandException.usage(
+                    jobs.isEmpty()
+                            ? source + " has no class that implements JobDefinition"
+                            : source + " has several jobs, " + jobs + ": name one of them " + named);
+        }
+        return Job.jar(jar, preferred.get(0));
+    }
+
+    private static Path locationOf(Class<?> type) {
+        try {
+            return Path.of(
+                    type.getProtectionDomain().getCodeSource().getLocation().toURI());
+        } catch (URISyntaxException e) {
+            throw new IllegalStateException("the location of " + type + " is not a path", e);
+        }
+    }
+
+    /** Loads the classes without initializing them, so that no user code runs. */
+    private static List<String> jobsIn(Path jar, List<Path> libraries) {
+        List<Path> jars = Stream.concat(Stream.of(jar), libraries.stream()).toList();
+        List<String> jobs = new ArrayList<>();
+        try (JarFile file = new JarFile(jar.toFile());
+                UserClassLoader loader = new UserClassLoader(jars, SourceJob.class.getClassLoader())) {
+            for (String entry : file.stream()
+                    .map(ZipEntry::getName)
+                    .filter(name -> name.endsWith(CLASS))
+                    .toList()) {
+                Class<?> type = loader.loadClass(
+                        entry.substring(0, entry.length() - CLASS.length()).replace('/', '.'));
+                if (JobDefinition.class.isAssignableFrom(type) && !Modifier.isAbstract(type.getModifiers())) {
+                    jobs.add(type.getName());
+                }
+            }
+        } catch (IOException | ClassNotFoundException | LinkageError e) {
+            throw new CommandException(ExitCode.FAILED, "cannot load the compiled classes: " + e, e);
+        }
+        return jobs;
+    }
+}

@@ -1,0 +1,195 @@
+package dev.jangada.client.internal.shipping;
+
+import dev.jangada.api.error.JobDefinitionException;
+import dev.jangada.api.internal.ElementTypes;
+import dev.jangada.api.internal.Encoding;
+import dev.jangada.api.internal.SchemaCodec;
+import dev.jangada.api.text.Utf8;
+import dev.jangada.api.type.RecordType;
+import dev.jangada.api.type.Type;
+import dev.jangada.client.InvalidJobException;
+import dev.jangada.client.JangadaException;
+import dev.jangada.client.Job;
+import dev.jangada.client.JobStatus;
+import dev.jangada.client.OutputPart;
+import dev.jangada.client.ResultUnavailableException;
+import dev.jangada.client.internal.rpc.MasterClient;
+import dev.jangada.data.Warehouse;
+import dev.jangada.planner.graph.OutputOptions;
+import dev.jangada.planner.graph.ResultFormat;
+import dev.jangada.protocol.RemovalJob;
+import dev.jangada.storage.ReadableFile;
+import dev.jangada.storage.ResultPaths;
+import dev.jangada.storage.Storage;
+import dev.jangada.storage.StorageException;
+import dev.jangada.storage.fs.FileTrees;
+import dev.jangada.storage.routing.Storages;
+import java.io.IOException;
+import java.lang.reflect.RecordComponent;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.UUID;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import java.util.stream.IntStream;
+import java.util.zip.CRC32C;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Brings the output of a job back to the client. The job writes an ordinary output in {@link ResultFormat}, so it survives
+ * the same failures as any other. That output is in a temporary directory for an embedded cluster, and otherwise in the
+ * warehouse, from where workers serve it. Closing this object deletes it. Not thread-safe.
+ */
+public final class ReturnedOutput implements AutoCloseable {
+
+    private final String location;
+    private final boolean isEmbedded;
+    private final String secret = ResultPaths.newSecret();
+
+    private ReturnedOutput(String location, boolean isEmbedded) {
+        this.location = location;
+        this.isEmbedded = isEmbedded;
+    }
+
+    /** Chooses the place of the output. {@code warehouse} is called only for a remote cluster. */
+    public static ReturnedOutput create(boolean isEmbedded, Supplier<Warehouse> warehouse) {
+        try {
+            return new ReturnedOutput(
+                    isEmbedded
+                            ? Files.createTempDirectory("jangada-result-").toString()
+                            : warehouse.get().location(),
+                    isEmbedded);
+        } catch (IOException e) {
+            throw new ResultUnavailableException(
+                    "cannot create a temporary directory for the result: " + e.getMessage(), false, e);
+        }
+    }
+
+    /** Returns the job with its output redirected. Each task returns at most {@code limit} records, and counts the others. */
+    public Job redirect(Job job, long limit) {
+        return job.arg(OutputOptions.RESULT, String.valueOf(limit)).output(ResultPaths.output(location, secret));
+    }
+
+    /**
+     * Reads the parts of a successful job until it has enough encodings: one for each record, or two for each pair. It then
+     * starts the removal of a remote output.
+     */
+    public List<Utf8> fetch(MasterClient masters, JobStatus end, long enough) {
+        try {
+            if (end.outputBytes() > ResultFormat.MAX_BYTES && enough == Long.MAX_VALUE) {
+                throw new ResultUnavailableException(ResultFormat.TOO_LARGE, false, null);
+            }
+            Storage storage = isEmbedded ? Storages.byPath() : throughCluster(masters);
+            List<Utf8> encodings = new ArrayList<>();
+            for (OutputPart part : end.parts()) {
+                if (part.bytes() > 0 && encodings.size() < enough) {
+                    byte[] bytes = read(storage, part);
+                    encodings.addAll(ResultFormat.encodings(bytes, 0, bytes.length));
+                }
+            }
+            return encodings;
+        } catch (StorageException e) {
+            throw new ResultUnavailableException(
+                    end.id() + " has succeeded, but its result cannot be read: " + e.getMessage(), e.retryable(), e);
+        } finally {
+            if (!isEmbedded) {
+                removeRemote(masters);
+            }
+        }
+    }
+
+    private Storage throughCluster(MasterClient masters) throws StorageException {
+        var leader = PathSurvey.leaderOf(masters);
+        PathSurvey survey = new PathSurvey(leader);
+        if (survey.directory("/").workers().isEmpty()) {
+            throw StorageException.temporary("No worker answers: see jangada status, and run the job again.", null);
+        }
+        return new ClusterStorage(leader, survey.responsive());
+    }
+
+    private byte[] read(Storage storage, OutputPart part) throws StorageException {
+        byte[] bytes = new byte[(int) Math.min(part.bytes(), ResultFormat.MAX_BYTES)];
+        String path = isEmbedded
+                ? ResultPaths.output(location, secret) + "/" + part.name()
+                : ResultPaths.request(location, secret, part.name());
+        try (ReadableFile file = storage.open(path)) {
+            file.expect(0, bytes.length);
+            int done = 0;
+            for (int count = 0; count >= 0 && done < bytes.length; done += Math.max(0, count)) {
+                count = file.read(done, bytes, done, Math.min(1 << 20, bytes.length - done));
+            }
+        }
+        CRC32C crc = new CRC32C();
+        crc.update(bytes);
+        if ((int) crc.getValue() != (int) part.crc32c()) {
+            throw StorageException.permanent(
+                    part.name() + " has a wrong checksum: check the storage, and run the job again.");
+        }
+        return bytes;
+    }
+
+    /** Submits the removal without waiting for it. A failure leaves a directory behind, and does not affect the result. */
+    private void removeRemote(MasterClient masters) {
+        String output = ResultPaths.output(location, secret);
+        try {
+            masters.submit(UUID.randomUUID().toString(), RemovalJob.of(output), Map.of());
+        } catch (JangadaException e) {
+            LoggerFactory.getLogger(ReturnedOutput.class)
+                    .warn("cannot remove the temporary output {}: {}; use jangada output rm", output, e.getMessage());
+        }
+    }
+
+    /**
+     * Returns the function that creates a client's objects from the encodings. A pair becomes a record with two components.
+     *
+     * @throws InvalidJobException if the class does not fit the job's output
+     */
+    public static <R> Function<List<Utf8>, List<R>> decoder(ElementTypes types, Class<R> result) {
+        if (types.keyType().isEmpty()) {
+            Function<Utf8, ?> record = decoder(types.valueType(), result, "records");
+            return all -> all.stream().map(record).map(result::cast).toList();
+        }
+        RecordComponent[] components = result.getRecordComponents();
+        if (components == null || components.length != 2) {
+            throw mismatch("the job writes pairs of " + types.keyType().get().name() + " and "
+                    + types.valueType().name() + ": collect them as a record with two components");
+        }
+        Function<Utf8, ?> key = decoder(types.keyType().get(), components[0].getType(), "keys");
+        Function<Utf8, ?> value = decoder(types.valueType(), components[1].getType(), "values");
+        RecordType<?> pairs = Type.record(result.asSubclass(Record.class));
+        return all -> IntStream.range(0, all.size() / 2)
+                .mapToObj(i -> result.cast(pairs.construct(key.apply(all.get(2 * i)), value.apply(all.get(2 * i + 1)))))
+                .toList();
+    }
+
+    private static Function<Utf8, ?> decoder(Type<?> written, Class<?> wanted, String what) {
+        try {
+            Type<?> type = Type.of(wanted);
+            if (SchemaCodec.of(type).matches(SchemaCodec.of(written))) {
+                return Encoding.decoder(type);
+            }
+        } catch (JobDefinitionException e) {
+            throw mismatch(String.valueOf(e.getMessage()));
+        }
+        throw mismatch("the job writes " + what + " of type " + written.name() + ", which cannot be collected as "
+                + wanted.getSimpleName() + ": pass a class with the same components");
+    }
+
+    private static InvalidJobException mismatch(String message) {
+        return new InvalidJobException(InvalidJobException.Fault.REQUEST, message, null);
+    }
+
+    @Override
+    public void close() {
+        try {
+            if (isEmbedded) {
+                FileTrees.delete(Path.of(location));
+            }
+        } catch (IOException e) {
+            LoggerFactory.getLogger(ReturnedOutput.class).warn("cannot delete {}: {}", location, e.getMessage());
+        }
+    }
+}

@@ -1,0 +1,135 @@
+package dev.jangada.planner.shuffle;
+
+import dev.jangada.api.Order;
+import dev.jangada.api.error.JobDefinitionException;
+import dev.jangada.api.function.MapFunction;
+import dev.jangada.api.internal.codec.EscapedBytes;
+import dev.jangada.api.text.ByteSink;
+import dev.jangada.api.text.Utf8;
+import dev.jangada.api.type.Type;
+import dev.jangada.planner.transform.Erasure;
+import dev.jangada.planner.transform.FunctionResults;
+import dev.jangada.planner.transform.LazyType;
+import dev.jangada.planner.transform.TaggedValue;
+import java.nio.ByteBuffer;
+import java.util.List;
+import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
+
+/**
+ * Implements {@link Order} as an immutable list of sort keys. The keys of a record are encoded into one byte string, the
+ * <i>tag</i>. No tag is a prefix of another, so inverting the bytes of a key reverses its order.
+ *
+ * @param <T> the record type
+ * @param keys the sort keys, the most significant first
+ */
+@SuppressWarnings("unchecked") // The C... arrays only carry the class of C.
+public record SortOrder<T>(List<Key> keys) implements Order<T> {
+
+    /** One sort key. */
+    public record Key(MapFunction<Object, Object> function, Type<Object> type, boolean isDescending) {}
+
+    /** Calls the user's function with an empty order, and returns the order that it builds. */
+    public static <T> SortOrder<T> of(UnaryOperator<Order<T>> definition) {
+        SortOrder<T> order = (SortOrder<T>) definition.apply(new SortOrder<>(List.of()));
+        if (order.keys.isEmpty()) {
+            throw new JobDefinitionException(
+                    "orderBy(...) has no sort key: return one, as in by -> by.asc(Visit::time)");
+        }
+        return order;
+    }
+
+    @Override
+    public <C> Order<T> asc(MapFunction<? super T, ? extends C> key, C... type) {
+        return with(new Key(Erasure.erase(key), LazyType.inferred(type).asKey().type(), false));
+    }
+
+    @Override
+    public <C> Order<T> desc(MapFunction<? super T, ? extends C> key, C... type) {
+        return with(new Key(Erasure.erase(key), LazyType.inferred(type).asKey().type(), true));
+    }
+
+    private Order<T> with(Key key) {
+        return new SortOrder<>(Stream.concat(keys.stream(), Stream.of(key)).toList());
+    }
+
+    /** Computes the tag of a record. */
+    public Utf8 tag(Object record) throws Exception {
+        ByteSink tag = new ByteSink(32);
+        for (Key key : keys) {
+            int start = tag.length();
+            key.type()
+                    .encode(
+                            FunctionResults.requireNonNull(
+                                    "order", key.function().map(record)),
+                            tag);
+            EscapedBytes.escape(tag, start);
+            if (key.isDescending()) {
+                invert(tag.bytes(), start, tag.length());
+            }
+        }
+        return Utf8.wrap(tag.bytes(), 0, tag.length());
+    }
+
+    /** Returns the record with a tag that sorts in the opposite direction. */
+    public static TaggedValue reversed(TaggedValue tagged) {
+        byte[] tag = tagged.tag().toByteArray();
+        invert(tag, 0, tag.length);
+        return new TaggedValue(Utf8.wrap(tag), tagged.value());
+    }
+
+    private static void invert(byte[] bytes, int from, int to) {
+        for (int i = from; i < to; i++) {
+            bytes[i] = (byte) ~bytes[i];
+        }
+    }
+
+    /**
+     * The shuffle key of a sort. It encodes the tag, then the record, then the length of the tag in four bytes. The record
+     * thereby breaks ties, and is still shuffled only once. A decoded key is an array with the record, which equals no other.
+     *
+     * @param records the type of the records
+     */
+    public record KeyType(Type<Object> records) implements Type<Object> {
+
+        @Override
+        public String name() {
+            return "sorted " + records.name();
+        }
+
+        @Override
+        public void encode(Object element, ByteSink out) {
+            TaggedValue tagged = (TaggedValue) element;
+            Utf8 tag = tagged.tag();
+            out.write(tag.bytes(), tag.offset(), tag.length());
+            records.encode(tagged.value(), out);
+            for (int shift = Integer.SIZE - Byte.SIZE; shift >= 0; shift -= Byte.SIZE) {
+                out.write((byte) (tag.length() >>> shift));
+            }
+        }
+
+        @Override
+        public Decoder<Object> decoder() {
+            Decoder<Object> decoder = records.decoder();
+            return (bytes, offset, length) -> {
+                int tag = tagLength(bytes, offset + length);
+                return new Object[] {decoder.decode(bytes, offset + tag, length - tag - Integer.BYTES)};
+            };
+        }
+
+        /** Returns the record in a decoded key. */
+        public static Object record(Object key) {
+            return ((Object[]) key)[0];
+        }
+
+        @Override
+        public void render(byte[] bytes, int offset, int length, ByteSink out) {
+            int tag = tagLength(bytes, offset + length);
+            records.render(bytes, offset + tag, length - tag - Integer.BYTES, out);
+        }
+
+        private static int tagLength(byte[] bytes, int end) {
+            return ByteBuffer.wrap(bytes).getInt(end - Integer.BYTES);
+        }
+    }
+}

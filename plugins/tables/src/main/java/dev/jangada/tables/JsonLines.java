@@ -1,0 +1,49 @@
+package dev.jangada.tables;
+
+import dev.jangada.api.error.JobDefinitionException;
+import dev.jangada.tables.json.JsonFormat;
+
+/**
+ * Reads and writes files with one JSON object on each line.
+ *
+ * <pre>{@code
+ * job.read(JsonLines.of(Event.class)).write(JsonLines.output());
+ * }</pre>
+ *
+ * <p>An object is read as a record or a {@code Map}, and an array as a {@code List}. A member that is null or absent is a
+ * missing value. Dates and times are ISO 8601 strings, and a {@code byte[]} is a Base64 string. Blank lines are skipped.
+ *
+ * @param <R> the record class
+ */
+public final class JsonLines<R extends Record> extends TableFormat<R, JsonLines<R>> {
+
+    private JsonLines(Class<R> record, TableSource source) {
+        super(record, source);
+    }
+
+    /**
+     * Returns the format that reads JSON lines files as records of a class.
+     *
+     * @param <R> the record class
+     * @param record the record class
+     * @return the format with its default options
+     * @throws JobDefinitionException if a component has an unsupported type
+     */
+    public static <R extends Record> JsonLines<R> of(Class<R> record) {
+        return new JsonLines<>(record, TableSource.of(JsonFormat.INSTANCE, record));
+    }
+
+    /**
+     * Returns the output that writes JSON lines files.
+     *
+     * @return the output
+     */
+    public static TableOutput output() {
+        return TableOutput.JSON_LINES;
+    }
+
+    @Override
+    JsonLines<R> with(TableSource other) {
+        return new JsonLines<>(record, other);
+    }
+}

@@ -1,0 +1,130 @@
+package dev.jangada.tables;
+
+import dev.jangada.api.error.JobDefinitionException;
+import dev.jangada.api.type.RecordType;
+import dev.jangada.api.type.Schema;
+import dev.jangada.api.type.Schema.Primitive;
+import dev.jangada.api.type.Type;
+import dev.jangada.tables.model.Shape;
+import java.lang.reflect.ParameterizedType;
+import java.lang.reflect.RecordComponent;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Derives shapes from record classes and their annotations. Thread-safe. */
+final class RecordShapes {
+
+    private static final int MAX_PRECISION = 500;
+
+    private static final ClassValue<Shape.Struct> SHAPES = new ClassValue<>() {
+        @Override
+        protected Shape.Struct computeValue(Class<?> record) {
+            return derive(record.asSubclass(Record.class));
+        }
+    };
+
+    private RecordShapes() {}
+
+    /** Returns the shape of a record class, or throws {@link JobDefinitionException} if a table cannot hold it. */
+    static Shape.Struct of(Class<? extends Record> record) {
+        return SHAPES.get(record);
+    }
+
+    /** Returns the shape of the rows for a type. A single value becomes a row with the column {@code value}. */
+    static Shape.Struct ofRows(Type<?> type) {
+        if (type instanceof RecordType<?> records) {
+            return of(records.recordClass());
+        }
+        Shape value = Shape.Scalar.of(Schema.of(type) instanceof Primitive kind ? kind : Primitive.STRING);
+        return new Shape.Struct(
+                "Row", List.of(Shape.Field.of("value", value)), values -> values[0], (row, index) -> row);
+    }
+
+    private static <R extends Record> Shape.Struct derive(Class<R> record) {
+        RecordType<R> type = Type.record(record); // Rejects the components that no job can use.
+        List<Shape.Field> fields = new ArrayList<>();
+        Set<String> columns = new HashSet<>();
+        for (RecordComponent component : record.getRecordComponents()) {
+            Column named = component.getAnnotation(Column.class);
+            String column = named == null ? component.getName() : named.value();
+            if (!columns.add(column)) {
+                throw invalid(component, "has the same column as another component: give it its own");
+            }
+            fields.add(new Shape.Field(component.getName(), column, shape(component.getGenericType(), component)));
+        }
+        return new Shape.Struct(
+                record.getSimpleName(),
+                List.copyOf(fields),
+                type::construct,
+                (row, index) -> type.component(record.cast(row), index));
+    }
+
+    private static Shape shape(java.lang.reflect.Type type, RecordComponent component) {
+        Class<?> raw = (Class<?>) (type instanceof ParameterizedType generic ? generic.getRawType() : type);
+        if (raw.isRecord()) {
+            return of(raw.asSubclass(Record.class));
+        } else if (!(type instanceof ParameterizedType)) {
+            return scalar(raw, component);
+        }
+        java.lang.reflect.Type[] arguments = ((ParameterizedType) type).getActualTypeArguments();
+        Shape first = shape(arguments[0], component);
+        if (raw == List.class) {
+            return new Shape.ListOf(first);
+        } else if (first.isOptional() || (raw == Map.class && !(first instanceof Shape.Scalar))) {
+            throw invalid(
+                    component,
+                    "cannot be stored in a table: the keys of a Map must be single values, and an Optional"
+                            + " cannot contain another");
+        }
+        return raw == Map.class ? new Shape.MapOf(first, shape(arguments[1], component)) : new Shape.Maybe(first);
+    }
+
+    private static Shape.Scalar scalar(Class<?> type, RecordComponent component) {
+        if (type.isEnum()) {
+            Map<String, Object> constants = new LinkedHashMap<>();
+            Stream.of(type.getEnumConstants())
+                    .forEach(constant -> constants.put(((Enum<?>) constant).name(), constant));
+            return new Shape.Scalar(Primitive.STRING, constants, 0, 0);
+        }
+        Primitive kind = (Primitive) Schema.of(Type.of(type));
+        Decimal size = component.getAnnotation(Decimal.class);
+        if (size == null || kind != Primitive.DECIMAL) {
+            return Shape.Scalar.of(kind);
+        } else if (size.precision() < 1
+                || size.precision() > MAX_PRECISION
+                || size.scale() < 0
+                || size.scale() > size.precision()) {
+            throw invalid(
+                    component,
+                    "has an invalid @Decimal: the precision must be from 1 to " + MAX_PRECISION
+                            + ", and the scale from 0 to the precision");
+        }
+        return new Shape.Scalar(kind, Map.of(), size.precision(), size.scale());
+    }
+
+    private static JobDefinitionException invalid(RecordComponent component, String problem) {
+        return new JobDefinitionException("component " + component.getName() + " of record "
+                + component.getDeclaringRecord().getSimpleName() + " " + problem);
+    }
+
+    /** Returns the index of the component with a name, which must hold single values. {@code method} is the user's call. */
+    static int scalarField(Shape.Struct record, String name, String method) {
+        for (int i = 0; i < record.fields().size(); i++) {
+            Shape.Field field = record.fields().get(i);
+            if ((field.component().equals(name) || field.column().equals(name))
+                    && field.shape().content() instanceof Shape.Scalar) {
+                return i;
+            }
+        }
+        throw new JobDefinitionException(
+                method + "(\"" + name + "\"): " + record.typeName() + " has no such component with"
+                        + " single values; its components are "
+                        + record.fields().stream().map(Shape.Field::component).collect(Collectors.joining(", ")));
+    }
+}

@@ -1,0 +1,159 @@
+package dev.jangada.tables;
+
+import dev.jangada.api.error.JobDefinitionException;
+import dev.jangada.api.format.FormatException;
+import dev.jangada.api.format.InputRange;
+import dev.jangada.api.format.ListedFile;
+import dev.jangada.api.format.ReadFormat;
+import dev.jangada.api.format.RejectOutput;
+import dev.jangada.api.type.Type;
+import dev.jangada.tables.model.ColumnFilter;
+import dev.jangada.tables.model.Scan;
+import dev.jangada.tables.model.TableReader;
+import java.io.IOException;
+import java.time.ZoneId;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.regex.Pattern;
+import java.util.regex.PatternSyntaxException;
+
+/**
+ * The options that all table formats have for reading. Start with {@link Csv#of}, {@link JsonLines#of}, {@link Parquet#of},
+ * {@link Avro#of} or {@link AnyTable#of}, and pass the result to {@code JobBuilder.read}:
+ *
+ * <pre>{@code
+ * DataSet<Visit> recent = job.read(Parquet.of(Visit.class).where("day", Where.atLeast(LocalDate.of(2026, 1, 1))));
+ * }</pre>
+ *
+ * <p>A directory named {@code key=value} in the path of a file provides the component {@code key} for all of its rows. It
+ * takes precedence over a column in the file.
+ *
+ * <p>A format is immutable and thread-safe. Each option returns a changed copy.
+ *
+ * @param <R> the record class
+ * @param <F> the class of the format
+ */
+public abstract sealed class TableFormat<R extends Record, F extends TableFormat<R, F>> implements ReadFormat<R>
+        permits Csv, JsonLines, Parquet, Avro, AnyTable {
+
+    final Class<R> record;
+    final TableSource source;
+
+    TableFormat(Class<R> record, TableSource source) {
+        this.record = record;
+        this.source = source;
+    }
+
+    abstract F with(TableSource other);
+
+    /**
+     * Reads only the rows in which a component satisfies a condition. Unlike {@code DataSet.filter}, this lets the job skip
+     * directories and Parquet row groups without reading them. Several conditions must all hold.
+     *
+     * @param component the name of a component that holds single values
+     * @param condition the condition
+     * @return the changed format
+     * @throws JobDefinitionException if there is no such component, or a constant has another type
+     */
+    public final F where(String component, Where condition) {
+        List<ColumnFilter> filters = new ArrayList<>(source.options().filters());
+        filters.add(condition.on(source.shape(), component));
+        return with(source.with(new Scan.Options(
+                filters, source.options().zone(), source.options().allowsMissingColumns())));
+    }
+
+    /**
+     * Writes bad rows to a named output instead of failing the job. They are {@link RejectedRow}s in JSON lines, and the
+     * counter {@code rejected.OUTPUT} counts them. The job's other outputs must then have names too. The input is read twice.
+     * A corrupt file, or a file without a required column, still fails the job.
+     *
+     * @param output the name of the output
+     * @return the changed format
+     */
+    public final F rejects(String output) {
+        return with(new TableSource(
+                source.format(), source.shape(), source.options(), Optional.of(output), source.files()));
+    }
+
+    /**
+     * Lets a file lack the column of an {@code Optional} component, which is then empty. Use it if a column was added to a
+     * table later. Without this option such a file fails the job, so that a misspelled name is noticed. JSON lines need no
+     * option, because each line has its own members.
+     *
+     * @return the changed format
+     */
+    public final F allowMissingColumns() {
+        return with(source.with(
+                new Scan.Options(source.options().filters(), source.options().zone(), true)));
+    }
+
+    /**
+     * Sets the time zone in which a stored local time becomes an {@code Instant}, and a stored instant of Parquet or Avro a
+     * {@code LocalDateTime}. Without it, neither is converted.
+     *
+     * @param zone the time zone
+     * @return the changed format
+     */
+    public final F zone(ZoneId zone) {
+        return with(source.with(new Scan.Options(
+                source.options().filters(), Optional.of(zone), source.options().allowsMissingColumns())));
+    }
+
+    /**
+     * Reads only some files of the input. Use it if one directory holds several tables. The job fails if no file matches.
+     *
+     * @param regex a regular expression that is searched for in the path of each file
+     * @return the changed format
+     * @throws PatternSyntaxException if the expression is invalid
+     */
+    public final F filesMatching(String regex) {
+        return with(new TableSource(
+                source.format(),
+                source.shape(),
+                source.options(),
+                source.rejects(),
+                Optional.of(Pattern.compile(regex))));
+    }
+
+    @Override
+    public final String id() {
+        return source.format().id();
+    }
+
+    @Override
+    public final Type<R> type() {
+        return Type.record(record);
+    }
+
+    @Override
+    public final boolean isSplittable() {
+        return true;
+    }
+
+    @Override
+    public final boolean canSplit(InputRange file) throws IOException {
+        return source.format().canSplit(file);
+    }
+
+    @Override
+    public final List<ListedFile> select(List<ListedFile> files) throws FormatException {
+        return source.select(files);
+    }
+
+    @Override
+    public final boolean readsSequentially(String fileName) {
+        return source.format().readsSequentially(fileName);
+    }
+
+    @Override
+    public final Optional<RejectOutput<?>> rejectOutput() {
+        return source.rejects().map(name -> new RejectOutput<>(name, source.badRows(), TableOutput.JSON_LINES));
+    }
+
+    @Override
+    public final Reader<R> open(InputRange range) throws IOException {
+        TableReader.Mode mode = source.rejects().isPresent() ? TableReader.Mode.GOOD : TableReader.Mode.ALL;
+        return source.open(range, mode, row -> record.cast(row.goodRecord()));
+    }
+}

@@ -1,0 +1,169 @@
+package dev.jangada.tables;
+
+import dev.jangada.api.error.JobDefinitionException;
+import dev.jangada.api.format.Codec;
+import dev.jangada.api.format.WriteFormat;
+import dev.jangada.api.function.MapFunction;
+import dev.jangada.api.type.Type;
+import dev.jangada.tables.avro.AvroRowWriter;
+import dev.jangada.tables.csv.CsvRowWriter;
+import dev.jangada.tables.json.JsonRowWriter;
+import dev.jangada.tables.model.BlockCodec;
+import dev.jangada.tables.model.PartitionPath;
+import dev.jangada.tables.model.RowWriter;
+import dev.jangada.tables.model.Shape;
+import dev.jangada.tables.parquet.ParquetRowWriter;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.StringJoiner;
+import java.util.stream.IntStream;
+
+/**
+ * Writes records as a table. Get one from {@link Csv#output()}, {@link JsonLines#output}, {@link Parquet#output} or
+ * {@link Avro#output}, and pass it to {@code DataSet.write}:
+ *
+ * <pre>{@code
+ * visits.write(Parquet.output().partitionedBy("country", "day"));
+ * }</pre>
+ *
+ * <p>Each component of a record is a column. A data set of single values has one column, named {@code value}. A value that
+ * the format cannot store exactly fails the job. An output is immutable and thread-safe.
+ */
+public final class TableOutput implements WriteFormat<Object> {
+
+    static final TableOutput JSON_LINES = new TableOutput(Kind.JSON_LINES, ',', Optional.empty(), List.of());
+
+    private final Kind kind;
+    private final char separator;
+    private final Optional<Codec> codec;
+    private final List<String> partitions;
+
+    enum Kind {
+        CSV,
+        JSON_LINES,
+        PARQUET,
+        AVRO
+    }
+
+    private TableOutput(Kind kind, char separator, Optional<Codec> codec, List<String> partitions) {
+        this.kind = kind;
+        this.separator = separator;
+        this.codec = codec;
+        this.partitions = partitions;
+    }
+
+    static TableOutput of(Kind kind, char separator) {
+        return new TableOutput(kind, separator, Optional.empty(), List.of());
+    }
+
+    /**
+     * Writes the records into directories such as {@code country=BR/day=2026-01-31}, and leaves these columns out of the
+     * files. This adds a shuffle, after which one task writes each directory as one file. A task can write at most 10,000.
+     *
+     * @param components the names of components that hold single values, the outermost directory first
+     * @return the changed output
+     */
+    public TableOutput partitionedBy(String... components) {
+        return new TableOutput(kind, separator, codec, List.of(components));
+    }
+
+    @Override
+    public String id() {
+        return kind.name().toLowerCase(Locale.ROOT).replace('_', '-')
+                + (partitions.isEmpty() ? "" : " by " + partitions);
+    }
+
+    @Override
+    public String extension() {
+        return switch (kind) {
+            case CSV -> separator == '\t' ? ".tsv" : ".csv";
+            case JSON_LINES -> ".jsonl";
+            case PARQUET -> ".parquet";
+            case AVRO -> ".avro";
+        };
+    }
+
+    @Override
+    public void check(Type<Object> type) {
+        Shape.Struct shape = fileShape(type);
+        if (kind == Kind.CSV) {
+            CsvRowWriter.check(shape);
+        } else if (kind == Kind.AVRO) {
+            AvroRowWriter.schema(shape);
+        }
+    }
+
+    private int[] partitionFields(Shape.Struct shape) {
+        return partitions.stream()
+                .mapToInt(name -> RecordShapes.scalarField(shape, name, "partitionedBy"))
+                .distinct()
+                .toArray();
+    }
+
+    /** Returns the shape of the records without the columns that directories hold. */
+    private Shape.Struct fileShape(Type<Object> type) {
+        Shape.Struct shape = RecordShapes.ofRows(type);
+        int[] left = IntStream.range(0, shape.fields().size())
+                .filter(i -> IntStream.of(partitionFields(shape)).noneMatch(partition -> partition == i))
+                .toArray();
+        if (left.length == 0) {
+            throw new JobDefinitionException("partitionedBy names all components of " + shape.typeName()
+                    + ", so the files would have no columns: leave at least one");
+        }
+        return new Shape.Struct(
+                shape.typeName(),
+                IntStream.of(left).mapToObj(shape.fields()::get).toList(),
+                shape.constructor(),
+                (row, index) -> shape.get(row, left[index]));
+    }
+
+    @Override
+    public Optional<MapFunction<Object, String>> directories(Type<Object> type) {
+        if (partitions.isEmpty()) {
+            return Optional.empty();
+        }
+        Shape.Struct shape = RecordShapes.ofRows(type);
+        int[] fields = partitionFields(shape);
+        return Optional.of(row -> {
+            StringJoiner path = new StringJoiner("/");
+            for (int index : fields) {
+                Shape.Field field = shape.fields().get(index);
+                try {
+                    path.add(PartitionPath.name(field, shape.get(row, index)));
+                } catch (IllegalArgumentException e) {
+                    throw new JobDefinitionException(
+                            String.valueOf(RowWriter.unwritable(field.column(), shape.get(row, index), e)
+                                    .getMessage()),
+                            e);
+                }
+            }
+            return path.toString();
+        });
+    }
+
+    @Override
+    public Optional<WriteFormat<Object>> withCodec(Codec wanted) {
+        return kind == Kind.PARQUET || kind == Kind.AVRO
+                ? Optional.of(new TableOutput(kind, separator, Optional.of(wanted), partitions))
+                : Optional.empty();
+    }
+
+    @Override
+    public Writer<Object> open(OutputStream part, Type<Object> type) throws IOException {
+        Shape.Struct shape = fileShape(type);
+        boolean isGzip = codec.equals(Optional.of(Codec.GZIP));
+        return switch (kind) {
+            case CSV -> new CsvRowWriter(part, shape, separator);
+            case JSON_LINES -> new JsonRowWriter(part, shape);
+            case PARQUET -> new ParquetRowWriter(part, shape, isGzip ? BlockCodec.GZIP : BlockCodec.ZSTD);
+            case AVRO ->
+                new AvroRowWriter(
+                        part,
+                        shape,
+                        codec.isEmpty() ? BlockCodec.SNAPPY : isGzip ? BlockCodec.DEFLATE : BlockCodec.ZSTD);
+        };
+    }
+}

@@ -1,0 +1,134 @@
+package dev.jangada.tables;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import dev.jangada.api.format.FormatException;
+import dev.jangada.api.format.InputRange;
+import dev.jangada.api.format.ListedFile;
+import dev.jangada.api.format.ReadFormat;
+import dev.jangada.api.type.Type;
+import dev.jangada.tables.model.ColumnFilter;
+import dev.jangada.tables.model.FileFormat;
+import dev.jangada.tables.model.PartitionPath;
+import dev.jangada.tables.model.Scan;
+import dev.jangada.tables.model.Shape;
+import dev.jangada.tables.model.TableReader;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The settings of a {@link TableFormat}, and the reading of files with them.
+ *
+ * @param format reads the rows of a file
+ * @param shape the record class
+ * @param options the options that the readers apply
+ * @param rejects the name of the output for bad rows
+ * @param files selects the files by their paths
+ */
+record TableSource(
+        FileFormat format,
+        Shape.Struct shape,
+        Scan.Options options,
+        Optional<String> rejects,
+        Optional<Pattern> files) {
+
+    static TableSource of(FileFormat format, Class<? extends Record> record) {
+        return new TableSource(
+                format, RecordShapes.of(record), Scan.Options.DEFAULT, Optional.empty(), Optional.empty());
+    }
+
+    TableSource with(FileFormat other) {
+        return new TableSource(other, shape, options, rejects, files);
+    }
+
+    TableSource with(Scan.Options other) {
+        return new TableSource(format, shape, other, rejects, files);
+    }
+
+    /** Returns the files that match the pattern and whose directories satisfy the filters. */
+    List<ListedFile> select(List<ListedFile> all) throws FormatException {
+        List<ListedFile> matching = all.stream()
+                .filter(file ->
+                        files.isEmpty() || files.get().matcher(file.name()).find())
+                .toList();
+        if (matching.isEmpty() && files.isPresent()) {
+            throw new FormatException("no input file matches the pattern " + files.get()
+                    + ", which selects the files of " + shape.typeName() + ": check the input path");
+        }
+        List<ListedFile> selected = new ArrayList<>();
+        for (ListedFile file : matching) {
+            Map<Integer, Object> constants = PartitionPath.constants(file.name(), shape, options.zone());
+            if (options.filters().stream().allMatch(filter -> mayAccept(filter, constants.get(filter.field())))) {
+                if (file.length() == 0 && !format.allowsEmpty(file.name())) {
+                    throw new FormatException("file " + file.name() + " is empty, so it is truncated or is still being"
+                            + " written: restore it, or remove it from the input");
+                }
+                selected.add(file);
+            }
+        }
+        return selected;
+    }
+
+    private static boolean mayAccept(ColumnFilter filter, @Nullable Object directoryValue) {
+        return directoryValue == null || filter.accepts(directoryValue);
+    }
+
+    <T> ReadFormat.Reader<T> open(InputRange range, TableReader.Mode mode, Function<TableReader<T>, T> result)
+            throws IOException {
+        Scan scan = new Scan(range, shape, PartitionPath.constants(range.fileName(), shape, options.zone()), options);
+        return new TableReader<>(scan, format.open(scan), mode, result);
+    }
+
+    /** Returns the format that reads the rows that this source leaves out. */
+    ReadFormat<RejectedRow> badRows() {
+        return new ReadFormat<>() {
+            @Override
+            public String id() {
+                return "bad-rows(" + format.id() + ")";
+            }
+
+            @Override
+            public Type<RejectedRow> type() {
+                return Type.record(RejectedRow.class);
+            }
+
+            @Override
+            public boolean isSplittable() {
+                return true;
+            }
+
+            @Override
+            public boolean canSplit(InputRange file) throws IOException {
+                return format.canSplit(file);
+            }
+
+            @Override
+            public List<ListedFile> select(List<ListedFile> all) throws FormatException {
+                return TableSource.this.select(all);
+            }
+
+            @Override
+            public boolean readsSequentially(String fileName) {
+                return format.readsSequentially(fileName);
+            }
+
+            @Override
+            public Reader<RejectedRow> open(InputRange range) throws IOException {
+                return TableSource.this.open(
+                        range,
+                        TableReader.Mode.BAD,
+                        row -> new RejectedRow(
+                                range.fileName(),
+                                row.offset(),
+                                new String(row.problem().getBytes(UTF_8), UTF_8),
+                                row.text()));
+            }
+        };
+    }
+}

@@ -1,0 +1,260 @@
+package dev.jangada.tables.csv;
+
+import dev.jangada.api.format.FormatException;
+import dev.jangada.api.format.InputRange;
+import dev.jangada.api.text.Utf8;
+import dev.jangada.formats.InputWindow;
+import java.io.IOException;
+import java.lang.invoke.MethodHandles;
+import java.lang.invoke.VarHandle;
+import java.nio.ByteOrder;
+import java.util.List;
+import java.util.NavigableSet;
+import java.util.Set;
+import java.util.TreeSet;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Finds the records of a CSV file. A record ends at a line feed outside quotes. A quote starts a quoted field only at the
+ * beginning of a field. After a syntax error, the record ends at the next line feed. Owned by one thread.
+ *
+ * <p>To start in the middle of a file, {@link #seek} scans from an earlier byte in every state that a reader of the whole
+ * file could be in there. A scan is dropped when it meets a record that such a reader would fail on. If the remaining scans
+ * agree on the first record of the range, that record is the true one. Otherwise the search starts further back, at worst
+ * at the start of the file. The result is therefore never a guess.
+ */
+final class RecordScanner {
+
+    private static final VarHandle LONG = MethodHandles.byteArrayViewVarHandle(long[].class, ByteOrder.LITTLE_ENDIAN);
+    private static final long LOW = 0x0101010101010101L;
+    private static final long HIGH = 0x8080808080808080L;
+
+    private static final int FIRST_LOOK_BACK_BYTES = 16 << 10;
+    private static final int TOO_LONG = -1;
+    private static final int UNCLOSED = -2;
+
+    private final CsvDialect dialect;
+    private final InputRange range;
+    private InputWindow window;
+
+    /** The length of the current record with its line break. The record is at the start of the window. */
+    private int length;
+
+    private @Nullable String syntaxError;
+    private boolean hasQuotes;
+
+    /** Where a scan is, before it reads a byte. */
+    private enum State {
+        FIELD_START,
+        UNQUOTED,
+        QUOTED,
+        /** After a quote in a quoted field. */
+        QUOTE,
+        /** After a backslash in a quoted field. */
+        ESCAPE,
+        /** After a carriage return outside quotes. */
+        RETURN,
+        /** After a syntax error. */
+        SKIPPING
+    }
+
+    /** Creates a scanner before the first record of the file. */
+    RecordScanner(CsvDialect dialect, InputRange range) throws IOException {
+        this.dialect = dialect;
+        this.range = range;
+        this.window = InputWindow.ofText(range, 0, true);
+    }
+
+    /** Moves to the next record, unless it starts at or after {@code end}. */
+    boolean next(long end) throws IOException {
+        window.drop(length);
+        length = 0;
+        if (window.position() >= end || !window.require(1)) {
+            return false;
+        }
+        int found = scan(State.FIELD_START);
+        if (found < 0) {
+            throw failure(found);
+        }
+        length = found;
+        return true;
+    }
+
+    private FormatException failure(int problem) {
+        return new FormatException("file " + range.fileName()
+                + (problem == UNCLOSED
+                        ? " ends inside a quoted field of the record at byte offset " + window.position()
+                                + ": the file is truncated, or a quote is not closed"
+                        : " has a record of more than " + dialect.maxRecordBytes() + " bytes near byte offset "
+                                + window.position()
+                                + ": look for a quote that is not closed, or raise maxRecordBytes(...)"));
+    }
+
+    /** Skips the records that start before an offset. The current record, which may be the header, counts as read. */
+    void seek(long offset) throws IOException {
+        window.drop(length);
+        length = 0;
+        long first = window.position();
+        for (long back = FIRST_LOOK_BACK_BYTES; offset - back > first; back *= 8) {
+            window = InputWindow.ofText(range, offset - back, false);
+            if (agreeOnRecord(offset, List.of(State.values()))) {
+                return;
+            }
+        }
+        if (window.position() != first) {
+            window = InputWindow.ofText(range, first, false);
+        }
+        if (offset > first) {
+            agreeOnRecord(offset, List.of(State.FIELD_START));
+        }
+    }
+
+    /** Scans from the start of the window in several states. Returns whether all agree, with the window at that record. */
+    private boolean agreeOnRecord(long offset, List<State> states) throws IOException {
+        NavigableSet<Long> starts = new TreeSet<>();
+        int problem = 0;
+        for (State state : states) {
+            problem = addNextStart(starts, state, problem);
+        }
+        while (!starts.isEmpty() && starts.first() < offset) {
+            window.drop((int) (starts.first() - window.position()));
+            starts.remove(window.position());
+            if (!window.require(1)) {
+                return true; // The file is shorter than the range says. The framework reports that.
+            }
+            problem = addNextStart(starts, State.FIELD_START, problem);
+        }
+        if (starts.isEmpty()) {
+            throw failure(problem);
+        }
+        window.drop((int) (starts.first() - window.position()));
+        return starts.size() == 1;
+    }
+
+    private int addNextStart(Set<Long> starts, State state, int earlierProblem) throws IOException {
+        int found = scan(state);
+        if (found < 0) {
+            return found;
+        }
+        starts.add(window.position() + found);
+        return earlierProblem;
+    }
+
+    /** Returns the distance from the start of the window to the end of a record, or {@link #TOO_LONG} or {@link #UNCLOSED}. */
+    private int scan(State initial) throws IOException {
+        syntaxError = null;
+        hasQuotes = false;
+        State state = initial;
+        int done = 0;
+        while (done < window.length() || window.readMore()) {
+            byte[] bytes = window.bytes();
+            int limit = (int) Math.min(window.limit(), (long) window.start() + dialect.maxRecordBytes() + 1);
+            int at = window.start() + done;
+            while (at < limit) {
+                if (state == State.FIELD_START || state == State.UNQUOTED || state == State.QUOTED) {
+                    int special = state == State.QUOTED
+                            ? find(bytes, at, limit, '"', dialect.hasBackslashEscapes() ? '\\' : '"', '"')
+                            : find(bytes, at, limit, '"', '\n', '\r');
+                    if (special > at && state != State.QUOTED) {
+                        state = bytes[special - 1] == dialect.separator() ? State.FIELD_START : State.UNQUOTED;
+                    }
+                    at = special;
+                }
+                if (at < limit) {
+                    byte next = bytes[at++];
+                    if (next == '\n' && state != State.QUOTED && state != State.ESCAPE) {
+                        return at - window.start();
+                    }
+                    state = after(state, next);
+                }
+            }
+            done = at - window.start();
+            if (done > dialect.maxRecordBytes()) {
+                return TOO_LONG;
+            }
+        }
+        return state == State.QUOTED || state == State.ESCAPE ? UNCLOSED : done;
+    }
+
+    /** Returns the state after a byte that does not end the record. */
+    private State after(State state, byte next) {
+        return switch (state) {
+            case FIELD_START, UNQUOTED -> {
+                hasQuotes |= next == '"';
+                yield next == '\r' ? State.RETURN : state == State.FIELD_START ? State.QUOTED : State.UNQUOTED;
+            }
+            case QUOTED -> next == '"' ? State.QUOTE : State.ESCAPE;
+            case ESCAPE -> State.QUOTED;
+            case QUOTE -> {
+                if (next == '"' || next == '\r') {
+                    yield next == '"' ? State.QUOTED : State.RETURN;
+                }
+                yield next == dialect.separator()
+                        ? State.FIELD_START
+                        : error("there is text after a closing quote"
+                                + (dialect.hasBackslashEscapes()
+                                        ? ""
+                                        : " (if Spark wrote the file, call backslashEscapes())"));
+            }
+            case RETURN ->
+                error("there is a carriage return without a line feed (convert the line breaks, or quote the field)");
+            case SKIPPING -> State.SKIPPING;
+        };
+    }
+
+    private State error(String message) {
+        syntaxError = message;
+        return State.SKIPPING;
+    }
+
+    /** Returns the index of the first of three characters, or {@code to} (Warren, Hacker's Delight, section 6-1). */
+    private static int find(byte[] bytes, int from, int to, char first, char second, char third) {
+        int at = from;
+        for (; at + Long.BYTES <= to; at += Long.BYTES) {
+            long word = (long) LONG.get(bytes, at);
+            long found = zeros(word ^ (first * LOW)) | zeros(word ^ (second * LOW)) | zeros(word ^ (third * LOW));
+            if (found != 0) {
+                return at + Long.numberOfTrailingZeros(found) / Byte.SIZE;
+            }
+        }
+        while (at < to && bytes[at] != first && bytes[at] != second && bytes[at] != third) {
+            at++;
+        }
+        return at;
+    }
+
+    private static long zeros(long word) {
+        return (word - LOW) & ~word & HIGH;
+    }
+
+    /** Returns the current record without its line break. It is valid until the next record is read. */
+    Utf8 record() {
+        byte[] bytes = window.bytes();
+        int end = window.start() + length;
+        end -= bytes[end - 1] == '\n' ? 1 : 0;
+        end -= end > window.start() && bytes[end - 1] == '\r' ? 1 : 0;
+        return Utf8.wrap(bytes, window.start(), end - window.start());
+    }
+
+    long offset() {
+        return window.position();
+    }
+
+    /** Returns the length of the current record with its line break. */
+    int length() {
+        return length;
+    }
+
+    boolean hasQuotes() {
+        return hasQuotes;
+    }
+
+    @Nullable
+    String syntaxError() {
+        return syntaxError;
+    }
+
+    String fileName() {
+        return range.fileName();
+    }
+}

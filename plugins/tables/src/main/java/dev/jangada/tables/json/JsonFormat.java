@@ -1,0 +1,119 @@
+package dev.jangada.tables.json;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import com.fasterxml.jackson.core.JsonFactory;
+import com.fasterxml.jackson.core.JsonFactoryBuilder;
+import com.fasterxml.jackson.core.JsonParseException;
+import com.fasterxml.jackson.core.JsonParser;
+import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.core.JsonToken;
+import com.fasterxml.jackson.core.StreamWriteFeature;
+import com.fasterxml.jackson.core.json.JsonReadFeature;
+import com.fasterxml.jackson.core.json.JsonWriteFeature;
+import dev.jangada.api.format.InputRange;
+import dev.jangada.api.internal.text.PrintableText;
+import dev.jangada.api.text.Utf8;
+import dev.jangada.formats.TextFormat;
+import dev.jangada.tables.model.FileFormat;
+import dev.jangada.tables.model.RowReader;
+import dev.jangada.tables.model.Scan;
+import dev.jangada.tables.model.Shape;
+import dev.jangada.tables.model.TextValues;
+import java.io.IOException;
+import java.util.List;
+import java.util.Optional;
+import java.util.regex.Pattern;
+
+/** The format JSON lines, and the rules for a line that all of its readers share. */
+public final class JsonFormat implements FileFormat {
+
+    public static final JsonFormat INSTANCE = new JsonFormat();
+
+    /** Accepts the bare NaN and Infinity that DuckDB and Python write. Never guesses another encoding than UTF-8. */
+    public static final JsonFactory FACTORY = new JsonFactoryBuilder()
+            .disable(JsonFactory.Feature.CHARSET_DETECTION)
+            .enable(JsonReadFeature.ALLOW_NON_NUMERIC_NUMBERS)
+            .enable(JsonWriteFeature.COMBINE_UNICODE_SURROGATES_IN_UTF8)
+            .disable(StreamWriteFeature.AUTO_CLOSE_TARGET)
+            .rootValueSeparator("")
+            .build();
+
+    /** Jackson describes its own settings and positions at the end of some messages. */
+    private static final Pattern PARSER_DETAILS =
+            Pattern.compile("(?s)( \\(start marker|: enable `| \\(for \\w+ starting).*");
+
+    private JsonFormat() {}
+
+    /** Reads the members of an object. The parser is at the opening brace, and must be left at the closing one. */
+    public interface ObjectReader {
+        void read(JsonParser parser) throws IOException;
+    }
+
+    /**
+     * Parses a line that must be exactly one JSON object.
+     *
+     * @return the reason why it is not, or empty
+     */
+    public static Optional<String> parse(Utf8 line, ObjectReader reader) throws IOException {
+        if (!isUtf8(line)) {
+            return Optional.of("the line is not UTF-8: " + TextValues.quote(line));
+        }
+        try (JsonParser parser = FACTORY.createParser(line.bytes(), line.offset(), line.length())) {
+            if (parser.nextToken() != JsonToken.START_OBJECT) {
+                return Optional.of(
+                        "the line is not a JSON object (convert an array with jq -c '.[]'): " + TextValues.quote(line));
+            }
+            reader.read(parser);
+            if (parser.nextToken() != null) {
+                throw new JsonParseException(parser, "there is more after the object");
+            }
+            return Optional.empty();
+        } catch (JsonProcessingException e) {
+            String reason = PARSER_DETAILS.matcher(e.getOriginalMessage()).replaceFirst("");
+            return Optional.of("the line is not one valid JSON object (" + PrintableText.ofLine(reason) + "): "
+                    + TextValues.quote(line));
+        }
+    }
+
+    /** Jackson accepts overlong encodings and encoded surrogates, so the bytes are checked first. */
+    private static boolean isUtf8(Utf8 line) {
+        byte[] bytes = line.bytes();
+        int bits = 0;
+        for (int at = line.offset(), end = at + line.length(); at < end; at++) {
+            bits |= bytes[at];
+        }
+        return bits >= 0 || Utf8.of(line.toString(UTF_8)).equals(line);
+    }
+
+    /** Returns whether a line has only white space. Readers skip such lines. */
+    public static boolean isBlank(Utf8 line) {
+        for (int i = 0; i < line.length(); i++) {
+            if (line.byteAt(i) != ' ' && line.byteAt(i) != '\t' && line.byteAt(i) != '\r') {
+                return false;
+            }
+        }
+        return true;
+    }
+
+    @Override
+    public String id() {
+        return "json-lines";
+    }
+
+    @Override
+    public boolean canSplit(InputRange file) throws IOException {
+        return TextFormat.LINES.canSplit(file);
+    }
+
+    @Override
+    public RowReader open(Scan scan) throws IOException {
+        return new JsonRowReader(scan);
+    }
+
+    /** Returns a shape without fields, because each line has its own. */
+    @Override
+    public Shape.Struct describe(InputRange file) {
+        return Shape.Struct.ofArrays(List.of());
+    }
+}

@@ -1,0 +1,260 @@
+package dev.jangada.tables.json;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import com.fasterxml.jackson.core.JsonParser;
+import com.fasterxml.jackson.core.JsonToken;
+import dev.jangada.api.format.FormatException;
+import dev.jangada.api.format.ReadFormat;
+import dev.jangada.api.text.Utf8;
+import dev.jangada.api.type.Schema.Primitive;
+import dev.jangada.formats.TextFormat;
+import dev.jangada.tables.model.ColumnNames;
+import dev.jangada.tables.model.RowReader;
+import dev.jangada.tables.model.Scan;
+import dev.jangada.tables.model.Shape;
+import dev.jangada.tables.model.TextValues;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+
+/** Reads the lines of a range as JSON objects. Members that the record does not have are skipped. Owned by one thread. */
+final class JsonRowReader extends RowReader {
+
+    /** The number of member names whose match is remembered for each record class. */
+    private static final int MAX_CACHED_NAMES = 1024;
+
+    private final Scan scan;
+    private final ReadFormat.Reader<Utf8> lines;
+    private final Members root;
+    private Utf8 line = Utf8.of("");
+
+    /** Reads the value at the parser's current token, which is not {@code null}. */
+    private interface ValueReader {
+        Object read(JsonParser parser) throws IOException;
+    }
+
+    /** Reads the value at the current token in the form of a shape. */
+    private record Slot(Shape shape, String column, ValueReader reader) {}
+
+    JsonRowReader(Scan scan) throws IOException {
+        this.scan = scan;
+        this.root = new Members(scan.shape(), "", scan.constants().keySet());
+        this.lines = TextFormat.LINES.open(scan.range());
+    }
+
+    @Override
+    public boolean next(Object[] values) throws IOException {
+        do {
+            if (!lines.next()) {
+                return false;
+            }
+            line = lines.record();
+        } while (JsonFormat.isBlank(line));
+        JsonFormat.parse(line, parser -> root.read(parser, values)).ifPresent(this::replaceProblem);
+        return true;
+    }
+
+    private Object read(Slot slot, JsonParser parser) throws IOException {
+        return store(
+                slot.shape(),
+                slot.column(),
+                parser.currentToken() == JsonToken.VALUE_NULL
+                        ? null
+                        : slot.reader().read(parser));
+    }
+
+    private Slot slot(Shape shape, String column) throws FormatException {
+        Shape content = shape.content();
+        if (content instanceof Shape.Scalar scalar) {
+            Function<Utf8, Object> text =
+                    TextValues.parser(scalar, scan.options().zone());
+            return new Slot(shape, column, parser -> scalar(parser, scalar, column, text));
+        } else if (content instanceof Shape.ListOf list) {
+            Slot element = slot(list.element(), column);
+            return new Slot(shape, column, parser -> list(parser, element));
+        } else if (content instanceof Shape.MapOf map) {
+            if (!(map.key() instanceof Shape.Scalar key)) {
+                throw scan.mismatch(column, "text", map.key());
+            }
+            Function<Utf8, Object> keys = TextValues.parser(key, scan.options().zone());
+            Slot value = slot(map.value(), column);
+            return new Slot(shape, column, parser -> map(parser, keys, value));
+        }
+        Shape.Struct struct = (Shape.Struct) content;
+        Members members = new Members(struct, column, Set.of());
+        return new Slot(shape, column, parser -> {
+            if (parser.currentToken() != JsonToken.START_OBJECT) {
+                return unexpected(parser, column, "is not an object");
+            }
+            Object[] values = new Object[struct.fields().size()];
+            members.read(parser, values);
+            return construct(struct, values);
+        });
+    }
+
+    private Object unexpected(JsonParser parser, String column, String reason) throws IOException {
+        String value = parser.getText() + (parser.currentToken().isStructStart() ? "..." : "");
+        parser.skipChildren();
+        return reject(column, value, new IllegalArgumentException(reason));
+    }
+
+    private Object scalar(JsonParser parser, Shape.Scalar shape, String column, Function<Utf8, Object> text)
+            throws IOException {
+        JsonToken token = parser.currentToken();
+        if (token.isStructStart()) {
+            return unexpected(parser, column, "is not a single value");
+        } else if (token == JsonToken.VALUE_NUMBER_INT
+                && shape.kind() == Primitive.LONG
+                && parser.getTextLength() <= 18) {
+            return parser.getLongValue();
+        }
+        String value = parser.getText();
+        try {
+            checkSurrogates(value);
+            return shape.kind() == Primitive.STRING && shape.isText()
+                    ? value
+                    : text.apply(Utf8.wrap(value.getBytes(UTF_8)));
+        } catch (IllegalArgumentException e) {
+            return reject(column, value, e);
+        }
+    }
+
+    private static void checkSurrogates(String text) {
+        for (int i = 0; i < text.length(); i++) {
+            if (Character.isSurrogate(text.charAt(i)) && !UTF_8.newEncoder().canEncode(text)) {
+                throw new IllegalArgumentException("has an unpaired surrogate");
+            } else if (Character.isSurrogate(text.charAt(i))) {
+                return;
+            }
+        }
+    }
+
+    private Object list(JsonParser parser, Slot element) throws IOException {
+        if (parser.currentToken() != JsonToken.START_ARRAY) {
+            return unexpected(parser, element.column(), "is not an array");
+        }
+        List<Object> elements = new ArrayList<>();
+        while (parser.nextToken() != JsonToken.END_ARRAY) {
+            elements.add(read(element, parser));
+        }
+        return Collections.unmodifiableList(elements);
+    }
+
+    private Object map(JsonParser parser, Function<Utf8, Object> keys, Slot value) throws IOException {
+        if (parser.currentToken() != JsonToken.START_OBJECT) {
+            return unexpected(parser, value.column(), "is not an object");
+        }
+        Map<Object, Object> entries = new LinkedHashMap<>();
+        for (String name = parser.nextFieldName(); name != null; name = parser.nextFieldName()) {
+            Object key;
+            try {
+                checkSurrogates(name);
+                key = keys.apply(Utf8.of(name));
+            } catch (IllegalArgumentException e) {
+                key = reject(value.column(), name, e);
+            }
+            parser.nextToken();
+            put(entries, value.column(), key, read(value, parser));
+        }
+        return Collections.unmodifiableMap(entries);
+    }
+
+    /** Reads the members of an object into the fields of a record. */
+    private final class Members {
+
+        private final List<Shape.Field> fields;
+        private final Set<Integer> ignored;
+        private final Slot[] slots;
+
+        /** For each field, the name of the member that has set it in the current object. */
+        private final @Nullable String[] setBy;
+
+        private final Map<String, Integer> indexes = new HashMap<>();
+
+        Members(Shape.Struct struct, String path, Set<Integer> ignored) throws FormatException {
+            this.fields = struct.fields();
+            this.ignored = ignored;
+            this.slots = new Slot[fields.size()];
+            this.setBy = new String[fields.size()];
+            for (int i = 0; i < slots.length; i++) {
+                slots[i] = slot(
+                        fields.get(i).shape(),
+                        ColumnNames.child(path, fields.get(i).column()));
+            }
+        }
+
+        void read(JsonParser parser, Object[] values) throws IOException {
+            Arrays.fill(setBy, null);
+            for (String name = parser.nextFieldName(); name != null; name = parser.nextFieldName()) {
+                int index = index(name);
+                parser.nextToken();
+                if (index != ColumnNames.MISSING && claim(index, name)) {
+                    values[index] = JsonRowReader.this.read(slots[index], parser);
+                } else {
+                    parser.skipChildren();
+                }
+            }
+            for (int i = 0; i < slots.length; i++) {
+                if (setBy[i] == null && !ignored.contains(i)) {
+                    values[i] = store(slots[i].shape(), slots[i].column(), null);
+                }
+            }
+        }
+
+        /** Returns whether a member sets its field. An exact name replaces a similar one; any other repetition is a problem. */
+        private boolean claim(int index, String name) {
+            String earlier = setBy[index];
+            String exact = fields.get(index).column();
+            if (earlier != null && earlier.equals(exact) == name.equals(exact)) {
+                reject(slots[index].column(), name, new IllegalArgumentException("occurs twice"));
+            }
+            if (earlier == null || name.equals(exact)) {
+                setBy[index] = name;
+                return true;
+            }
+            return false;
+        }
+
+        private int index(String name) {
+            Integer known = indexes.get(name);
+            if (known == null) {
+                List<Integer> matches = ColumnNames.matches(
+                        name, fields.stream().map(Shape.Field::column).toList());
+                known = matches.size() == 1 && !ignored.contains(matches.get(0)) ? matches.get(0) : ColumnNames.MISSING;
+                if (indexes.size() < MAX_CACHED_NAMES) {
+                    indexes.put(name, known);
+                }
+            }
+            return known;
+        }
+    }
+
+    @Override
+    public long offset() {
+        return lines.offset();
+    }
+
+    @Override
+    public long bytesRead() {
+        return lines.bytesRead();
+    }
+
+    @Override
+    public String text() {
+        return line.toString(UTF_8);
+    }
+
+    @Override
+    public void close() throws IOException {
+        lines.close();
+    }
+}

@@ -1,0 +1,107 @@
+package dev.jangada.tables.json;
+
+import com.fasterxml.jackson.core.JsonGenerator;
+import dev.jangada.api.format.FormatException;
+import dev.jangada.tables.model.Conversions;
+import dev.jangada.tables.model.RowWriter;
+import dev.jangada.tables.model.Shape;
+import dev.jangada.tables.model.TextValues;
+import dev.jangada.tables.model.ValueOrder;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.util.List;
+import java.util.Map;
+
+/** Writes each record as one JSON object on a line. A missing value is {@code null}. NaN and infinities are strings. */
+public final class JsonRowWriter implements RowWriter {
+
+    private final Shape.Struct shape;
+    private final JsonGenerator out;
+
+    public JsonRowWriter(OutputStream part, Shape.Struct shape) throws IOException {
+        this.shape = shape;
+        this.out = JsonFormat.FACTORY.createGenerator(part);
+    }
+
+    @Override
+    public void write(Object record) throws IOException {
+        write(out, shape, "", record);
+        out.writeRaw('\n');
+    }
+
+    /** Writes a value of any shape. A map whose keys are not single values becomes an array of pairs. */
+    public static void write(JsonGenerator out, Shape shape, String column, Object stored) throws IOException {
+        Object value = RowWriter.present(shape, stored);
+        Shape content = shape.content();
+        if (value == null) {
+            out.writeNull();
+        } else if (content instanceof Shape.Scalar scalar) {
+            writeScalar(out, scalar, column, value);
+        } else if (content instanceof Shape.ListOf list) {
+            out.writeStartArray();
+            for (Object element : (List<?>) value) {
+                write(out, list.element(), column, element);
+            }
+            out.writeEndArray();
+        } else if (content instanceof Shape.MapOf map) {
+            writeMap(out, map, column, value);
+        } else {
+            Shape.Struct struct = (Shape.Struct) content;
+            out.writeStartObject();
+            for (int i = 0; i < struct.fields().size(); i++) {
+                Shape.Field field = struct.fields().get(i);
+                out.writeFieldName(field.column());
+                write(out, field.shape(), field.column(), struct.get(value, i));
+            }
+            out.writeEndObject();
+        }
+    }
+
+    private static void writeMap(JsonGenerator out, Shape.MapOf map, String column, Object value) throws IOException {
+        List<Map.Entry<?, ?>> entries = ValueOrder.sortedEntries(value, map.key());
+        if (map.key() instanceof Shape.Scalar key) {
+            out.writeStartObject();
+            for (Map.Entry<?, ?> entry : entries) {
+                out.writeFieldName(text(key, column, entry.getKey()));
+                write(out, map.value(), column, entry.getValue());
+            }
+            out.writeEndObject();
+            return;
+        }
+        out.writeStartArray();
+        for (Map.Entry<?, ?> entry : entries) {
+            out.writeStartArray();
+            write(out, map.key(), column, entry.getKey());
+            write(out, map.value(), column, entry.getValue());
+            out.writeEndArray();
+        }
+        out.writeEndArray();
+    }
+
+    private static void writeScalar(JsonGenerator out, Shape.Scalar shape, String column, Object value)
+            throws IOException {
+        if (value instanceof Boolean truth) {
+            out.writeBoolean(truth);
+            return;
+        }
+        String text = text(shape, column, value);
+        if (Conversions.isNumber(shape.kind()) && Character.isDigit(text.charAt(text.length() - 1))) {
+            out.writeNumber(text);
+        } else {
+            out.writeString(text);
+        }
+    }
+
+    private static String text(Shape.Scalar shape, String column, Object value) throws FormatException {
+        try {
+            return TextValues.format(shape, value);
+        } catch (IllegalArgumentException e) {
+            throw RowWriter.unwritable(column, value, e);
+        }
+    }
+
+    @Override
+    public void close() throws IOException {
+        out.close();
+    }
+}

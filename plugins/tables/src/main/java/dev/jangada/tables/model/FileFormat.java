@@ -1,0 +1,30 @@
+package dev.jangada.tables.model;
+
+import dev.jangada.api.format.InputRange;
+import java.io.IOException;
+
+/** Reads the files of one table format. Implementations are immutable. */
+public interface FileFormat {
+
+    /** Returns the name and the options of the format. */
+    String id();
+
+    /** Returns whether a file can be read from several positions. */
+    boolean canSplit(InputRange file) throws IOException;
+
+    /** Returns whether a file of this name is read from start to end. */
+    default boolean readsSequentially(String fileName) {
+        return true;
+    }
+
+    /** Returns whether a file of this name and without any bytes is a table without rows, and not a truncated file. */
+    default boolean allowsEmpty(String fileName) {
+        return true;
+    }
+
+    /** Opens a reader. */
+    RowReader open(Scan scan) throws IOException;
+
+    /** Returns a shape that reads all columns of a file into arrays. For text, it does not say what the text means. */
+    Shape.Struct describe(InputRange file) throws IOException;
+}

@@ -1,0 +1,123 @@
+package dev.jangada.tables.model;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import dev.jangada.api.format.FormatException;
+import dev.jangada.api.internal.text.PrintableText;
+import dev.jangada.api.text.Utf8;
+import java.time.ZoneId;
+import java.util.HexFormat;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.TreeMap;
+
+/** Reads and writes directory names of the form {@code key=value}, as Hive, Spark and DuckDB do. */
+public final class PartitionPath {
+
+    private static final String NULL_VALUE = "__HIVE_DEFAULT_PARTITION__";
+
+    /** The characters that Hive escapes, besides control characters. */
+    private static final String ESCAPED = "\"#%'*/:=?\\{[]^";
+
+    private PartitionPath() {}
+
+    /** Returns the keys and values in the directories of a file. If a key occurs twice, the inner directory counts. */
+    public static Map<String, Optional<Utf8>> parse(String fileName) {
+        Map<String, Optional<Utf8>> values = new LinkedHashMap<>();
+        for (String directory :
+                fileName.substring(0, fileName.lastIndexOf('/') + 1).split("/")) {
+            int sign = directory.indexOf('=');
+            if (sign > 0) {
+                String value = directory.substring(sign + 1);
+                values.put(
+                        unescape(directory.substring(0, sign)).toString(),
+                        value.equals(NULL_VALUE) ? Optional.empty() : Optional.of(unescape(value)));
+            }
+        }
+        return values;
+    }
+
+    private static Utf8 unescape(String name) {
+        byte[] bytes = name.getBytes(UTF_8);
+        int length = 0;
+        int at = 0;
+        while (at < bytes.length) {
+            boolean isEscape = bytes[at] == '%'
+                    && at + 2 < bytes.length
+                    && HexFormat.isHexDigit(bytes[at + 1])
+                    && HexFormat.isHexDigit(bytes[at + 2]);
+            bytes[length++] = isEscape
+                    ? (byte) (HexFormat.fromHexDigit(bytes[at + 1]) << 4 | HexFormat.fromHexDigit(bytes[at + 2]))
+                    : bytes[at];
+            at += isEscape ? 3 : 1;
+        }
+        return Utf8.wrap(bytes, 0, length);
+    }
+
+    /**
+     * Returns the values that a file's directories give to the fields of a record, by the index of the field.
+     *
+     * @throws FormatException if a value cannot be converted
+     */
+    public static Map<Integer, Object> constants(String fileName, Shape.Struct shape, Optional<ZoneId> zone)
+            throws FormatException {
+        Map<String, Optional<Utf8>> values = parse(fileName);
+        List<String> keys = List.copyOf(values.keySet());
+        Map<Integer, Object> constants = new TreeMap<>();
+        for (int i = 0; i < shape.fields().size(); i++) {
+            Shape.Field field = shape.fields().get(i);
+            List<Integer> matches = ColumnNames.matches(field.column(), keys);
+            if (!matches.isEmpty() && field.shape().content() instanceof Shape.Scalar scalar) {
+                String key = keys.get(matches.get(matches.size() - 1));
+                Optional<Utf8> text = Objects.requireNonNull(values.get(key));
+                try {
+                    Optional<Object> value = text.map(TextValues.parser(scalar, zone));
+                    constants.put(
+                            i,
+                            field.shape().isOptional()
+                                    ? value
+                                    : value.orElseThrow(() -> new IllegalArgumentException(RowReader.NULL_PROBLEM)));
+                } catch (IllegalArgumentException e) {
+                    throw new FormatException(
+                            "file " + fileName + " is in a directory whose column " + PrintableText.quoted(key) + " "
+                                    + e.getMessage(),
+                            e);
+                }
+            }
+        }
+        return constants;
+    }
+
+    /** Returns the directory name for a value of a field whose content is a single value. */
+    public static String name(Shape.Field field, Object value) {
+        Object present = field.shape().isOptional() ? ((Optional<?>) value).orElse(null) : value;
+        if (present == null) {
+            return escape(field.column()) + "=" + NULL_VALUE;
+        }
+        String text = TextValues.format((Shape.Scalar) field.shape().content(), present);
+        if (text.isEmpty() || text.equals(NULL_VALUE)) {
+            throw new IllegalArgumentException(
+                    "cannot name a directory, because other systems would read it as null (use an empty Optional)");
+        }
+        return escape(field.column()) + "=" + escape(text);
+    }
+
+    private static String escape(String text) {
+        StringBuilder escaped = new StringBuilder();
+        for (int i = 0; i < text.length(); i++) {
+            char next = text.charAt(i);
+            if (ESCAPED.indexOf(next) >= 0 || Character.isISOControl(next)) {
+                escaped.append(HexFormat.of()
+                        .withPrefix("%")
+                        .withUpperCase()
+                        .formatHex(String.valueOf(next).getBytes(UTF_8)));
+            } else {
+                escaped.append(next);
+            }
+        }
+        return escaped.toString();
+    }
+}

@@ -1,0 +1,90 @@
+package dev.jangada.tables.model;
+
+import dev.jangada.api.format.FormatException;
+import dev.jangada.api.format.InputRange;
+import dev.jangada.api.internal.text.PrintableText;
+import dev.jangada.tables.model.Shape.Field;
+import java.time.ZoneId;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * What a reader of one range has to read.
+ *
+ * @param range the bytes
+ * @param shape the record class
+ * @param constants the values that come from the file's directory, by the index of the field
+ * @param options the user's options
+ */
+public record Scan(InputRange range, Shape.Struct shape, Map<Integer, Object> constants, Options options) {
+
+    /**
+     * The options that apply to all formats.
+     *
+     * @param filters the conditions that a row must satisfy
+     * @param zone converts between local times and instants
+     * @param allowsMissingColumns whether a file may lack the column of an {@code Optional}
+     */
+    public record Options(List<ColumnFilter> filters, Optional<ZoneId> zone, boolean allowsMissingColumns) {
+
+        public static final Options DEFAULT = new Options(List.of(), Optional.empty(), false);
+    }
+
+    /** Returns the exception for a file that cannot be read. {@code problem} continues the sentence "file NAME ...". */
+    public FormatException failure(String problem) {
+        return new FormatException("file " + range.fileName() + " " + problem);
+    }
+
+    /**
+     * Finds the column of each field of a record.
+     *
+     * @param path the name of the enclosing column; empty at the top level
+     * @return the index of each field's column, or {@link ColumnNames#MISSING} if it is not to be read from the file
+     * @throws FormatException if a column is missing or ambiguous
+     */
+    public int[] match(Shape.Struct struct, List<String> columns, String path) throws FormatException {
+        int[] found = new int[struct.fields().size()];
+        Arrays.fill(found, ColumnNames.MISSING);
+        for (int i = 0; i < found.length; i++) {
+            Field field = struct.fields().get(i);
+            if (path.isEmpty() && constants.containsKey(i)) {
+                continue;
+            }
+            List<Integer> matches = ColumnNames.matches(field.column(), columns);
+            String name = PrintableText.quoted(ColumnNames.child(path, field.column()));
+            if (matches.size() > 1) {
+                throw failure("has several columns that match " + name + " ("
+                        + ColumnNames.list(matches.stream().map(columns::get).toList())
+                        + "): name one exactly with @Column, or rename the others");
+            } else if (matches.size() == 1) {
+                found[i] = matches.get(0);
+            } else if (!field.shape().isOptional() || !options.allowsMissingColumns()) {
+                throw failure("has no column " + name + "; its columns are " + ColumnNames.list(columns)
+                        + ": rename the component, or name its column with @Column. If only some files have the column,"
+                        + (field.shape().isOptional() ? "" : " make it an Optional and")
+                        + " call allowMissingColumns()");
+            }
+        }
+        for (int i = 0; i < found.length; i++) {
+            for (int earlier = 0; earlier < i; earlier++) {
+                if (found[i] != ColumnNames.MISSING && found[i] == found[earlier]) {
+                    throw failure("has one column, " + PrintableText.quoted(columns.get(found[i]))
+                            + ", for two components of " + struct.typeName() + ": remove one of them");
+                }
+            }
+        }
+        return found;
+    }
+
+    /** Returns the exception for a column whose type in the file cannot be converted. */
+    public FormatException mismatch(String column, String stored, Shape wanted) {
+        boolean isTimes = Set.of("Instant", "LocalDateTime").containsAll(List.of(stored, wanted.typeName()));
+        return failure(
+                "has the type " + stored + " in column " + PrintableText.quoted(column) + ", which cannot be read as "
+                        + wanted.typeName() + ": change the component's type" + (isTimes ? ", or call zone(...)" : "")
+                        + "; jangada schema FILE prints a record that fits");
+    }
+}

@@ -1,0 +1,139 @@
+package dev.jangada.tables.model;
+
+import dev.jangada.api.type.Schema.Primitive;
+import java.lang.invoke.MethodType;
+import java.util.List;
+import java.util.Map;
+import java.util.function.BiFunction;
+import java.util.function.Function;
+
+/** Describes the values that a reader creates or a writer receives. Shapes are immutable. */
+public sealed interface Shape {
+
+    /** Returns the shape of a value that is present. */
+    default Shape content() {
+        return this;
+    }
+
+    /** Returns whether the value may be missing, in which case it is an {@code Optional}. */
+    default boolean isOptional() {
+        return false;
+    }
+
+    /** Returns the Java type, for messages and generated code. */
+    String typeName();
+
+    /**
+     * A single value.
+     *
+     * @param kind the class of the value; {@code STRING} for an enum
+     * @param constants the constants of an enum by name, in declaration order; empty for any other class
+     * @param precision the declared number of digits of a decimal, or 0 if it is not declared
+     * @param scale the declared number of digits after the point
+     */
+    record Scalar(Primitive kind, Map<String, Object> constants, int precision, int scale) implements Shape {
+
+        /** The size of a decimal that declares none, in formats that need one. Spark has the same default. */
+        private static final int DEFAULT_PRECISION = 38;
+
+        private static final int DEFAULT_SCALE = 18;
+
+        public static Scalar of(Primitive kind) {
+            return new Scalar(kind, Map.of(), 0, 0);
+        }
+
+        /** Returns this shape with the default precision and scale if it is a decimal that declares none. */
+        public Scalar sized() {
+            return kind == Primitive.DECIMAL && precision == 0
+                    ? new Scalar(kind, constants, DEFAULT_PRECISION, DEFAULT_SCALE)
+                    : this;
+        }
+
+        /** Returns whether an empty text is a value of this shape. */
+        public boolean isText() {
+            return constants.isEmpty()
+                    && (kind == Primitive.STRING || kind == Primitive.TEXT || kind == Primitive.BYTES);
+        }
+
+        @Override
+        public String typeName() {
+            return constants.isEmpty()
+                    ? MethodType.methodType(kind.valueClass())
+                            .unwrap()
+                            .returnType()
+                            .getSimpleName()
+                    : "enum";
+        }
+    }
+
+    /** An {@code Optional}. */
+    record Maybe(Shape content) implements Shape {
+
+        @Override
+        public boolean isOptional() {
+            return true;
+        }
+
+        @Override
+        public String typeName() {
+            return "Optional";
+        }
+    }
+
+    /** A {@code List}. */
+    record ListOf(Shape element) implements Shape {
+
+        @Override
+        public String typeName() {
+            return "List";
+        }
+    }
+
+    /** A {@code Map}. */
+    record MapOf(Shape key, Shape value) implements Shape {
+
+        @Override
+        public String typeName() {
+            return "Map";
+        }
+    }
+
+    /**
+     * A record.
+     *
+     * @param typeName the name of the class
+     * @param fields the components
+     * @param constructor creates a record from one value for each field, and does not keep the array
+     * @param accessor returns the value of the field with an index
+     */
+    record Struct(
+            String typeName,
+            List<Field> fields,
+            Function<Object[], Object> constructor,
+            BiFunction<Object, Integer, Object> accessor)
+            implements Shape {
+
+        /** Returns the shape of records that have no class and are represented as arrays. */
+        public static Struct ofArrays(List<Field> fields) {
+            return new Struct("record", fields, Object[]::clone, (record, index) -> ((Object[]) record)[index]);
+        }
+
+        public Object get(Object record, int index) {
+            return accessor.apply(record, index);
+        }
+    }
+
+    /**
+     * A component of a record.
+     *
+     * @param component the name in Java
+     * @param column the name in files
+     * @param shape the shape of its values
+     */
+    record Field(String component, String column, Shape shape) {
+
+        public static Field of(String column, Shape shape) {
+            return new Field(column, column, shape);
+        }
+    }
+}

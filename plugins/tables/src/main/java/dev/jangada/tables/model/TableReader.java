@@ -1,0 +1,124 @@
+package dev.jangada.tables.model;
+
+import dev.jangada.api.format.BadRecordException;
+import dev.jangada.api.format.ReadFormat;
+import java.io.IOException;
+import java.util.List;
+import java.util.Objects;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Turns the rows of a range into records. It adds the values from directories, applies the filters and handles bad rows.
+ * Owned by one thread.
+ *
+ * @param <T> the class of the results
+ */
+public final class TableReader<T> implements ReadFormat.Reader<T> {
+
+    private final Scan scan;
+    private final RowReader rows;
+    private final Mode mode;
+    private final Function<TableReader<T>, T> result;
+    private final Object[] values;
+    private Object record = RowReader.INVALID;
+    private @Nullable String problem;
+    private long filtered;
+
+    /** Which rows a reader returns. */
+    public enum Mode {
+        /** All rows that satisfy the filters. A bad row fails when its record is taken. */
+        ALL,
+        /** The same without the bad rows. */
+        GOOD,
+        /** Only the bad rows. */
+        BAD
+    }
+
+    /** Creates a reader. {@code result} turns the current row into what the reader returns. */
+    public TableReader(Scan scan, RowReader rows, Mode mode, Function<TableReader<T>, T> result) {
+        this.scan = scan;
+        this.rows = rows;
+        this.mode = mode;
+        this.result = result;
+        this.values = RowReader.missingValues(scan.shape());
+    }
+
+    @Override
+    public boolean next() throws IOException {
+        while (rows.next(values)) {
+            if (!scan.constants().isEmpty()) {
+                scan.constants().forEach((field, value) -> values[field] = value);
+            }
+            problem = rows.takeProblem();
+            boolean isWanted = problem != null || satisfiesFilters();
+            if (problem == null && isWanted) {
+                record = rows.construct(scan.shape(), values);
+                problem = rows.takeProblem();
+            }
+            if (isWanted && (mode == Mode.ALL || (problem != null) == (mode == Mode.BAD))) {
+                return true;
+            }
+            filtered += mode == Mode.BAD || problem != null ? 0 : 1;
+        }
+        return false;
+    }
+
+    private boolean satisfiesFilters() {
+        List<ColumnFilter> filters = scan.options().filters();
+        for (int i = 0; i < filters.size(); i++) {
+            if (!filters.get(i).accepts(values[filters.get(i).field()])) {
+                return false;
+            }
+        }
+        return true;
+    }
+
+    @Override
+    public T record() {
+        return result.apply(this);
+    }
+
+    /** Returns the record of the current row, or throws {@link BadRecordException}. */
+    public Object goodRecord() {
+        if (problem != null) {
+            throw new BadRecordException(problem);
+        }
+        return record;
+    }
+
+    /** Returns why the current row is bad. */
+    public String problem() {
+        return Objects.requireNonNull(problem);
+    }
+
+    /** Returns the current row as it is stored. */
+    public String text() {
+        return rows.text();
+    }
+
+    @Override
+    public long offset() {
+        return rows.offset();
+    }
+
+    @Override
+    public String position() {
+        return rows.position();
+    }
+
+    @Override
+    public long bytesRead() {
+        return rows.bytesRead();
+    }
+
+    @Override
+    public long filteredRecords() {
+        return filtered;
+    }
+
+    @Override
+    public void close() throws IOException {
+        rows.close();
+    }
+}

@@ -1,0 +1,105 @@
+package dev.jangada.tables.model;
+
+import dev.jangada.api.type.Schema.Primitive;
+import java.time.Instant;
+import java.time.LocalDate;
+import java.time.LocalDateTime;
+import java.time.LocalTime;
+import java.time.ZoneId;
+import java.time.ZoneOffset;
+import java.util.List;
+import java.util.Map;
+import java.util.function.LongFunction;
+
+/** Converts dates and times to and from the numbers that Parquet and Avro store. */
+public final class Times {
+
+    public static final long MILLIS = 1_000;
+    public static final long MICROS = 1_000_000;
+    public static final long NANOS = 1_000_000_000;
+
+    /** The keys with which Spark marks files that use the Julian calendar for old dates (SPARK-31404). */
+    private static final List<String> SPARK_LEGACY_KEYS =
+            List.of("org.apache.spark.legacyDateTime", "org.apache.spark.legacyINT96");
+
+    private static final LocalDate FIRST_GREGORIAN_DATE = LocalDate.of(1582, 10, 15);
+    private static final long YEAR_1900_SECONDS = -2_208_988_800L;
+
+    private Times() {}
+
+    /** Returns the instant of a local time. Of a time that occurs twice, it returns the earlier. */
+    static Instant inZone(LocalDateTime time, ZoneId zone) {
+        if (zone.getRules().getValidOffsets(time).isEmpty()) {
+            throw new IllegalArgumentException("does not exist in the time zone " + zone);
+        }
+        return time.atZone(zone).toInstant();
+    }
+
+    /**
+     * Returns the function that converts a stored number.
+     *
+     * @param kind {@code DATE}, {@code TIME}, {@code DATE_TIME} or {@code INSTANT}
+     * @param perSecond the units in a second; unused for dates, which count days
+     * @param isLegacy the result of {@link #isLegacyCalendar}
+     */
+    public static LongFunction<Object> reader(Primitive kind, long perSecond, boolean isLegacy) {
+        return number -> {
+            if (kind == Primitive.DATE) {
+                LocalDate date = LocalDate.ofEpochDay(number);
+                checkCalendar(isLegacy && date.isBefore(FIRST_GREGORIAN_DATE));
+                return date;
+            } else if (kind == Primitive.TIME) {
+                return LocalTime.ofNanoOfDay(Math.multiplyExact(number, NANOS / perSecond));
+            }
+            Instant instant = instant(
+                    Math.floorDiv(number, perSecond), Math.floorMod(number, perSecond) * (NANOS / perSecond), isLegacy);
+            return kind == Primitive.INSTANT ? instant : LocalDateTime.ofInstant(instant, ZoneOffset.UTC);
+        };
+    }
+
+    /** Returns an instant, unless it is so old that its file's calendar differs from Java's. */
+    public static Instant instant(long seconds, long nanos, boolean isLegacy) {
+        checkCalendar(isLegacy && seconds < YEAR_1900_SECONDS);
+        return Instant.ofEpochSecond(seconds, nanos);
+    }
+
+    private static void checkCalendar(boolean isAmbiguous) {
+        if (isAmbiguous) {
+            throw new IllegalArgumentException(
+                    "is an old date in the Julian calendar of Spark 2 (write the file again in rebase mode CORRECTED)");
+        }
+    }
+
+    /** Returns whether a file's metadata says that Spark wrote it with the calendar of Spark 2. */
+    public static boolean isLegacyCalendar(Map<String, String> metadata) {
+        return SPARK_LEGACY_KEYS.stream().anyMatch(metadata::containsKey)
+                || metadata.getOrDefault("org.apache.spark.version", "").matches("[12]\\..*");
+    }
+
+    /** Returns the days since 1970. */
+    public static int days(LocalDate date) {
+        if (date.toEpochDay() != (int) date.toEpochDay()) {
+            throw new IllegalArgumentException("is too far in the past or in the future");
+        }
+        return (int) date.toEpochDay();
+    }
+
+    /** Returns an {@code Instant}, a {@code LocalDateTime} or a {@code LocalTime} in microseconds. */
+    public static long micros(Object time) {
+        if (time instanceof LocalTime ofDay) {
+            return micros(Instant.ofEpochSecond(0, ofDay.toNanoOfDay()));
+        }
+        Instant instant = time instanceof LocalDateTime local ? local.toInstant(ZoneOffset.UTC) : (Instant) time;
+        long nanosPerMicro = NANOS / MICROS;
+        if (instant.getNano() % nanosPerMicro != 0) {
+            throw new IllegalArgumentException(
+                    "is finer than the microseconds that the format stores (call truncatedTo(ChronoUnit.MICROS))");
+        }
+        try {
+            return Math.addExact(
+                    Math.multiplyExact(instant.getEpochSecond(), MICROS), instant.getNano() / nanosPerMicro);
+        } catch (ArithmeticException e) {
+            throw new IllegalArgumentException("is too far in the past or in the future", e);
+        }
+    }
+}

@@ -1,0 +1,72 @@
+package dev.jangada.tables.parquet;
+
+import dev.jangada.api.format.FormatException;
+import dev.jangada.api.format.InputRange;
+import dev.jangada.api.internal.text.PrintableText;
+import dev.jangada.tables.model.FileFormat;
+import dev.jangada.tables.model.RowReader;
+import dev.jangada.tables.model.Scan;
+import dev.jangada.tables.model.Shape;
+import java.io.IOException;
+
+/** The format Parquet. */
+public final class ParquetFormat implements FileFormat {
+
+    public static final ParquetFormat INSTANCE = new ParquetFormat();
+
+    /** The first and the last four bytes of a file. */
+    static final String MAGIC = "PAR1";
+
+    /** The same if the footer is encrypted. */
+    static final String ENCRYPTED_MAGIC = "PARE";
+
+    private ParquetFormat() {}
+
+    /** Returns whether the first bytes of a file, as ISO 8859-1 text, are those of Parquet and not of a line of text. */
+    public static boolean startsFile(String head) {
+        return head.startsWith(MAGIC + "\u0015") || (head.startsWith(ENCRYPTED_MAGIC) && head.contains("\0"));
+    }
+
+    @Override
+    public String id() {
+        return "parquet";
+    }
+
+    @Override
+    public boolean canSplit(InputRange file) {
+        return true;
+    }
+
+    @Override
+    public boolean readsSequentially(String fileName) {
+        return false;
+    }
+
+    @Override
+    public boolean allowsEmpty(String fileName) {
+        return false;
+    }
+
+    @Override
+    public RowReader open(Scan scan) throws IOException {
+        return new ParquetRowReader(scan, Footer.read(scan.range()));
+    }
+
+    @Override
+    public Shape.Struct describe(InputRange file) throws IOException {
+        return (Shape.Struct) Footer.read(file).root().shape();
+    }
+
+    /** Returns the exception for a file that breaks the rules of the format. */
+    static FormatException corrupt(InputRange file, String problem) {
+        return new FormatException("file " + file.fileName() + " is not valid Parquet: " + problem
+                + "; restore the file, or write it again");
+    }
+
+    /** Describes an exception of a decoder, which corrupt data has caused. */
+    static String describe(Throwable thrown) {
+        String message = thrown.getMessage() == null ? "its data ends too early" : thrown.getMessage();
+        return PrintableText.ofLine(message.replaceFirst(
+                "(?s)^(can not read class \\S+ )?(.*?)( Struct: .*)?$", "$2")); // Thrift appends all that it has read.
+    }
+}

@@ -1,0 +1,180 @@
+package dev.jangada.tables.parquet;
+
+import dev.jangada.api.format.FormatException;
+import dev.jangada.api.format.InputRange;
+import dev.jangada.tables.model.ColumnFilter;
+import dev.jangada.tables.model.RowReader;
+import dev.jangada.tables.model.Scan;
+import dev.jangada.tables.model.Shape;
+import java.io.IOException;
+import java.util.Comparator;
+import java.util.Iterator;
+import java.util.List;
+import java.util.Objects;
+import java.util.stream.Stream;
+import org.apache.parquet.format.ColumnMetaData;
+import org.apache.parquet.format.ColumnOrder;
+import org.apache.parquet.format.RowGroup;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Reads the row groups whose first page is in a range. It reads only the columns of the record, and skips row groups that
+ * cannot satisfy the filters. Its memory does not depend on the size of the file or of a row group. Owned by one thread.
+ */
+final class ParquetRowReader extends RowReader {
+
+    /** The total size of the read buffers, which the columns share. */
+    private static final int BUFFER_BYTES = 32 << 20;
+
+    private static final int MIN_COLUMN_BUFFER_BYTES = 64 << 10;
+
+    private final Scan scan;
+    private final InputRange file;
+    private final Footer footer;
+    private final Iterator<RowGroup> groups;
+    private final @Nullable FieldAssembler[] fields;
+
+    /** In the order of the file, so that reads move forward. */
+    private final List<ColumnCursor> cursors;
+
+    /** The number of rows of the file up to and including the current one. */
+    private long row;
+
+    private long groupRows;
+    private long rowsLeft;
+    private long groupBytes;
+    private long finishedBytes;
+
+    ParquetRowReader(Scan scan, Footer footer) throws FormatException {
+        this.scan = scan;
+        this.file = scan.range();
+        this.footer = footer;
+        this.groups = footer.metadata().getRow_groups().iterator();
+        this.fields = FieldAssembler.fieldsOf(scan, this, footer.root(), scan.shape(), "");
+        this.cursors = Stream.of(fields)
+                .filter(Objects::nonNull)
+                .flatMap(field -> field.cursors().stream())
+                .sorted(Comparator.comparingInt(cursor -> cursor.column().index()))
+                .toList();
+    }
+
+    @Override
+    public boolean next(Object[] values) throws IOException {
+        try {
+            while (rowsLeft == 0) {
+                if (!nextGroup()) {
+                    return false;
+                }
+            }
+            FieldAssembler.readFields(fields, 0, values);
+        } catch (FormatException e) {
+            throw e;
+        } catch (IOException | RuntimeException | StackOverflowError e) {
+            // If the storage has failed, the framework reports that failure instead of this one.
+            throw ParquetFormat.corrupt(file, ParquetFormat.describe(e) + " (at row " + (row + 1) + ")");
+        }
+        rowsLeft--;
+        row++;
+        return true;
+    }
+
+    private boolean nextGroup() throws IOException {
+        for (ColumnCursor cursor : cursors) {
+            EncodingChecks.require(
+                    cursor.repetition() == ColumnCursor.END, "a column has more rows than its row group");
+        }
+        finishedBytes += groupBytes;
+        groupBytes = 0;
+        if (!groups.hasNext()) {
+            return false;
+        }
+        RowGroup group = groups.next();
+        long start = Footer.start(group.getColumns().get(0).getMeta_data());
+        if (group.getNum_rows() == 0 || start < file.start() || start >= file.end() || !mayMatch(group)) {
+            row += group.getNum_rows();
+            return true;
+        }
+        groupRows = group.getNum_rows();
+        rowsLeft = groupRows;
+        groupBytes = group.getColumns().stream()
+                .mapToLong(chunk -> chunk.getMeta_data().getTotal_compressed_size())
+                .sum();
+        open(group);
+        return true;
+    }
+
+    private boolean mayMatch(RowGroup group) {
+        List<ColumnOrder> orders = footer.metadata().getColumn_orders();
+        for (ColumnFilter filter : scan.options().filters()) {
+            FieldAssembler field = fields[filter.field()];
+            if (field == null || orders == null) {
+                continue;
+            }
+            StoredColumn column = field.cursors().get(0).column();
+            Shape wanted = scan.shape().fields().get(filter.field()).shape().content();
+            if (column.index() < orders.size()
+                    && orders.get(column.index()).isSetTYPE_ORDER()
+                    && !RowGroupFilter.mayMatch(filter, (Shape.Scalar) wanted, column, chunk(group, column))) {
+                return false;
+            }
+        }
+        return true;
+    }
+
+    private static ColumnMetaData chunk(RowGroup group, StoredColumn column) {
+        return group.getColumns().get(column.index()).getMeta_data();
+    }
+
+    private void open(RowGroup group) throws IOException {
+        int bufferBytes = Math.max(MIN_COLUMN_BUFFER_BYTES, BUFFER_BYTES / Math.max(1, cursors.size()));
+        List<ColumnMetaData> chunks =
+                cursors.stream().map(cursor -> chunk(group, cursor.column())).toList();
+        int runEnd = 0;
+        for (int i = 0; i < chunks.size(); i++) {
+            ColumnMetaData chunk = chunks.get(i);
+            if (!PageSource.supports(chunk.getCodec())) {
+                throw scan.failure("is compressed with " + chunk.getCodec() + ", which is not supported: write it with"
+                        + " zstd, Snappy, gzip or LZ4");
+            }
+            EncodingChecks.require(
+                    chunk.getType() == cursors.get(i).column().element().getType()
+                            && chunk.getNum_values() >= groupRows,
+                    "a column does not match the schema or its row group");
+            if (i >= runEnd) {
+                runEnd = announceRun(chunks, i, bufferBytes);
+            }
+            ChunkStream in = new ChunkStream(file, Footer.start(chunk), chunk.getTotal_compressed_size(), bufferBytes);
+            cursors.get(i).start(new PageSource(in, chunk.getCodec()), chunk.getNum_values());
+        }
+        file.willRead(0, 0);
+    }
+
+    /** Lets an object store fetch adjacent small chunks with one request. Returns the index after the last of them. */
+    private int announceRun(List<ColumnMetaData> chunks, int first, int bufferBytes) throws IOException {
+        long start = Footer.start(chunks.get(first));
+        long end = start;
+        int next = first;
+        while (next < chunks.size()
+                && Footer.start(chunks.get(next)) == end
+                && chunks.get(next).getTotal_compressed_size() <= bufferBytes) {
+            end += chunks.get(next++).getTotal_compressed_size();
+        }
+        file.willRead(start, next - first > 1 ? end : 0);
+        return Math.max(next, first + 1);
+    }
+
+    @Override
+    public long offset() {
+        return row - 1;
+    }
+
+    @Override
+    public String position() {
+        return "row " + row;
+    }
+
+    @Override
+    public long bytesRead() {
+        return finishedBytes + (groupBytes == 0 ? 0 : (long) (groupBytes * (1 - (double) rowsLeft / groupRows)));
+    }
+}

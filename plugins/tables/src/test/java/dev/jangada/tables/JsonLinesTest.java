@@ -1,0 +1,54 @@
+package dev.jangada.tables;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.jangada.api.format.BadRecordException;
+import java.io.IOException;
+import java.math.BigDecimal;
+import java.util.Map;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+
+class JsonLinesTest {
+
+    record Row(long id, Optional<String> userName, Optional<BigDecimal> price) {}
+
+    private static final JsonLines<Row> ROWS = JsonLines.of(Row.class);
+
+    @Test
+    void absentMembersAreMissingAndOthersAreSkipped() throws IOException {
+        assertThat(
+                        TableFiles.read(
+                                ROWS,
+                                "{\"id\":1,\"x\":[{\"id\":2}],\"price\":0.10}\r\n\n {\"user_name\":\"ana\",\"id\":2e1,\"price\":null}"))
+                .containsExactly(
+                        new Row(1, Optional.empty(), Optional.of(new BigDecimal("0.10"))),
+                        new Row(20, Optional.of("ana"), Optional.empty()));
+    }
+
+    @Test
+    void badLinesSayWhatIsWrong() {
+        Map.of(
+                        "{\"id\":1.9}", "column 'id' is not a whole number: '1.9'",
+                        "{\"id\":1,\"id\":2}", "occurs twice",
+                        "{\"id\":[1]}", "is not a single value",
+                        "{}", "column 'id' is null or missing",
+                        "{\"id\":1} {\"id\":2}", "more after the object",
+                        "{\"id\":1", "not one valid JSON object",
+                        "[{\"id\":1}]", "jq",
+                        "{\"id\":1,\"userName\":\"\\ud800\"}", "surrogate",
+                        "{\"id\":1,\"price\":1e999999999}", "1000 digits")
+                .forEach((line, message) -> assertThatThrownBy(() -> TableFiles.read(ROWS, line))
+                        .isInstanceOf(BadRecordException.class)
+                        .hasMessageContaining(message));
+    }
+
+    @Test
+    void catKeepsEveryDigit() throws IOException {
+        assertThat(TableFiles.cat(
+                        "k=a%2Fb/f.jsonl", "{\"n\": 0.10000000000000000001, \"m\": [NaN, {}]}".getBytes(UTF_8)))
+                .containsExactly("{\"n\":0.10000000000000000001,\"m\":[\"NaN\",{}],\"k\":\"a/b\"}");
+    }
+}

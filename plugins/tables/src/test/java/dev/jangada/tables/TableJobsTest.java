@@ -1,0 +1,102 @@
+package dev.jangada.tables;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.jangada.api.JobDefinition;
+import dev.jangada.testing.LocalResult;
+import dev.jangada.testing.LocalRun;
+import java.time.LocalDate;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+
+/** Partition directories, filters and rejects in whole jobs. */
+class TableJobsTest {
+
+    record Visit(String user, Optional<String> country, LocalDate day, long millis) {}
+
+    private static final LocalDate DAY = LocalDate.of(2026, 1, 31);
+
+    @Test
+    void directoriesAreWrittenAndReadBack() {
+        List<Visit> visits = List.of(
+                new Visit("ana", Optional.of("007"), DAY, 1),
+                new Visit("bo", Optional.empty(), DAY, 2),
+                new Visit("cy", Optional.of("a/b=c%d+ \u00e9:"), DAY.plusDays(1), 3));
+        LocalResult written = LocalRun.of(
+                        job -> job.of(visits).write(Csv.output().partitionedBy("country", "day")))
+                .run();
+        assertThat(written.outputs())
+                .containsOnlyKeys(
+                        "country=007/day=2026-01-31",
+                        "country=__HIVE_DEFAULT_PARTITION__/day=2026-01-31",
+                        "country=a%2Fb%3Dc%25d+ \u00e9%3A/day=2026-02-01");
+        assertThat(written.outputs().get("country=007/day=2026-01-31")).containsExactly("user,millis", "ana,1");
+
+        LocalRun reading = LocalRun.of(job -> job.read(Csv.of(Visit.class)).write(Parquet.output()));
+        written.outputs()
+                .forEach(
+                        (directory, lines) -> reading.file("out/" + directory + "/part.csv", String.join("\n", lines)));
+        assertThat(reading.run().records(Visit.class)).containsExactlyInAnyOrderElementsOf(visits);
+    }
+
+    @Test
+    void prunedDirectoriesAreNeverOpened() {
+        LocalResult result = LocalRun.of(job -> job.read(Csv.of(Visit.class)
+                                .where("day", Where.greaterThan(DAY))
+                                .where("millis", Where.atMost(5)))
+                        .write(JsonLines.output()))
+                .file("t/day=2026-01-31/a.csv", "\"not even CSV")
+                .file("t/day=2026-02-01/a.csv", "user,country,millis\nana,,5\nbo,,6\n")
+                .run();
+
+        assertThat(result.output())
+                .containsExactly("{\"user\":\"ana\",\"country\":null,\"day\":\"2026-02-01\",\"millis\":5}");
+    }
+
+    @Test
+    void badRowsFailTheJobOrGoToTheirOwnOutput() {
+        String file = "user,country,day,millis\nana,BR,2026-01-31,1\nbo,BR,2026-02-30,2\n";
+        assertThatThrownBy(LocalRun.of(job -> job.read(Csv.of(Visit.class)).write(Csv.output()))
+                        .file("v.csv", file)::run)
+                .hasMessageContainingAll("v.csv", "offset 44", "'day'", "2026-02-30");
+
+        LocalResult result = LocalRun.of(
+                        job -> job.read(Csv.of(Visit.class).rejects("bad")).write(Csv.output(), "good"))
+                .file("v.csv", file)
+                .run();
+
+        assertThat(result.records(Visit.class, "good")).containsExactly(new Visit("ana", Optional.of("BR"), DAY, 1));
+        assertThat(result.records(RejectedRow.class, "bad"))
+                .containsExactly(new RejectedRow(
+                        "v.csv", 44, "column 'day' is not a date like 2026-01-31: '2026-02-30'", "bo,BR,2026-02-30,2"));
+        assertThat(result.counters()).containsEntry("rejected.bad", 1L);
+    }
+
+    @Test
+    void mistakesAreRefusedBeforeTheJobStarts() {
+        Map<String, JobDefinition> jobs = Map.of(
+                "no such component",
+                        job -> job.read(Csv.of(Visit.class).where("dya", Where.equalTo(DAY)))
+                                .discard(),
+                "is a String",
+                        job -> job.read(Csv.of(Visit.class).where("day", Where.equalTo("2026-01-31")))
+                                .discard(),
+                "CSV cannot hold",
+                        job -> job.read(Avro.of(Samples.Nested.class)).write(Csv.output()),
+                "no columns",
+                        job -> job.read(Csv.of(Visit.class))
+                                .map(Visit::user)
+                                .write(Csv.output().partitionedBy("value")),
+                "write(format, name)",
+                        job -> job.read(Csv.of(Visit.class).rejects("bad")).write(Csv.output()),
+                "no input file matches",
+                        job -> job.read(Csv.of(Visit.class).filesMatching("visits"))
+                                .discard());
+
+        jobs.forEach((message, job) ->
+                assertThatThrownBy(LocalRun.of(job).input("")::run).hasMessageContaining(message));
+    }
+}
