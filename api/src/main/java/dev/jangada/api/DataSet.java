@@ -256,7 +256,8 @@ public interface DataSet<T> {
 
     /**
      * Keeps a random sample that is the same in every run. Each record is chosen by a hash of the seed, its content and its
-     * position in its file. After a grouping or a join, records have no position, so equal records are chosen together.
+     * position in its file. After a grouping, a join, {@link #orderBy} or {@link #limit}, records have no position, so
+     * equal records are chosen together.
      *
      * <pre>{@code
      * DataSet<Visit> onePercent = visits.sample(0.01, 42);
@@ -290,10 +291,7 @@ public interface DataSet<T> {
      * Performs an inner join, which matches each record with each record of {@code other} that has the same key.
      *
      * <pre>{@code
-     * record User(String name, String country) {}
-     *
-     * DataSet<User> users = job.readTsv(User.class, "users");
-     * DataSet<String> pages = visits.join(users, Visit::user, User::name).map((visit, user) -> user.country() + visit.url());
+     * DataSet<String> pages = visits.join(people, Visit::user, User::name).map((visit, user) -> user.country() + visit.url());
      * }</pre>
      *
      * <p>Pass the smaller data set as {@code other}. {@link KeyedDataSet#join} describes how a join runs, and its limits. To
@@ -318,7 +316,7 @@ public interface DataSet<T> {
      * Performs a left outer join. It is like {@link #join}, but a record without a match is kept once.
      *
      * <pre>{@code
-     * DataSet<String> countries = visits.leftJoin(users, Visit::user, User::name)
+     * DataSet<String> countries = visits.leftJoin(people, Visit::user, User::name)
      *         .map((visit, user) -> user.map(User::country).orElse("unknown"));
      * }</pre>
      *
@@ -341,7 +339,7 @@ public interface DataSet<T> {
      * Performs a full outer join. It is like {@link #join}, but each record of either side without a match is kept once.
      *
      * <pre>{@code
-     * DataSet<Boolean> isMatched = visits.fullJoin(users, Visit::user, User::name)
+     * DataSet<Boolean> isMatched = visits.fullJoin(people, Visit::user, User::name)
      *         .map((visit, user) -> visit.isPresent() && user.isPresent());
      * }</pre>
      *
@@ -364,7 +362,7 @@ public interface DataSet<T> {
      * Keeps the records whose key occurs in {@code other}, like {@code EXISTS} in SQL.
      *
      * <pre>{@code
-     * DataSet<User> active = users.semiJoin(visits, User::name, Visit::user);
+     * DataSet<User> active = people.semiJoin(visits, User::name, Visit::user);
      * }</pre>
      *
      * @param <U> the record type of the other data set
@@ -386,7 +384,7 @@ public interface DataSet<T> {
      * Keeps the records whose key does not occur in {@code other}, like {@code NOT EXISTS} in SQL.
      *
      * <pre>{@code
-     * DataSet<User> inactive = users.antiJoin(visits, User::name, Visit::user);
+     * DataSet<User> inactive = people.antiJoin(visits, User::name, Visit::user);
      * }</pre>
      *
      * @param <U> the record type of the other data set

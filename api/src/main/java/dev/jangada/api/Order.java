@@ -10,7 +10,7 @@ import dev.jangada.api.function.MapFunction;
  * visits.orderBy(by -> by.desc(Visit::millis).asc(Visit::user)).writeText();
  * }</pre>
  *
- * <p>A key is compared in the order of its {@link dev.jangada.api.type.Type Type}. Always omit the parameter {@code type};
+ * <p>A key is compared in the order of its {@link dev.jangada.api.type.Type Type}. An empty {@code Optional} is less than any other. Always omit the parameter {@code type};
  * see {@link DataSet}. Instances are immutable.
  *
  * @param <T> the record type

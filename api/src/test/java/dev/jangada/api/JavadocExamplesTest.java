@@ -36,6 +36,7 @@ class JavadocExamplesTest {
                 record User(String name, String country) {}
                 JobBuilder job;
                 DataSet<Visit> visits;
+                DataSet<User> people;
                 DataSet<String> urls;
                 DataSet<Long> numbers;
                 KeyedDataSet<String, Visit> byUser;

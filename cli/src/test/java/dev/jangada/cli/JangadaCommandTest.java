@@ -19,7 +19,7 @@ class JangadaCommandTest {
                 "run                                            | JOB",
                 "run wordcuont a --output b                     | wordcount",
                 "run wordcount --output b                       | at least one INPUT",
-                "run wordcount a                                | --output DIR",
+                "run wordcount a --compress gzip                | --output DIR",
                 "run wordcount a --output b --frobnicate        | --frobnicate",
                 "run wordcount a --output b --masters m1        | 'm1' has no port",
                 "run wordcount a --output b --reducers 0        | at least 1",

@@ -74,7 +74,7 @@ public interface Jangada extends AutoCloseable {
      * @return a client, which the caller must close
      */
     static Jangada connect(MasterAddresses masters, Duration callTimeout, Duration waitTimeout) {
-        return ProviderLoader.get().connect(masters, callTimeout, waitTimeout);
+        return JangadaProvider.load().connect(masters, callTimeout, waitTimeout);
     }
 
     /**
@@ -86,7 +86,7 @@ public interface Jangada extends AutoCloseable {
      * @throws JangadaException if the cluster cannot start, for example for lack of disk space
      */
     static Jangada embedded() {
-        return ProviderLoader.get().embedded();
+        return JangadaProvider.load().embedded();
     }
 
     /**

@@ -5,6 +5,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.ServiceLoader;
 
 /**
  * Connects this API to its implementation in {@code dev.jangada.client.internal}, so that the API does not depend on
@@ -12,6 +13,19 @@ import java.util.Optional;
  * {@link java.util.ServiceLoader} and is thread-safe.
  */
 public interface JangadaProvider {
+
+    /**
+     * Finds the implementation on the class path.
+     *
+     * @return the provider
+     * @throws IllegalStateException if there is none
+     */
+    static JangadaProvider load() {
+        return ServiceLoader.load(JangadaProvider.class, JangadaProvider.class.getClassLoader())
+                .findFirst()
+                .orElseThrow(() -> new IllegalStateException(
+                        "jangada-client is incomplete: if you repackaged it, keep the files in META-INF/services"));
+    }
 
     /**
      * Implements {@link Jangada#connect(MasterAddresses, Duration, Duration)}.

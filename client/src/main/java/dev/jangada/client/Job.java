@@ -98,7 +98,7 @@ public final class Job {
      * @throws InvalidJobException if the program was started from a source file that cannot be compiled
      */
     public static Job of(Class<? extends JobDefinition> type) {
-        JangadaProvider provider = ProviderLoader.get();
+        JangadaProvider provider = JangadaProvider.load();
         Optional<Path> sourceJar = provider.compileSourceFile(type);
         if (sourceJar.isPresent()) {
             Job compiled = jar(sourceJar.get(), type.getName());

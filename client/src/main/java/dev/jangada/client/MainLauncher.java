@@ -41,7 +41,7 @@ final class MainLauncher {
         boolean isEmbedded = masters.isEmpty()
                 && System.getenv().getOrDefault(Jangada.MASTERS_VARIABLE, "").isBlank();
         if (!isEmbedded && job.type().isPresent()) {
-            for (Path library : ProviderLoader.get().classPathLibraries()) {
+            for (Path library : JangadaProvider.load().classPathLibraries()) {
                 job = job.library(library);
             }
         }

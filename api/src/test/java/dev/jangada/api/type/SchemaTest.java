@@ -28,15 +28,17 @@ class SchemaTest {
             Map.entry(Schema.Primitive.DOUBLE, List.of("-Infinity", "-0.5", "0.0", "2.5", "NaN")),
             Map.entry(Schema.Primitive.BOOLEAN, List.of("false", "true")),
             Map.entry(Schema.Primitive.INSTANT, List.of("1969-12-31T23:59:59.500Z", "2026-01-31T00:00:00Z")),
-Map.entry(Schema.Primitive.SHORT, List.of("-32768", "0", "32767")),
-Map.entry(Schema.Primitive.BYTE, List.of("-128", "0", "127")),
-Map.entry(Schema.Primitive.FLOAT, List.of("-Infinity", "-0.5", "0.0", "2.5", "NaN")),
-Map.entry(Schema.Primitive.DECIMAL, List.of("-10.5", "-2", "0", "0.001", "19.90", "100")),
-Map.entry(Schema.Primitive.DATE, List.of("1969-12-31", "2026-01-31")),
-Map.entry(Schema.Primitive.TIME, List.of("00:00:01", "23:59:59")),
-Map.entry(Schema.Primitive.DATE_TIME, List.of("1969-12-31T23:59:59", "2026-01-31T00:00:01")),
-Map.entry(Schema.Primitive.UUID, List.of("0e8e9f0a-0000-4000-8000-000000000000", "fe8e9f0a-0000-4000-8000-000000000000")),
-Map.entry(Schema.Primitive.EXACT_SUM, List.of("-0.5", "0.0", "2.5")));
+            Map.entry(Schema.Primitive.SHORT, List.of("-32768", "0", "32767")),
+            Map.entry(Schema.Primitive.BYTE, List.of("-128", "0", "127")),
+            Map.entry(Schema.Primitive.FLOAT, List.of("-Infinity", "-0.5", "0.0", "2.5", "NaN")),
+            Map.entry(Schema.Primitive.DECIMAL, List.of("-10.5", "-2", "0", "0.001", "19.90", "100")),
+            Map.entry(Schema.Primitive.DATE, List.of("1969-12-31", "2026-01-31")),
+            Map.entry(Schema.Primitive.TIME, List.of("00:00:01", "23:59:59")),
+            Map.entry(Schema.Primitive.DATE_TIME, List.of("1969-12-31T23:59:59", "2026-01-31T00:00:01")),
+            Map.entry(
+                    Schema.Primitive.UUID,
+                    List.of("0e8e9f0a-0000-4000-8000-000000000000", "fe8e9f0a-0000-4000-8000-000000000000")),
+            Map.entry(Schema.Primitive.EXACT_SUM, List.of("-0.5", "0.0", "2.5")));
 
     enum Kind {
         PAGE,

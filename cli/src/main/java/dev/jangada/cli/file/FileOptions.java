@@ -30,7 +30,9 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.Option;
+import picocli.CommandLine.TypeConversionException;
 
 /** The options with which {@code cat} and {@code schema} read files. */
 final class FileOptions {
@@ -67,7 +69,11 @@ final class FileOptions {
             description = "read \\\" in a quoted CSV field as a quote, as Spark writes it")
     private boolean backslashEscapes;
 
-    @Option(names = "--charset", paramLabel = "NAME", description = "the encoding of CSV files (default: UTF-8)")
+    @Option(
+            names = "--charset",
+            converter = CharsetName.class,
+            paramLabel = "NAME",
+            description = "the encoding of CSV files (default: UTF-8)")
     private Charset charset = UTF_8;
 
     /** Returns the format that reads rows as JSON. */
@@ -130,6 +136,21 @@ final class FileOptions {
         return String.valueOf(e.getMessage())
                 .replace("call backslashEscapes()", "add --backslash-escapes")
                 .replace("charset(...)", "--charset")
+                .replace("separator(...)", "--separator")
+                .replace("columns(...)", "--columns")
                 .replace("name its format", "name its format with --format");
+    }
+
+    /** Converts the value of {@code --charset}. */
+    static final class CharsetName implements ITypeConverter<Charset> {
+        @Override
+        public Charset convert(String name) {
+            try {
+                return Charset.forName(name);
+            } catch (IllegalArgumentException e) {
+                throw new TypeConversionException(
+                        "'" + name + "' is not a known encoding: write, for example, windows-1252");
+            }
+        }
     }
 }

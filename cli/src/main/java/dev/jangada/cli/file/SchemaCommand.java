@@ -7,6 +7,7 @@ import dev.jangada.storage.InputFile;
 import dev.jangada.tables.inspect.RecordSuggestion;
 import java.io.IOException;
 import java.util.Comparator;
+import java.util.List;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -40,10 +41,12 @@ public final class SchemaCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws IOException {
-        InputFile file = FileOptions.list(input).stream()
+        List<InputFile> files = FileOptions.list(input);
+        List<String> names = files.stream().map(InputFile::displayName).toList();
+        InputFile file = files.stream()
                 .max(Comparator.comparingLong(InputFile::length))
                 .orElseThrow(() -> CommandException.usage(input + " contains no files"));
-        FileOptions.read(new RecordSuggestion(options.view(), name), file, String.class, source -> {
+        FileOptions.read(new RecordSuggestion(options.view(), name, names), file, String.class, source -> {
             terminal.out().println(source.stripTrailing());
             return false;
         });

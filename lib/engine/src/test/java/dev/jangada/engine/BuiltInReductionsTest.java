@@ -187,7 +187,7 @@ class BuiltInReductionsTest {
                         .map(STRING, STRING, (line, out) -> out.emit("", ""))
                         .average()
                         .writeText(),
-                "needs values of type LONG or DOUBLE, not STRING");
+                "needs numbers, not STRING");
         assertRefused(
                 job -> read(job).combine((key, values, out) -> {}).first().writeText(), "has a built-in combiner");
     }

@@ -109,7 +109,7 @@ class DataSetJobTest {
     @CsvSource({"1,100000000", "4,100000000", "4,1"})
     void globalSortAndTop(int reducers, long memory) throws Exception {
         List<Visit> sorted = new ArrayList<>(visits);
-        sorted.sort(Comparator.comparing(Visit::time));
+        sorted.sort(Comparator.comparing(Visit::time).thenComparing(Visit::user).thenComparing(Visit::url));
         assertThat(run(
                         job -> job.readTsv(Visit.class)
                                 .orderBy(by -> by.asc(Visit::time))

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.jangada.api.Aggregates;
 import dev.jangada.api.DataSet;
+import dev.jangada.api.function.MapFunction;
 import dev.jangada.api.text.Utf8;
 import dev.jangada.testing.LocalRun;
 import java.math.BigDecimal;
@@ -168,6 +169,15 @@ class TableOperatorsTest {
         assertThat(numbers(all -> sorted.apply(all).limit(200_000), 9)).isEqualTo(numbers(sorted::apply, 9));
         assertThat(numbers(all -> all.limit(2), 9)).containsExactly("0", "1");
         assertThat(numbers(all -> sorted.apply(all).limit(0), 9)).isEmpty();
+    }
+
+    @Test
+    @SuppressWarnings("unchecked") // The array that carries the class of the key is generic.
+    void emptyOptionalIsTheSmallestSortKey() {
+        MapFunction<Long, Optional<Long>> odd = n -> Optional.of(-n).filter(value -> value % 2 != 0);
+
+        assertThat(numbers(all -> all.orderBy(by -> by.asc(odd)), 4)).containsExactly("0", "2", "3", "1");
+        assertThat(numbers(all -> all.orderBy(by -> by.desc(odd)).limit(3), 4)).containsExactly("1", "3", "0");
     }
 
     @Test

@@ -332,7 +332,9 @@ final class GraphBuilder implements JobBuilder {
         if (!sinks.isEmpty() && (isUnnamed || sinks.get(0).naming().isEmpty())) {
             throw new JobDefinitionException("a job has either one output or several named outputs: call one write"
                     + " method or discard() once, or name each output, as in writeText(name) or write(format, name)"
-                    + (outputNames.isEmpty() ? "" : "; the named outputs so far are " + outputNames));
+                    + (outputNames.isEmpty()
+                            ? ""
+                            : "; the named outputs so far, including those of rejects(...), are " + outputNames));
         }
         if (isInLoop() && isUnnamed) {
             throw new JobDefinitionException(

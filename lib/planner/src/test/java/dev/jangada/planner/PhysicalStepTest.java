@@ -130,7 +130,7 @@ class PhysicalStepTest {
                     lines.discard();
                 },
                 "one output");
-        assertRefused(job -> texts(job).sum().writeText(), "sum() needs numbers, or records of numbers, not TEXT");
+        assertRefused(job -> texts(job).sum().writeText(), "sum() needs numbers, not TEXT");
         assertRefused(job -> texts(job).totalOrder().partitionBy((key, n) -> 0), "one partitioning");
         assertRefused(job -> texts(job).combine((k, v, o) -> {}).combine((k, v, o) -> {}), "one combiner");
         assertRefused(job -> texts(job).combine((k, v, o) -> {}).count(), "remove combine(...)");

@@ -179,10 +179,10 @@ class PlanningRulesTest {
         JobDefinition definition =
                 job -> lines(job, "a").orderBy(by -> by.asc(String::length)).writeText();
         assertThat(plan(definition)).isEqualTo("""
-                step 1: sortedBy
-                  map      files text [a] > map > emit
-                  shuffle  range of (INT, STRING)
-                  reduce   identity
+                step 1: orderBy
+                  map      files text [a] > map > map > emit
+                  shuffle  range of (sorted STRING, TEXT)
+                  reduce   function
                   write    directory values
                 """);
     }
@@ -197,10 +197,10 @@ class PlanningRulesTest {
                   shuffle  hash of (STRING, LONG)
                   reduce   count
                   write    materialized (STRING, LONG)
-                step 2: sortedBy
-                  map      step 1 > values > emit
-                  shuffle  range of (LONG, LONG)
-                  reduce   identity
+                step 2: orderBy
+                  map      step 1 > values > map > emit
+                  shuffle  range of (sorted LONG, TEXT)
+                  reduce   function
                   write    directory values
                 """);
     }
@@ -236,8 +236,8 @@ class PlanningRulesTest {
         JobDefinition definition = job ->
                 lines(job, "a").orderBy(by -> by.desc(String::length)).limit(3).writeText();
         assertThat(plan(definition)).isEqualTo("""
-                step 1: top
-                  map      files text [a] > map > to-pairs > map > emit
+                step 1: limit
+                  map      files text [a] > map > map > map > emit
                   shuffle  single-partition of (LONG, STRING), combiner
                   reduce   function
                   write    directory values

@@ -108,12 +108,12 @@ class ExtensionGuidesTest {
     }
 
     @Test
-    void customTypeSortsDates() throws Exception {
-        LocalResult result = runOf("add-a-type.md", "LinesPerDay")
-                .input("2026-01-31\n1969-07-20\n2026-01-31\n")
+    void customTypeSortsYears() throws Exception {
+        LocalResult result = runOf("add-a-type.md", "LinesPerYear")
+                .input("2026\n1969\n2026\n")
                 .run();
 
-        assertThat(result.output()).containsExactly("1969-07-20\t1", "2026-01-31\t2");
+        assertThat(result.output()).containsExactly("1969\t1", "2026\t2");
     }
 
     @Test

@@ -27,7 +27,7 @@ import java.util.regex.PatternSyntaxException;
  * }</pre>
  *
  * <p>A directory named {@code key=value} in the path of a file provides the component {@code key} for all of its rows. It
- * takes precedence over a column in the file.
+ * must agree with the column of that name, if the file has one.
  *
  * <p>A format is immutable and thread-safe. Each option returns a changed copy.
  *

@@ -72,7 +72,10 @@ record TableSource(
                 selected.add(file);
             }
         }
-        return selected;
+        // A directory above the input may exclude all files by accident. Reading one of them reveals that.
+        return selected.isEmpty()
+                ? matching.stream().filter(file -> file.length() > 0).limit(1).toList()
+                : selected;
     }
 
     private static boolean mayAccept(ColumnFilter filter, @Nullable Object directoryValue) {

@@ -71,6 +71,7 @@ final class TableFiles {
     }
 
     static String schema(String name, byte[] content) throws IOException {
-        return read(new RecordSuggestion(VIEW, "Row"), name, content).get(0);
+        return read(new RecordSuggestion(VIEW, "Row", List.of(name)), name, content)
+                .get(0);
     }
 }

@@ -57,6 +57,32 @@ class TableJobsTest {
     }
 
     @Test
+    void directoryNeverOverridesAColumnSilently() {
+        String file = "user,country,day,millis\nana,BR,2026-01-31,1\n";
+        Csv<Visit> all = Csv.of(Visit.class);
+        for (Csv<Visit> format : List.of(all, all.where("country", Where.equalTo("BR")))) {
+            assertThatThrownBy(LocalRun.of(job -> job.read(format).write(Csv.output()))
+                            .file("country=PT/v.csv", file)::run)
+                    .hasMessageContainingAll("country=PT/v.csv", "BR", "rename the directory");
+            assertThat(LocalRun.of(job -> job.read(format).write(Csv.output()))
+                            .file("country=BR/v.csv", file)
+                            .run()
+                            .records(Visit.class))
+                    .hasSize(1);
+        }
+    }
+
+    @Test
+    void fileWithoutAnyOfTheColumnsIsRefused() {
+        record Note(Optional<String> text) {}
+
+        assertThatThrownBy(LocalRun.of(job -> job.read(Csv.of(Note.class).allowMissingColumns())
+                                .write(Csv.output()))
+                        .file("v.csv", "a;b\n1;2\n")::run)
+                .hasMessageContaining("none of the columns");
+    }
+
+    @Test
     void badRowsFailTheJobOrGoToTheirOwnOutput() {
         String file = "user,country,day,millis\nana,BR,2026-01-31,1\nbo,BR,2026-02-30,2\n";
         assertThatThrownBy(LocalRun.of(job -> job.read(Csv.of(Visit.class)).write(Csv.output()))

@@ -50,6 +50,7 @@ class ArchitectureTest {
                     api uses only its dependencies        | api.KnowsTheEngine
                     api has no dependencies               | api.BringsALibrary
                     formats uses only its dependencies    | formats.KnowsTheEngine
+                    tables uses only its dependencies     | tables.KnowsTheEngine
                     planner uses only its dependencies    | planner.KnowsTheEngine
                     no package cycles                     | chaos.KnowsBenchmarks
                     testing uses only its dependencies    | testing.KnowsTheEngine

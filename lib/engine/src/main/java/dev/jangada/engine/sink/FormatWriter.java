@@ -37,7 +37,7 @@ final class FormatWriter implements Closeable {
         this.format = spec.format();
         this.type = type;
         this.part = new PartStream(spec.codec(), target);
-        this.stream = new BufferedOutputStream(CloseShieldOutputStream.wrap(part), BUFFER_BYTES);
+        this.stream = new BufferedOutputStream(part, BUFFER_BYTES);
     }
 
     void write(Object record) throws StorageException, TaskException {
@@ -67,7 +67,7 @@ final class FormatWriter implements Closeable {
 
     private WriteFormat.Writer<Object> writer() throws IOException {
         if (writer == null) {
-            writer = format.open(stream, type);
+            writer = format.open(CloseShieldOutputStream.wrap(stream), type);
         }
         return writer;
     }

@@ -145,7 +145,7 @@ public record AggregateColumn(
         } catch (ArithmeticException e) {
             throw new JobDefinitionException(
                     "the " + kind + " " + number + " overflows the type " + component.getSimpleName()
-                            + ": use a long or a BigDecimal",
+                            + ": make the component a BigDecimal",
                     e);
         }
     }

@@ -13,6 +13,8 @@ import dev.jangada.planner.transform.LazyType;
 import dev.jangada.planner.transform.TaggedValue;
 import java.nio.ByteBuffer;
 import java.util.List;
+import java.util.Optional;
+import java.util.function.BiConsumer;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
@@ -26,8 +28,16 @@ import java.util.stream.Stream;
 @SuppressWarnings("unchecked") // The C... arrays only carry the class of C.
 public record SortOrder<T>(List<Key> keys) implements Order<T> {
 
+    private static final ClassValue<Type<Object>> KEY_TYPES = new ClassValue<>() {
+        @Override
+        protected Type<Object> computeValue(Class<?> valueClass) {
+            return (Type<Object>) Type.of(valueClass).asKey();
+        }
+    };
+
     /** One sort key. */
-    public record Key(MapFunction<Object, Object> function, Type<Object> type, boolean isDescending) {}
+    public record Key(
+            MapFunction<Object, Object> function, BiConsumer<Object, ByteSink> encoder, boolean isDescending) {}
 
     /** Calls the user's function with an empty order, and returns the order that it builds. */
     public static <T> SortOrder<T> of(UnaryOperator<Order<T>> definition) {
@@ -41,12 +51,37 @@ public record SortOrder<T>(List<Key> keys) implements Order<T> {
 
     @Override
     public <C> Order<T> asc(MapFunction<? super T, ? extends C> key, C... type) {
-        return with(new Key(Erasure.erase(key), LazyType.inferred(type).asKey().type(), false));
+        return with(new Key(
+                Erasure.erase(key),
+                isOptional(type)
+                        ? SortOrder::encodeOptional
+                        : LazyType.inferred(type).asKey().type()::encode,
+                false));
     }
 
     @Override
     public <C> Order<T> desc(MapFunction<? super T, ? extends C> key, C... type) {
-        return with(new Key(Erasure.erase(key), LazyType.inferred(type).asKey().type(), true));
+        return with(new Key(
+                Erasure.erase(key),
+                isOptional(type)
+                        ? SortOrder::encodeOptional
+                        : LazyType.inferred(type).asKey().type()::encode,
+                true));
+    }
+
+    private static boolean isOptional(Object[] type) {
+        return type instanceof Optional<?>[];
+    }
+
+    /** Encodes an {@code Optional}, of which an empty one sorts first. Its element class is known only at run time. */
+    private static void encodeOptional(Object key, ByteSink out) {
+        Object value = ((Optional<?>) key).orElse(null);
+        out.write((byte) (value == null ? 0 : 1));
+        if (value != null) {
+            KEY_TYPES
+                    .get(value instanceof Enum<?> constant ? constant.getDeclaringClass() : value.getClass())
+                    .encode(value, out);
+        }
     }
 
     private Order<T> with(Key key) {
@@ -58,8 +93,8 @@ public record SortOrder<T>(List<Key> keys) implements Order<T> {
         ByteSink tag = new ByteSink(32);
         for (Key key : keys) {
             int start = tag.length();
-            key.type()
-                    .encode(
+            key.encoder()
+                    .accept(
                             FunctionResults.requireNonNull(
                                     "order", key.function().map(record)),
                             tag);

@@ -220,7 +220,7 @@ class LocalPartFilesTest {
                 ".. | begins with '.'",
                 "_SUCCESS | begins with '_'",
                 "a/../b | slash",
-"a//b | slash",
+                "a//b | slash",
                 "a\\b | slash",
                 "part-r-00007 | name of a part file",
                 "part-m-00007.gz | name of a part file",

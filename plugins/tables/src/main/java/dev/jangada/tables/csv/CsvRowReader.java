@@ -125,7 +125,8 @@ final class CsvRowReader extends RowReader implements FieldSplitter.Fields {
         int count = splitter.split(scanner, this);
         if (count != targets.length) {
             replaceProblem("the row has " + count + (count == 1 ? " field" : " fields") + " instead of "
-                    + targets.length + ": " + TextValues.quote(scanner.record()));
+                    + targets.length + (targets.length == 1 ? " (is the separator right?)" : "") + ": "
+                    + TextValues.quote(scanner.record()));
         }
         return true;
     }

@@ -12,6 +12,7 @@ import dev.jangada.tables.csv.CsvDialect;
 import dev.jangada.tables.json.JsonFormat;
 import dev.jangada.tables.model.ColumnNames;
 import dev.jangada.tables.model.FileFormat;
+import dev.jangada.tables.model.PartitionPath;
 import dev.jangada.tables.model.Shape;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -31,8 +32,9 @@ import javax.lang.model.SourceVersion;
  *
  * @param view reads the rows
  * @param className the name of the record class
+ * @param allFiles the names of all files of the table, whose {@code key=value} directories decide the types of those columns
  */
-public record RecordSuggestion(JsonView view, String className) implements ReadFormat<String> {
+public record RecordSuggestion(JsonView view, String className, List<String> allFiles) implements ReadFormat<String> {
 
     private static final int SAMPLE_ROWS = 10_000;
 
@@ -91,6 +93,9 @@ public record RecordSuggestion(JsonView view, String className) implements ReadF
         survey.fields()
                 .forEach(field -> fields.merge(
                         field.column(), field, (stored, seen) -> format instanceof CsvDialect ? seen : stored));
+        ValueSurvey directories = new ValueSurvey();
+        allFiles.forEach(name -> directories.addTexts(PartitionPath.parse(name)));
+        directories.fields().forEach(field -> fields.put(field.column(), field));
         if (fields.isEmpty()) {
             throw new FormatException("file " + file.fileName() + " has no columns");
         }

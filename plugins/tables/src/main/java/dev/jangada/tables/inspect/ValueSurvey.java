@@ -83,6 +83,20 @@ final class ValueSurvey {
         }
     }
 
+    /** Adds an object whose members are texts that may be numbers, or are missing. */
+    void addTexts(Map<String, Optional<Utf8>> texts) {
+        values++;
+        objects++;
+        texts.forEach((name, text) -> {
+            ValueSurvey member = members.computeIfAbsent(name, absent -> new ValueSurvey());
+            if (text.isPresent()) {
+                member.values++;
+                member.scalars++;
+                member.possible.removeIf(kind -> !fits(kind, text.get().toString()));
+            }
+        });
+    }
+
     private static boolean fits(Primitive kind, String text) {
         if ((Conversions.isNumber(kind) && CODE.matcher(text).matches())
                 || (kind == Primitive.LONG && !text.matches("-?[0-9]+"))

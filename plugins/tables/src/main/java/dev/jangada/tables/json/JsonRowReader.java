@@ -79,8 +79,8 @@ final class JsonRowReader extends RowReader {
                     TextValues.parser(scalar, scan.options().zone());
             return new Slot(shape, column, parser -> scalar(parser, scalar, column, text));
         } else if (content instanceof Shape.ListOf list) {
-            Slot element = slot(list.element(), column);
-            return new Slot(shape, column, parser -> list(parser, element));
+            Slot element = slot(list.element(), column + "[]");
+            return new Slot(shape, column, parser -> list(parser, column, element));
         } else if (content instanceof Shape.MapOf map) {
             if (!(map.key() instanceof Shape.Scalar key)) {
                 throw scan.mismatch(column, "text", map.key());
@@ -138,9 +138,9 @@ final class JsonRowReader extends RowReader {
         }
     }
 
-    private Object list(JsonParser parser, Slot element) throws IOException {
+    private Object list(JsonParser parser, String column, Slot element) throws IOException {
         if (parser.currentToken() != JsonToken.START_ARRAY) {
-            return unexpected(parser, element.column(), "is not an array");
+            return unexpected(parser, column, "is not an array");
         }
         List<Object> elements = new ArrayList<>();
         while (parser.nextToken() != JsonToken.END_ARRAY) {
@@ -172,7 +172,7 @@ final class JsonRowReader extends RowReader {
     private final class Members {
 
         private final List<Shape.Field> fields;
-        private final Set<Integer> ignored;
+        private final Set<Integer> inDirectories;
         private final Slot[] slots;
 
         /** For each field, the name of the member that has set it in the current object. */
@@ -180,9 +180,9 @@ final class JsonRowReader extends RowReader {
 
         private final Map<String, Integer> indexes = new HashMap<>();
 
-        Members(Shape.Struct struct, String path, Set<Integer> ignored) throws FormatException {
+        Members(Shape.Struct struct, String path, Set<Integer> inDirectories) throws FormatException {
             this.fields = struct.fields();
-            this.ignored = ignored;
+            this.inDirectories = inDirectories;
             this.slots = new Slot[fields.size()];
             this.setBy = new String[fields.size()];
             for (int i = 0; i < slots.length; i++) {
@@ -204,7 +204,7 @@ final class JsonRowReader extends RowReader {
                 }
             }
             for (int i = 0; i < slots.length; i++) {
-                if (setBy[i] == null && !ignored.contains(i)) {
+                if (setBy[i] == null && !inDirectories.contains(i)) {
                     values[i] = store(slots[i].shape(), slots[i].column(), null);
                 }
             }
@@ -229,7 +229,7 @@ final class JsonRowReader extends RowReader {
             if (known == null) {
                 List<Integer> matches = ColumnNames.matches(
                         name, fields.stream().map(Shape.Field::column).toList());
-                known = matches.size() == 1 && !ignored.contains(matches.get(0)) ? matches.get(0) : ColumnNames.MISSING;
+                known = matches.size() == 1 ? matches.get(0) : ColumnNames.MISSING;
                 if (indexes.size() < MAX_CACHED_NAMES) {
                     indexes.put(name, known);
                 }

@@ -13,7 +13,8 @@ public interface RowWriter extends WriteFormat.Writer<Object> {
     static FormatException unwritable(String column, Object value, IllegalArgumentException cause) {
         return new FormatException(
                 "cannot write the output: column " + PrintableText.quoted(column) + " " + cause.getMessage() + ": "
-                        + TextValues.quote(value),
+                        + TextValues.quote(
+                                value instanceof Optional<?> optional && optional.isPresent() ? optional.get() : value),
                 cause);
     }
 

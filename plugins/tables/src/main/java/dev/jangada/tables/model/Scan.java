@@ -50,9 +50,6 @@ public record Scan(InputRange range, Shape.Struct shape, Map<Integer, Object> co
         Arrays.fill(found, ColumnNames.MISSING);
         for (int i = 0; i < found.length; i++) {
             Field field = struct.fields().get(i);
-            if (path.isEmpty() && constants.containsKey(i)) {
-                continue;
-            }
             List<Integer> matches = ColumnNames.matches(field.column(), columns);
             String name = PrintableText.quoted(ColumnNames.child(path, field.column()));
             if (matches.size() > 1) {
@@ -61,12 +58,20 @@ public record Scan(InputRange range, Shape.Struct shape, Map<Integer, Object> co
                         + "): name one exactly with @Column, or rename the others");
             } else if (matches.size() == 1) {
                 found[i] = matches.get(0);
-            } else if (!field.shape().isOptional() || !options.allowsMissingColumns()) {
+            } else if (!(path.isEmpty() && constants.containsKey(i))
+                    && (!field.shape().isOptional() || !options.allowsMissingColumns())) {
                 throw failure("has no column " + name + "; its columns are " + ColumnNames.list(columns)
                         + ": rename the component, or name its column with @Column. If only some files have the column,"
                         + (field.shape().isOptional() ? "" : " make it an Optional and")
                         + " call allowMissingColumns()");
             }
+        }
+        if (path.isEmpty()
+                && constants.isEmpty()
+                && found.length > 0
+                && Arrays.stream(found).allMatch(column -> column == ColumnNames.MISSING)) {
+            throw failure("has none of the columns of " + struct.typeName() + "; its columns are "
+                    + ColumnNames.list(columns) + ": check the input path and the options of the format");
         }
         for (int i = 0; i < found.length; i++) {
             for (int earlier = 0; earlier < i; earlier++) {

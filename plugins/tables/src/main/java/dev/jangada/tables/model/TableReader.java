@@ -1,9 +1,13 @@
 package dev.jangada.tables.model;
 
 import dev.jangada.api.format.BadRecordException;
+import dev.jangada.api.format.FormatException;
 import dev.jangada.api.format.ReadFormat;
+import dev.jangada.api.internal.text.PrintableText;
 import java.io.IOException;
+import java.math.BigDecimal;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
@@ -42,15 +46,16 @@ public final class TableReader<T> implements ReadFormat.Reader<T> {
         this.mode = mode;
         this.result = result;
         this.values = RowReader.missingValues(scan.shape());
+        scan.constants().forEach((field, value) -> values[field] = value);
     }
 
     @Override
     public boolean next() throws IOException {
         while (rows.next(values)) {
-            if (!scan.constants().isEmpty()) {
-                scan.constants().forEach((field, value) -> values[field] = value);
-            }
             problem = rows.takeProblem();
+            if (!scan.constants().isEmpty()) {
+                applyDirectoryValues();
+            }
             boolean isWanted = problem != null || satisfiesFilters();
             if (problem == null && isWanted) {
                 record = rows.construct(scan.shape(), values);
@@ -62,6 +67,30 @@ public final class TableReader<T> implements ReadFormat.Reader<T> {
             filtered += mode == Mode.BAD || problem != null ? 0 : 1;
         }
         return false;
+    }
+
+    /** Refuses a file that contradicts its directory, which may have its name for another reason than partitioning. */
+    private void applyDirectoryValues() throws FormatException {
+        for (Map.Entry<Integer, Object> constant : scan.constants().entrySet()) {
+            Shape.Field field = scan.shape().fields().get(constant.getKey());
+            Object stored = values[constant.getKey()];
+            if (problem == null
+                    && !isSame(
+                            RowWriter.present(field.shape(), stored),
+                            RowWriter.present(field.shape(), constant.getValue()))) {
+                throw scan.failure("has the value " + TextValues.quote(stored) + " in column "
+                        + PrintableText.quoted(field.column())
+                        + ", but a key=value directory in its path says " + TextValues.quote(constant.getValue())
+                        + ": rename the directory, or move the file");
+            }
+            values[constant.getKey()] = constant.getValue();
+        }
+    }
+
+    private static boolean isSame(@Nullable Object stored, @Nullable Object named) {
+        return (stored instanceof BigDecimal number && named instanceof BigDecimal other)
+                ? number.compareTo(other) == 0
+                : Objects.deepEquals(stored, named);
     }
 
     private boolean satisfiesFilters() {

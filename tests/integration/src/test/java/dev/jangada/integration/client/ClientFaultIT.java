@@ -125,7 +125,7 @@ class ClientFaultIT {
                     CompletableFuture.supplyAsync(() -> second.submit(job.named("shared")), background);
             cluster.awaitThat(
                     "both submits have arrived",
-                    () -> cluster.cluster().hooks(leader).timesReached(SUBMIT_ARRIVES) == 2);
+                    () -> cluster.cluster().hooks(leader).timesReached(SUBMIT_ARRIVES) >= 2);
             cluster.release(leader, SUBMIT_ARRIVES);
             assertThat(again.join().id()).isEqualTo(first.join().id());
         }

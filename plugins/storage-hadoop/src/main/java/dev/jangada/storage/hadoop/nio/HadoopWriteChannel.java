@@ -3,6 +3,7 @@ package dev.jangada.storage.hadoop.nio;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import org.apache.hadoop.fs.FSDataOutputStream;
+import org.apache.hadoop.io.IOUtils;
 import org.jspecify.annotations.Nullable;
 
 /** Appends to a Hadoop file. One thread writes; another thread may call {@link #force}. */
@@ -17,6 +18,7 @@ final class HadoopWriteChannel extends HadoopChannel {
     private final StreamOpener opener;
     private volatile @Nullable FSDataOutputStream out;
     private volatile long length;
+    private volatile boolean hasFailed;
 
     /** Creates a channel for a newly created file. */
     HadoopWriteChannel(FSDataOutputStream created) {
@@ -40,7 +42,12 @@ final class HadoopWriteChannel extends HadoopChannel {
         FSDataOutputStream open = to;
         long before = length;
         int count = transfer(source, (bytes, offset, many) -> {
-            open.write(bytes, offset, many);
+            try {
+                open.write(bytes, offset, many);
+            } catch (IOException e) {
+                hasFailed = true;
+                throw e;
+            }
             return many;
         });
         length = before + count;
@@ -52,7 +59,12 @@ final class HadoopWriteChannel extends HadoopChannel {
     public void force(boolean metaData) throws IOException {
         FSDataOutputStream to = out;
         if (to != null) {
-            to.hsync();
+            try {
+                to.hsync();
+            } catch (IOException e) {
+                hasFailed = true;
+                throw e;
+            }
         }
     }
 
@@ -69,7 +81,13 @@ final class HadoopWriteChannel extends HadoopChannel {
     @Override
     protected void implCloseChannel() throws IOException {
         FSDataOutputStream to = out;
-        if (to != null) {
+        if (to != null && hasFailed) {
+            // Closing joins Hadoop's streamer thread, which can hang for minutes after a DataNode has restarted.
+            Thread closer = new Thread(() -> IOUtils.closeStream(to), "hadoop-close");
+            closer.setDaemon(true);
+            closer.start();
+            throw new IOException("the file is incomplete, because an earlier write has failed");
+        } else if (to != null) {
             try {
                 to.close();
             } catch (IOException e) {
