@@ -19,6 +19,7 @@ import org.jspecify.annotations.Nullable;
 final class FieldSplitter {
 
     private final CsvDialect dialect;
+    private final boolean isUtf8;
     private final Source source = new Source();
     private final Handler handler = new Handler();
     private final Iterator<Boolean> records;
@@ -36,6 +37,7 @@ final class FieldSplitter {
 
     FieldSplitter(CsvDialect dialect) {
         this.dialect = dialect;
+        this.isUtf8 = dialect.charset().equals(UTF_8);
         this.records = CsvReader.builder()
                 .fieldSeparator(dialect.separator())
                 .commentCharacter(dialect.separator() == '#' ? '!' : '#') // Comments are off, but the two must differ.
@@ -50,16 +52,32 @@ final class FieldSplitter {
     /** Passes the fields of the scanner's current record to {@code fields}, and returns their number. */
     int split(RecordScanner scanner, Fields fields) {
         Utf8 record = scanner.record();
-        if (record.isEmpty()) {
-            if (fields.wants(0)) {
-                fields.accept(0, record, false);
-            }
-            return 1;
+        if (record.isEmpty() || (!scanner.hasQuotes() && isUtf8)) {
+            return splitAtSeparators(record, fields);
         }
         source.set(dialect.hasBackslashEscapes() && scanner.hasQuotes() ? withDoubledQuotes(record) : record);
         handler.fields = fields;
         records.next();
         return handler.count;
+    }
+
+    /** Splits a record without quotes in place. Most records are like this, and copying them took half of a scan. */
+    private int splitAtSeparators(Utf8 record, Fields fields) {
+        byte[] bytes = record.bytes();
+        byte separator = (byte) dialect.separator();
+        int end = record.offset() + record.length();
+        int count = 0;
+        for (int start = record.offset(); start <= end; count++) {
+            int at = start;
+            while (at < end && bytes[at] != separator) {
+                at++;
+            }
+            if (fields.wants(count)) {
+                fields.accept(count, Utf8.wrap(bytes, start, at - start), false);
+            }
+            start = at + 1;
+        }
+        return count;
     }
 
     /** Rewrites backslash escapes in quoted fields to the standard form, which is the only one that FastCSV knows. */
@@ -146,7 +164,7 @@ final class FieldSplitter {
             }
             fields.accept(
                     index,
-                    dialect.charset().equals(UTF_8)
+                    isUtf8
                             ? Utf8.wrap(bytes, 0, length)
                             : transcoded(new String(bytes, 0, length, dialect.charset()), length),
                     isQuoted);

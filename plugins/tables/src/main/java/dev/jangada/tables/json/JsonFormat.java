@@ -21,6 +21,9 @@ import dev.jangada.tables.model.Scan;
 import dev.jangada.tables.model.Shape;
 import dev.jangada.tables.model.TextValues;
 import java.io.IOException;
+import java.lang.invoke.MethodHandles;
+import java.lang.invoke.VarHandle;
+import java.nio.ByteOrder;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
@@ -42,6 +45,11 @@ public final class JsonFormat implements FileFormat {
     /** Jackson describes its own settings and positions at the end of some messages. */
     private static final Pattern PARSER_DETAILS =
             Pattern.compile("(?s)( \\(start marker|: enable `| \\(for \\w+ starting).*");
+
+    private static final VarHandle LONGS = MethodHandles.byteArrayViewVarHandle(long[].class, ByteOrder.nativeOrder());
+
+    /** The highest bit of each of eight bytes. */
+    private static final long NOT_ASCII = 0x8080_8080_8080_8080L;
 
     private JsonFormat() {}
 
@@ -79,11 +87,16 @@ public final class JsonFormat implements FileFormat {
     /** Jackson accepts overlong encodings and encoded surrogates, so the bytes are checked first. */
     private static boolean isUtf8(Utf8 line) {
         byte[] bytes = line.bytes();
-        int bits = 0;
-        for (int at = line.offset(), end = at + line.length(); at < end; at++) {
+        int at = line.offset();
+        int end = at + line.length();
+        long bits = 0;
+        for (; at <= end - Long.BYTES; at += Long.BYTES) {
+            bits |= (long) LONGS.get(bytes, at);
+        }
+        for (; at < end; at++) {
             bits |= bytes[at];
         }
-        return bits >= 0 || Utf8.of(line.toString(UTF_8)).equals(line);
+        return (bits & NOT_ASCII) == 0 || Utf8.of(line.toString(UTF_8)).equals(line);
     }
 
     /** Returns whether a line has only white space. Readers skip such lines. */

@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonToken;
+import com.fasterxml.jackson.core.io.SerializedString;
 import dev.jangada.api.format.FormatException;
 import dev.jangada.api.format.ReadFormat;
 import dev.jangada.api.text.Utf8;
@@ -168,6 +169,24 @@ final class JsonRowReader extends RowReader {
         return Collections.unmodifiableMap(entries);
     }
 
+    /**
+     * A member name and the index of its field. Most files list the members in the same order on each line, and Jackson
+     * compares an expected name faster than it looks up any name.
+     */
+    private static final class Member {
+
+        private final SerializedString name;
+        private final int index;
+
+        /** The member that followed this one most recently. */
+        private @Nullable Member successor;
+
+        Member(String name, int index) {
+            this.name = new SerializedString(name);
+            this.index = index;
+        }
+    }
+
     /** Reads the members of an object into the fields of a record. */
     private final class Members {
 
@@ -178,7 +197,8 @@ final class JsonRowReader extends RowReader {
         /** For each field, the name of the member that has set it in the current object. */
         private final @Nullable String[] setBy;
 
-        private final Map<String, Integer> indexes = new HashMap<>();
+        private final Map<String, Member> known = new HashMap<>();
+        private final Member start = new Member("", ColumnNames.MISSING);
 
         Members(Shape.Struct struct, String path, Set<Integer> inDirectories) throws FormatException {
             this.fields = struct.fields();
@@ -194,10 +214,11 @@ final class JsonRowReader extends RowReader {
 
         void read(JsonParser parser, Object[] values) throws IOException {
             Arrays.fill(setBy, null);
-            for (String name = parser.nextFieldName(); name != null; name = parser.nextFieldName()) {
-                int index = index(name);
+            Member member = start;
+            while ((member = next(parser, member)) != null) {
+                int index = member.index;
                 parser.nextToken();
-                if (index != ColumnNames.MISSING && claim(index, name)) {
+                if (index != ColumnNames.MISSING && claim(index, member.name.getValue())) {
                     values[index] = JsonRowReader.this.read(slots[index], parser);
                 } else {
                     parser.skipChildren();
@@ -224,17 +245,30 @@ final class JsonRowReader extends RowReader {
             return false;
         }
 
-        private int index(String name) {
-            Integer known = indexes.get(name);
-            if (known == null) {
+        /** Advances to the next member, or returns null at the end of the object. */
+        private @Nullable Member next(JsonParser parser, Member previous) throws IOException {
+            Member expected = previous.successor;
+            if (expected == null) {
+                parser.nextToken();
+            } else if (parser.nextFieldName(expected.name)) {
+                return expected;
+            }
+            if (parser.currentToken() != JsonToken.FIELD_NAME) {
+                return null;
+            }
+            String name = parser.currentName();
+            Member member = known.get(name);
+            if (member == null) {
                 List<Integer> matches = ColumnNames.matches(
                         name, fields.stream().map(Shape.Field::column).toList());
-                known = matches.size() == 1 ? matches.get(0) : ColumnNames.MISSING;
-                if (indexes.size() < MAX_CACHED_NAMES) {
-                    indexes.put(name, known);
+                member = new Member(name, matches.size() == 1 ? matches.get(0) : ColumnNames.MISSING);
+                if (known.size() == MAX_CACHED_NAMES || !UTF_8.newEncoder().canEncode(name)) {
+                    return member;
                 }
+                known.put(name, member);
             }
-            return known;
+            previous.successor = member;
+            return member;
         }
     }
 
