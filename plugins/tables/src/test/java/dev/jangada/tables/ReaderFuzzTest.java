@@ -9,6 +9,7 @@ import dev.jangada.api.format.Codec;
 import dev.jangada.api.format.FormatException;
 import dev.jangada.api.format.ReadFormat;
 import dev.jangada.api.format.WriteFormat;
+import dev.jangada.formats.ByteArrayRange;
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
 import java.util.Arrays;
@@ -110,7 +111,9 @@ class ReaderFuzzTest {
         for (ReadFormat<?> format : formats) {
             long before = threads.getCurrentThreadAllocatedBytes();
             try {
-                TableFiles.read(format, name, file, format.isSplittable() ? 1 + file.length / 2 : 1 + file.length);
+                boolean isSplit =
+                        format.isSplittable() && format.canSplit(new ByteArrayRange(name, file, 0, file.length, false));
+                TableFiles.read(format, name, file, isSplit ? 1 + file.length / 2 : 1 + file.length);
             } catch (FormatException e) {
                 assertThat(e).hasMessageContaining(name);
             } catch (BadRecordException e) {

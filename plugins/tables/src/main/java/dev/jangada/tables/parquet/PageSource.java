@@ -44,7 +44,9 @@ final class PageSource {
                 header.getUncompressed_page_size() >= 0
                         && Math.max(size, header.getUncompressed_page_size()) <= BlockCodec.MAX_BYTES,
                 "a page is larger than the limit of " + (BlockCodec.MAX_BYTES >> 20) + " MiB");
-        byte[] stored = BlockCodec.read(in, size);
+        // The file really has this many bytes, so the page is allocated at once instead of being copied as it grows.
+        byte[] stored = new byte[size];
+        EncodingChecks.require(in.readNBytes(stored, 0, size) == size, "a page extends beyond the file");
         if (header.isSetCrc()) {
             CRC32 crc = new CRC32();
             crc.update(stored);
