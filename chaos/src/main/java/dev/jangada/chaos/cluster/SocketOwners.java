@@ -6,9 +6,11 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.LongPredicate;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
@@ -36,45 +38,46 @@ final class SocketOwners implements Proxies.Callers {
 
     @Override
     public String name(int callerPort, int proxyPort) {
-        Optional<String> socket =
-                inode(callerPort, proxyPort).filter(inode -> !inode.equals("0")).map(inode -> "socket:[" + inode + "]");
-        return socket.flatMap(this::owner).orElse(Link.CLIENT);
+        Set<String> sockets = sockets(callerPort, proxyPort);
+        return sockets.isEmpty() ? Link.CLIENT : owner(sockets).orElse(Link.CLIENT);
     }
 
-    private static Optional<String> inode(int callerPort, int proxyPort) {
+    /**
+     * Returns all open sockets with the given ports. There can be several, because a proxy and its node listen on the
+     * same port of different addresses. A closed connection stays in the table for a minute, with the inode 0.
+     */
+    private static Set<String> sockets(int callerPort, int proxyPort) {
         String local = ":%04X".formatted(callerPort);
         String remote = ":%04X".formatted(proxyPort);
+        Set<String> sockets = new HashSet<>();
         for (Path table : TABLES) {
             try (Stream<String> lines = Files.lines(table)) {
-                Optional<String> inode = lines.filter(line -> line.contains(local))
+                lines.filter(line -> line.contains(local))
                         .map(line -> line.strip().split("\\s+"))
                         .filter(row -> row.length > INODE && row[LOCAL].endsWith(local) && row[REMOTE].endsWith(remote))
-                        .map(row -> row[INODE])
-                        .findFirst();
-                if (inode.isPresent()) {
-                    return inode;
-                }
+                        .filter(row -> !row[INODE].equals("0"))
+                        .forEach(row -> sockets.add("socket:[" + row[INODE] + "]"));
             } catch (IOException | UncheckedIOException e) {
                 // This system has no such table.
             }
         }
-        return Optional.empty();
+        return sockets;
     }
 
     /**
      * Checks the nodes and this process first, because listing descendants requires reading every process on the
      * machine.
      */
-    private Optional<String> owner(String socket) {
+    private Optional<String> owner(Set<String> sockets) {
         Map<String, Long> nodes = processes.get();
-        Optional<String> node = first(nodes, pid -> holds(pid, socket));
-        if (node.isPresent() || holds(ProcessHandle.current().pid(), socket)) {
+        Optional<String> node = first(nodes, pid -> holds(pid, sockets));
+        if (node.isPresent() || holds(ProcessHandle.current().pid(), sockets)) {
             return node;
         }
         return first(
                 nodes,
                 pid -> ProcessHandle.of(pid)
-                        .map(process -> process.descendants().anyMatch(child -> holds(child.pid(), socket)))
+                        .map(process -> process.descendants().anyMatch(child -> holds(child.pid(), sockets)))
                         .orElse(false));
     }
 
@@ -85,17 +88,17 @@ final class SocketOwners implements Proxies.Callers {
                 .findFirst();
     }
 
-    private static boolean holds(long pid, String socket) {
+    private static boolean holds(long pid, Set<String> sockets) {
         try (Stream<Path> files = Files.list(Path.of("/proc", String.valueOf(pid), "fd"))) {
-            return files.anyMatch(file -> leadsTo(file, socket));
+            return files.anyMatch(file -> leadsTo(file, sockets));
         } catch (IOException | UncheckedIOException e) {
             return false; // The process has exited or belongs to another user.
         }
     }
 
-    private static boolean leadsTo(Path file, String socket) {
+    private static boolean leadsTo(Path file, Set<String> sockets) {
         try {
-            return Files.readSymbolicLink(file).toString().equals(socket);
+            return sockets.contains(Files.readSymbolicLink(file).toString());
         } catch (IOException e) {
             return false; // The descriptor was closed in the meantime.
         }

@@ -7,6 +7,7 @@ import dev.jangada.chaos.hook.Hook;
 import dev.jangada.chaos.hook.Hook.Position;
 import dev.jangada.client.Job;
 import dev.jangada.client.JobHandle;
+import dev.jangada.client.JobState;
 import dev.jangada.client.WorkerStatus;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -39,8 +40,11 @@ class JangadaClusterIT {
     @Tag("nightly")
     void aWorkerThatIsCutOffIsFencedAndItsWorkRunsElsewhere() {
         long epoch = worker("w1").epoch();
-        JobHandle job = cluster.submit(pause("fenced", 4, 2000));
-        cluster.awaitThat("w1 has work", () -> worker("w1").liveAttempts() > 0);
+        JobHandle job = cluster.submit(pause("fenced", 4, 5000).withoutSpeculation());
+        // A planning attempt may finish before the cut, and an attempt that a speculative one overtakes is not lost.
+        cluster.awaitThat(
+                "w1 runs a task",
+                () -> job.status().state() == JobState.RUNNING && worker("w1").liveAttempts() > 0);
         cluster.cutOff("w1");
         cluster.awaitThat("w1 is fenced", () -> worker("w1").state().equals("FENCED"));
         assertThat(job.await().attempts().lost()).isPositive();

@@ -1,0 +1,4 @@
+@NullMarked
+package dev.jangada.chaos.cluster;
+
+import org.jspecify.annotations.NullMarked;
