@@ -81,19 +81,33 @@ final class HadoopWriteChannel extends HadoopChannel {
     @Override
     protected void implCloseChannel() throws IOException {
         FSDataOutputStream to = out;
-        if (to != null && hasFailed) {
-            // Closing joins Hadoop's streamer thread, which can hang for minutes after a DataNode has restarted.
+        if (to == null) {
+            return;
+        }
+        try {
+            flushOrAbandon(to);
+            to.close();
+        } catch (IOException e) {
+            // Hadoop rethrows the exception object of a failed write, and an exception cannot suppress itself.
+            throw new IOException(HadoopErrors.reason(e), e);
+        }
+    }
+
+    /**
+     * Checks that the stream is healthy, or closes it in the background. Closing a failed stream joins Hadoop's streamer
+     * thread, which can hang for minutes after a DataNode has restarted.
+     */
+    private void flushOrAbandon(FSDataOutputStream to) throws IOException {
+        try {
+            if (hasFailed) {
+                throw new IOException("the file is incomplete, because an earlier write has failed");
+            }
+            to.hflush();
+        } catch (IOException e) {
             Thread closer = new Thread(() -> IOUtils.closeStream(to), "hadoop-close");
             closer.setDaemon(true);
             closer.start();
-            throw new IOException("the file is incomplete, because an earlier write has failed");
-        } else if (to != null) {
-            try {
-                to.close();
-            } catch (IOException e) {
-                // Hadoop rethrows the exception object of a failed write, and an exception cannot suppress itself.
-                throw new IOException(HadoopErrors.reason(e), e);
-            }
+            throw e;
         }
     }
 }

@@ -32,6 +32,9 @@ class HadoopWriteChannelTest {
 
         assertThatIOException().isThrownBy(() -> channel.force(true));
         assertThatIOException().isThrownBy(channel::close).withMessageContaining("incomplete");
-        streamerEnds.release();
+
+        HadoopWriteChannel failsInClose = new HadoopWriteChannel(new FSDataOutputStream(broken, null));
+        assertThatIOException().isThrownBy(failsInClose::close).withMessageContaining("datanodes");
+        streamerEnds.release(2);
     }
 }
