@@ -42,7 +42,7 @@ class ProgramsIT {
     private static final int PAGES = 200;
     private static final Duration TIMEOUT = Duration.ofMinutes(2);
 
-    /** Pauses the leader after a step has begun and before any of its tasks is assigned. */
+    /** Pauses a master after a step has begun and before any of its tasks is assigned. */
     private static final Hook STEP_BEGINS = Hook.pause("dev.jangada.core.state.EventApplier#stepBegan", Position.EXIT);
 
     private static final Hook MAP = Hook.pause("dev.jangada.worker.task.MapAttempt#run", Position.ENTRY);
@@ -139,13 +139,13 @@ class ProgramsIT {
             hold(moment);
             submitted = cluster.submit(job);
         } else {
-            String leader = cluster.leader();
+            // All masters pause. Otherwise a new leader could finish the step before the workers have their hooks.
             Hook begins = STEP_BEGINS.onTime(moment.step() - 1);
-            cluster.hook(leader, begins);
+            cluster.masters().forEach(master -> cluster.hook(master, begins));
             submitted = cluster.submit(job);
-            cluster.awaitReached(leader, begins);
+            cluster.masters().forEach(master -> cluster.awaitReached(master, begins));
             hold(moment);
-            cluster.release(leader, begins);
+            cluster.masters().forEach(master -> cluster.release(master, begins));
         }
         cluster.awaitThat("a task is about to begin", () -> !holding(moment).isEmpty());
         return submitted;
