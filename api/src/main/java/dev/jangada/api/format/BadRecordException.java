@@ -3,6 +3,7 @@ package dev.jangada.api.format;
 /**
  * Reports that one record of an input is malformed, while the rest of the file can be read. Throw it from
  * {@link ReadFormat.Reader#record()}. The framework adds the file and the position to the message.
+ * The task is not retried, unless the job may skip records.
  *
  * <p><b>Experimental:</b> this class may change in any release.
  */

@@ -154,6 +154,10 @@ public abstract sealed class TableFormat<R extends Record, F extends TableFormat
     @Override
     public final Reader<R> open(InputRange range) throws IOException {
         TableReader.Mode mode = source.rejects().isPresent() ? TableReader.Mode.GOOD : TableReader.Mode.ALL;
-        return source.open(range, mode, row -> record.cast(row.goodRecord()));
+        return source.open(
+                range,
+                mode,
+                row -> record.cast(
+                        row.goodRecord("; to send bad rows to an output instead, call rejects(NAME) on the format")));
     }
 }

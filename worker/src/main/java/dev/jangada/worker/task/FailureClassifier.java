@@ -1,6 +1,7 @@
 package dev.jangada.worker.task;
 
 import dev.jangada.api.error.JobDefinitionException;
+import dev.jangada.api.format.BadRecordException;
 import dev.jangada.engine.task.TaskException;
 import dev.jangada.engine.task.UserCodeException;
 import dev.jangada.planner.loader.LinkageAdvice;
@@ -46,7 +47,9 @@ final class FailureClassifier {
             return new FailureCause(FailureKind.PERMANENT, message(thrown) + advice(thrown));
         }
         if (thrown instanceof UserCodeException) {
-            boolean isPermanent = thrown.getCause() instanceof JobDefinitionException && !maySkip;
+            boolean isRepeatable = thrown.getCause() instanceof JobDefinitionException
+                    || thrown.getCause() instanceof BadRecordException;
+            boolean isPermanent = isRepeatable && !maySkip;
             return new FailureCause(
                     isPermanent ? FailureKind.PERMANENT : FailureKind.USER_CODE, message(thrown) + advice(thrown));
         }

@@ -110,8 +110,13 @@ public final class TableReader<T> implements ReadFormat.Reader<T> {
 
     /** Returns the record of the current row, or throws {@link BadRecordException}. */
     public Object goodRecord() {
+        return goodRecord("");
+    }
+
+    /** Does the same as {@link #goodRecord()}, and appends {@code advice} to the message. */
+    public Object goodRecord(String advice) {
         if (problem != null) {
-            throw new BadRecordException(problem);
+            throw new BadRecordException(problem + advice);
         }
         return record;
     }

@@ -109,6 +109,21 @@ class TablesIT {
     }
 
     @Test
+    void badRowFailsTheJobAtTheFirstAttempt() throws IOException {
+        Path strict = Files.createDirectory(directory.resolve("strict"));
+        Path source = Files.writeString(strict.resolve("Export.java"), SOURCE.replace(".rejects(\"bad\")", ""));
+        Path sales = Files.writeString(strict.resolve("sales.csv"), SALES);
+        TestTerminal terminal = new TestTerminal();
+
+        assertThat(terminal.run("run", source.toString(), sales.toString(), "--output", strict + "/out"))
+                .isNotZero();
+
+        assertThat(terminal.err())
+                .contains("sales.csv", "byte offset 53", "price", "oops", "rejects(NAME)")
+                .doesNotContain("4 times");
+    }
+
+    @Test
     void sourceFileWritesSeveralFormatsOnACluster() throws IOException {
         String source =
                 Files.writeString(directory.resolve("Export.java"), SOURCE).toString();
