@@ -13,7 +13,6 @@ import dev.jangada.storage.Principal;
 import dev.jangada.worker.local.JobDirectory;
 import dev.jangada.worker.shuffle.LocalSegments;
 import dev.jangada.worker.shuffle.MapOutputTracker;
-import dev.jangada.worker.shuffle.RunFileCache;
 import dev.jangada.worker.shuffle.SegmentFetcher;
 import dev.jangada.worker.shuffle.ShuffleClientTls;
 import java.io.Closeable;
@@ -47,9 +46,8 @@ public final class JobRuntime implements Closeable {
      *
      * @param context the worker's identity and settings
      * @param artifacts the source of job jars
-     * @param files the cache of local run file footers
      */
-    public record SharedResources(ExecutorContext context, ArtifactPaths artifacts, RunFileCache files) {}
+    public record SharedResources(ExecutorContext context, ArtifactPaths artifacts) {}
 
     /** Creates the runtime of a job, with its own classes. */
     public JobRuntime(JobDescription description, SharedResources shared) {
@@ -65,8 +63,8 @@ public final class JobRuntime implements Closeable {
         this.classes = classes;
         this.paths = new JobPaths(description.getRequest(), shared.artifacts());
         ExecutorContext context = shared.context();
-        this.local = new LocalSegments(
-                context.machine(), description.getClusterId(), shared.files(), context.worker(), context.directory());
+        this.local =
+                new LocalSegments(context.machine(), description.getClusterId(), context.worker(), context.directory());
         this.directory = JobDirectory.of(context.directory(), context.worker().getEpoch(), job);
         describe(description);
     }

@@ -14,8 +14,8 @@ import dev.jangada.worker.attempt.AttemptListener;
 import dev.jangada.worker.attempt.CheckpointPart;
 import dev.jangada.worker.job.JobRuntime;
 import dev.jangada.worker.shuffle.FetchException;
-import dev.jangada.worker.shuffle.RunFileCache;
 import dev.jangada.worker.shuffle.SegmentFetcher;
+import dev.jangada.worker.shuffle.SegmentLocator;
 import dev.jangada.worker.shuffle.SegmentSupplier;
 import java.io.IOException;
 import java.nio.file.NoSuchFileException;
@@ -86,7 +86,8 @@ final class AttemptSegments implements StepResultParts {
 
     /** Opens the whole run file of a part as one segment. */
     CompositeSegments whole(CheckpointPart part) {
-        opened = new CompositeSegments().add(fetcher(part.step(), RunFileCache.WHOLE, part.part(), 1), part.part(), 1);
+        opened =
+                new CompositeSegments().add(fetcher(part.step(), SegmentLocator.WHOLE, part.part(), 1), part.part(), 1);
         return opened;
     }
 

@@ -15,7 +15,7 @@ import dev.jangada.worker.attempt.AttemptControl;
 import dev.jangada.worker.attempt.CheckpointPart;
 import dev.jangada.worker.job.JobRuntime;
 import dev.jangada.worker.local.UntrustedFiles;
-import dev.jangada.worker.shuffle.RunFileCache;
+import dev.jangada.worker.shuffle.SegmentLocator;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -75,9 +75,9 @@ final class CheckpointAttempt {
             copy(whole instanceof Segment.InFile here ? here.file() : download((Segment.Streamed) whole, work), part);
         } catch (SegmentUnavailableException e) {
             if (String.valueOf(e.getMessage())
-                    .endsWith("has no partition " + RunFileCache.WHOLE)) { // The part is not lost.
+                    .endsWith("has no partition " + SegmentLocator.WHOLE)) { // The part is not lost.
                 throw StorageException.permanent(
-                        "The worker that holds " + part.file() + " runs a release without checkpoints; upgrade it.", e);
+                        "The worker that holds " + part.file() + " runs an older release; upgrade it.", e);
             }
             throw e;
         } finally {
@@ -97,7 +97,7 @@ final class CheckpointAttempt {
         }
     }
 
-    /** Downloads the run file to local disk. Its index is at the end, but the checkpoint file needs the index first. */
+    /** Downloads the run file to local disk. */
     private Path download(Segment.Streamed whole, Path work) throws TaskException, IOException {
         Path file = work.resolve("part.run");
         try (InputStream in = whole.stream();

@@ -72,7 +72,6 @@ class SandboxLinksTest {
 
             ShuffleService service = new ShuffleService(
                     directory,
-                    new RunFileCache(),
                     () -> new ShuffleService.Identity("c1", SELF),
                     new DataPortAuthorizer(Security.NONE, new RefusalCounter()));
             FetchRequest fetch = FetchRequest.newBuilder()

@@ -9,6 +9,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.jangada.engine.run.Extent;
 import dev.jangada.engine.run.RunFile;
+import dev.jangada.engine.run.RunIndex;
+import dev.jangada.engine.task.CorruptSegmentException;
 import dev.jangada.engine.task.Segment;
 import dev.jangada.engine.task.SegmentUnavailableException;
 import dev.jangada.protocol.HeldOutputsCodec;
@@ -95,7 +97,6 @@ class ShuffleIT {
         }
         ShuffleService service = new ShuffleService(
                 holder.path(),
-                new RunFileCache(),
                 () -> new ShuffleService.Identity(served, server),
                 new DataPortAuthorizer(Security.NONE, new RefusalCounter()));
         ShuffleServer listening =
@@ -114,8 +115,7 @@ class ShuffleIT {
     private JobRuntime runtime(WorkerToken self, String directory, String machine) {
         ExecutorContext context = new ExecutorContext(self, machine, root.resolve(directory), 2, 4 << 20);
         return new JobRuntime(
-                TestJobs.describe(request, MAPS, 2),
-                new JobRuntime.SharedResources(context, digests -> List.of(), new RunFileCache()));
+                TestJobs.describe(request, MAPS, 2), new JobRuntime.SharedResources(context, digests -> List.of()));
     }
 
     private Outcome run(JobRuntime job, Assignment assignment) {
@@ -162,8 +162,7 @@ class ShuffleIT {
         known.apply(outputs());
         return new SegmentFetcher(
                 new SegmentFetcher.Request(reduce(0), MAPS, MAPS),
-                new SegmentFetcher.Access(
-                        "c1", known, new LocalSegments(machine, "c1", new RunFileCache()), ShuffleClientTls.NONE),
+                new SegmentFetcher.Access("c1", known, new LocalSegments(machine, "c1"), ShuffleClientTls.NONE),
                 new AttemptControl());
     }
 
@@ -244,14 +243,18 @@ class ShuffleIT {
     }
 
     private static void truncate(Path file) throws IOException {
-        try (FileChannel channel = FileChannel.open(file, StandardOpenOption.WRITE)) {
-            channel.truncate(20); // within the first block
+        try (FileChannel channel = FileChannel.open(file, StandardOpenOption.READ, StandardOpenOption.WRITE)) {
+            channel.truncate(
+                    RunIndex.read(RunIndex.source(channel), "run", 0, 1).get(0).offset()
+                            + 12); // within the first block
+        } catch (CorruptSegmentException e) {
+            throw new IOException(e);
         }
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"here", "elsewhere"})
-    void fileThatVanishesAfterItsFooterWasReadIsReportedLost(String machine) throws Exception {
+    void fileThatVanishesAfterItsIndexWasReadIsReportedLost(String machine) throws Exception {
         JobRuntime reader = reader(machine);
         assertThat(reduceBy(reader).hasCommitted()).isTrue();
         Files.delete(runFile(1));
@@ -261,7 +264,7 @@ class ShuffleIT {
 
     @ParameterizedTest
     @ValueSource(strings = {"here", "elsewhere"})
-    void fileThatIsTruncatedAfterItsFooterWasReadIsReportedLost(String machine) throws Exception {
+    void fileThatIsTruncatedAfterItsIndexWasReadIsReportedLost(String machine) throws Exception {
         JobRuntime reader = reader(machine);
         assertThat(reduceBy(reader).hasCommitted()).isTrue();
         truncate(runFile(1));

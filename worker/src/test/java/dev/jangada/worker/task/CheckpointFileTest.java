@@ -50,10 +50,10 @@ class CheckpointFileTest {
         for (String segment : SEGMENTS) {
             CRC32C crc = new CRC32C();
             crc.update(segment.getBytes(StandardCharsets.UTF_8));
-            extents.add(new Extent(offset, segment.length(), 1, (int) crc.getValue()));
+            extents.add(new Extent(offset, segment.length(), (int) crc.getValue()));
             offset += segment.length();
         }
-        run = new RunFile(Files.writeString(directory.resolve("run"), String.join("", SEGMENTS)), offset, extents);
+        run = new RunFile(Files.writeString(directory.resolve("run"), String.join("", SEGMENTS)), offset, 1, extents);
     }
 
     private void write(CheckpointPart part) throws Exception {

@@ -30,7 +30,6 @@ import dev.jangada.worker.attempt.AttemptListener;
 import dev.jangada.worker.job.ArtifactPaths;
 import dev.jangada.worker.job.ExecutorContext;
 import dev.jangada.worker.job.JobRuntime;
-import dev.jangada.worker.shuffle.RunFileCache;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -121,8 +120,7 @@ class PlanAttemptTest {
                 .setClusterIncarnation("c1-life")
                 .setRequest(request)
                 .build();
-        try (JobRuntime job =
-                new JobRuntime(description, new JobRuntime.SharedResources(context, artifacts, new RunFileCache()))) {
+        try (JobRuntime job = new JobRuntime(description, new JobRuntime.SharedResources(context, artifacts))) {
             Assignment assignment = Assignment.newBuilder()
                     .setAttempt(TestJobs.plan())
                     .setClusterSlots(clusterSlots)

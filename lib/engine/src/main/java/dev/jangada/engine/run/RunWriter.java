@@ -26,6 +26,7 @@ public final class RunWriter implements Closeable {
 
     private final Path target;
     private final Path temporary;
+    private final int partitions;
     private final FileChannel channel;
     private final List<Extent> extents = new ArrayList<>();
     private final CRC32C blockCrc = new CRC32C();
@@ -37,29 +38,28 @@ public final class RunWriter implements Closeable {
 
     private long position;
     private long extentStart;
-    private long extentRecords;
+    private long records;
     private int blockRecords;
     private boolean finished;
 
     /** Creates the temporary file. */
-    public RunWriter(Path target) throws IOException {
-        this(target, null);
+    public RunWriter(Path target, int partitions) throws IOException {
+        this(target, partitions, null);
     }
 
     /** Creates a writer for sorted records, which compresses common prefixes if that saves enough. */
-    public static RunWriter ofSorted(Path target) throws IOException {
-        return new RunWriter(target, new BlockCompressor());
+    public static RunWriter ofSorted(Path target, int partitions) throws IOException {
+        return new RunWriter(target, partitions, new BlockCompressor());
     }
 
-    private RunWriter(Path target, @Nullable BlockCompressor compressor) throws IOException {
+    private RunWriter(Path target, int partitions, @Nullable BlockCompressor compressor) throws IOException {
         this.target = target;
+        this.partitions = partitions;
         this.compressor = compressor;
         this.temporary = target.resolveSibling(target.getFileName() + ".tmp");
         this.channel = FileChannel.open(
                 temporary, StandardOpenOption.CREATE, StandardOpenOption.TRUNCATE_EXISTING, StandardOpenOption.WRITE);
-        writeFully(ByteBuffer.allocate(RunFile.HEADER_BYTES)
-                .putLong(RunFile.HEADER_MAGIC)
-                .flip());
+        position = RunIndex.position(partitions); // finish writes the index before this position.
         extentStart = position;
         startBlock();
     }
@@ -97,33 +97,21 @@ public final class RunWriter implements Closeable {
         if (blockRecords > 0) {
             writeBlock(Block.FLAG_LAST);
         }
-        extents.add(new Extent(extentStart, position - extentStart, extentRecords, (int) extentCrc.getValue()));
+        extents.add(new Extent(extentStart, position - extentStart, (int) extentCrc.getValue()));
         extentStart = position;
-        extentRecords = 0;
         extentCrc.reset();
     }
 
-    /** Writes the footer and renames the file to its final name. */
+    /** Writes the index and renames the file to its final name. */
     public RunFile finish() throws IOException {
-        long footerOffset = position;
-        ByteBuffer footer = ByteBuffer.allocate(extents.size() * RunFile.EXTENT_BYTES);
-        for (Extent extent : extents) {
-            footer.putLong(extent.offset()).putLong(extent.length());
-            footer.putLong(extent.records()).putInt(extent.crc32c());
+        if (extents.size() != partitions) {
+            throw new IllegalStateException(extents.size() + " of " + partitions + " partitions were written");
         }
-        footer.flip();
-        int crc = RunFile.footerCrc(footer.duplicate(), footerOffset, extents.size());
-        writeFully(footer);
-        writeFully(ByteBuffer.allocate(RunFile.TRAILER_BYTES)
-                .putLong(footerOffset)
-                .putInt(extents.size())
-                .putInt(crc)
-                .putLong(RunFile.TRAILER_MAGIC)
-                .flip());
+        writeFully(ByteBuffer.wrap(RunIndex.encode(records, extents)), 0);
         channel.close();
         Files.move(temporary, target, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
         finished = true;
-        return new RunFile(target, position, extents);
+        return new RunFile(target, position, records, extents);
     }
 
     /** Deletes the temporary file unless {@link #finish} has succeeded. */
@@ -162,16 +150,16 @@ public final class RunWriter implements Closeable {
         blockCrc.update(bytes, Block.HEADER_BYTES, length - Block.HEADER_BYTES);
         view.putInt((int) blockCrc.getValue());
         extentCrc.update(bytes, 0, length);
-        extentRecords += blockRecords;
-        writeFully(view.rewind());
+        records += blockRecords;
+        writeFully(view.rewind(), position);
+        position += length;
     }
 
-    private void writeFully(ByteBuffer buffer) throws IOException {
-        position += buffer.remaining();
+    private void writeFully(ByteBuffer buffer, long offset) throws IOException {
         int end = buffer.limit();
         while (buffer.position() < end) {
             buffer.limit(Math.min(end, buffer.position() + Block.CHUNK_BYTES));
-            channel.write(buffer);
+            channel.write(buffer, offset + buffer.position());
         }
     }
 }

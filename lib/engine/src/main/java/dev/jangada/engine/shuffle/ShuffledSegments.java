@@ -19,19 +19,21 @@ import java.io.Closeable;
 import java.io.EOFException;
 import java.io.IOException;
 import java.io.InputStream;
-import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Fetches and merges the segments of a reduce attempt. Owned by one thread.
  *
- * <p>Segments may arrive in any order. Remote segments are held in memory up to half of the memory budget, and in files
- * beyond that. They are merged in map task order, in several passes if necessary.
+ * <p>Segments may arrive in any order. Remote segments are held in memory up to half of the memory budget, and appended to one file
+ * beyond that. They are merged in map task order, in several passes if necessary. A temporary file is deleted as soon as all of its content has been merged.
  */
 public final class ShuffledSegments implements Closeable {
 
@@ -42,8 +44,11 @@ public final class ShuffledSegments implements Closeable {
     /** Indexed by map task. An element is null until its segment has arrived. */
     private final @Nullable FetchedSegment[] segments;
 
-    private final List<Path> files = new ArrayList<>();
+    /** The temporary files, each with the number of its segments that have not been merged. */
+    private final Map<Path, Integer> files = new HashMap<>();
+
     private final List<SegmentReader> open = new ArrayList<>();
+    private @Nullable FetchFile fetched;
     private long memory;
     private long bytes;
 
@@ -115,6 +120,10 @@ public final class ShuffledSegments implements Closeable {
             bytes += segment.length();
             environment.progress().progress(0.5 * (taken + 1) / task.maps());
         }
+        if (fetched != null) {
+            fetched.flush();
+            fetched.close();
+        }
         tally.add(Counter.SHUFFLE_BYTES, bytes);
     }
 
@@ -152,27 +161,26 @@ public final class ShuffledSegments implements Closeable {
     }
 
     private FetchedSegment copyToFile(Segment.Streamed segment, InputStream stream) throws IOException, TaskException {
-        Path file = newFile("shuffle-" + segment.mapIndex() + ".seg");
-        byte[] chunk = new byte[64 << 10];
-        long left = segment.length();
-        try (OutputStream out = Files.newOutputStream(file)) {
-            while (left > 0) {
-                environment.cancellation().check();
-                int read = readChunk(segment, stream, chunk, (int) Math.min(chunk.length, left));
-                if (read < 0) {
-                    throw endedEarly(segment, segment.length() - left);
-                }
-                out.write(chunk, 0, read);
-                left -= read;
-            }
+        if (fetched == null) {
+            fetched = new FetchFile(environment.workDirectory());
         }
-        return new OnDisk(segment.mapIndex(), file, 0, segment.length());
+        files.merge(fetched.path(), 1, Integer::sum);
+        long offset = fetched.length();
+        for (long left = segment.length(); left > 0; ) {
+            environment.cancellation().check();
+            int read = fetched.append(left, (buffer, at, length) -> readChunk(segment, stream, buffer, at, length));
+            if (read < 0) {
+                throw endedEarly(segment, segment.length() - left);
+            }
+            left -= read;
+        }
+        return new OnDisk(segment.mapIndex(), fetched.path(), offset, segment.length());
     }
 
-    private static int readChunk(Segment.Streamed segment, InputStream stream, byte[] chunk, int length)
+    private static int readChunk(Segment.Streamed segment, InputStream stream, byte[] chunk, int offset, int length)
             throws SegmentUnavailableException {
         try {
-            return stream.read(chunk, 0, length);
+            return stream.read(chunk, offset, length);
         } catch (IOException e) {
             throw new SegmentUnavailableException(segment.mapIndex(), e);
         }
@@ -186,11 +194,11 @@ public final class ShuffledSegments implements Closeable {
 
     private Path newFile(String name) {
         Path file = environment.workDirectory().resolve(name);
-        files.add(file);
+        files.put(file, 1);
         return file;
     }
 
-    /** Returns a cursor over all segments in key order. Call this after {@link #fetchAll}. */
+    /** Returns a cursor over all segments in key order. Call this once, after {@link #fetchAll}. */
     public RecordCursor merged() throws IOException, TaskException {
         List<FetchedSegment> runs = new ArrayList<>();
         for (FetchedSegment segment : segments) {
@@ -198,6 +206,7 @@ public final class ShuffledSegments implements Closeable {
                 runs.add(segment);
             }
         }
+        Arrays.fill(segments, null); // Lets each pass free the memory of the segments that it merged.
         for (int pass = 0; runs.size() > Spills.MERGE_WIDTH; pass++) {
             runs = mergeOnce(runs, pass);
         }
@@ -225,15 +234,28 @@ public final class ShuffledSegments implements Closeable {
 
     private FetchedSegment mergeGroup(List<FetchedSegment> group, int pass, int number)
             throws IOException, TaskException {
-        try (RunWriter out = RunWriter.ofSorted(newFile("merge-" + pass + "-" + number + ".run"))) {
+        try (RunWriter out = RunWriter.ofSorted(newFile("merge-" + pass + "-" + number + ".run"), 1)) {
             combiner.copy(cursor(group), out);
             out.endPartition();
             closeReaders();
             RunFile run = out.finish();
+            release(group);
             tally.add(Counter.SPILLED_RECORDS, run.records());
             tally.add(Counter.SPILLED_BYTES, run.bytes());
             return new OnDisk(
                     -1, run.path(), run.extent(0).offset(), run.extent(0).length());
+        }
+    }
+
+    /** Deletes the temporary files that hold only merged segments. Files that are read in place are not temporary. */
+    private void release(List<FetchedSegment> merged) throws IOException {
+        for (FetchedSegment segment : merged) {
+            if (segment instanceof OnDisk run
+                    && files.containsKey(run.file())
+                    && files.merge(run.file(), -1, Integer::sum) == 0) {
+                Files.delete(run.file());
+                files.remove(run.file());
+            }
         }
     }
 
@@ -253,7 +275,10 @@ public final class ShuffledSegments implements Closeable {
     @Override
     public void close() throws IOException {
         closeReaders();
-        for (Path file : files) {
+        if (fetched != null) {
+            fetched.close();
+        }
+        for (Path file : files.keySet()) {
             Files.deleteIfExists(file);
         }
     }

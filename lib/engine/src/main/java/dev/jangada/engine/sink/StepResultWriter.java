@@ -43,7 +43,7 @@ public abstract class StepResultWriter implements Closeable {
             return new ShuffleWriter(sorted, collector, environment, file);
         }
         return new MaterializingWriter(
-                ((StepSink.Materialized) plan.sink()).types(), new RunWriter(file), environment, tally);
+                ((StepSink.Materialized) plan.sink()).types(), new RunWriter(file, 1), environment, tally);
     }
 
     /** Returns the end of the operator chain, which receives the records or pairs. */

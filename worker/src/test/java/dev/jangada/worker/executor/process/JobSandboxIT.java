@@ -22,7 +22,6 @@ import dev.jangada.worker.job.JobRuntime;
 import dev.jangada.worker.local.JobDirectory;
 import dev.jangada.worker.local.MapOutputMemory;
 import dev.jangada.worker.local.SandboxDirectory;
-import dev.jangada.worker.shuffle.RunFileCache;
 import java.io.ByteArrayOutputStream;
 import java.io.FileOutputStream;
 import java.io.IOException;
@@ -113,8 +112,7 @@ class JobSandboxIT {
         executor = new ChildExecutor(
                 new JobRuntime.SharedResources(
                         new ExecutorContext(SELF, "here", worker, 2, 4 << 20, memory, 0),
-                        names -> names.stream().map(artifacts::resolve).toList(),
-                        new RunFileCache()),
+                        names -> names.stream().map(artifacts::resolve).toList()),
                 ChildCommandBuilder.likeThisProcess(
                         ChildExecutorIT.HEAP, ChildExecutorIT.SHORT_LIVED, Set.of(), sandbox),
                 ChildExecutor.IdlePolicy.defaults(1),

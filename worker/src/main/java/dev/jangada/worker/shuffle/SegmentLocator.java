@@ -1,0 +1,56 @@
+package dev.jangada.worker.shuffle;
+
+import dev.jangada.engine.run.Extent;
+import dev.jangada.engine.run.RunIndex;
+import dev.jangada.engine.task.CorruptSegmentException;
+import java.io.IOException;
+import java.nio.channels.FileChannel;
+import java.nio.file.Path;
+
+/** Locates a segment in a local run file. Thread-safe. */
+public final class SegmentLocator {
+
+    /**
+     * The partition number that means the whole file, which a checkpoint copies. Each version of the run file format has its own number, so a worker never receives a file that it cannot read.
+     */
+    public static final int WHOLE = Integer.MAX_VALUE - 1;
+
+    private SegmentLocator() {}
+
+    /**
+     * Returns the position of a partition in a file.
+     *
+     * @throws FetchException if the file is corrupt or has no such partition
+     * @throws IOException if it cannot be read
+     */
+    static Extent locate(FileChannel file, Path path, int partition) throws IOException {
+        RunIndex.Source source = RunIndex.source(file);
+        String name = path.toString();
+        try {
+            if (partition == WHOLE) {
+                RunIndex.header(source, name);
+                return new Extent(0, file.size(), 0);
+            }
+            Extent extent = readEntry(source, name, partition);
+            if (file.size() < extent.end()) {
+                throw new CorruptSegmentException(-1, name, "it is shorter than its index says");
+            }
+            return extent;
+        } catch (CorruptSegmentException e) {
+            throw FetchException.gone(String.valueOf(e.getMessage()), e);
+        }
+    }
+
+    private static Extent readEntry(RunIndex.Source file, String name, int partition)
+            throws IOException, CorruptSegmentException {
+        try {
+            return RunIndex.read(file, name, partition, 1).get(0);
+        } catch (CorruptSegmentException e) {
+            // The header distinguishes a wrong request from a damaged file.
+            if (partition < 0 || partition >= RunIndex.header(file, name).partitions()) {
+                throw FetchException.gone(name + " has no partition " + partition, e);
+            }
+            throw e;
+        }
+    }
+}
