@@ -77,6 +77,15 @@ public final class ClusterDiagnosis {
                 .sum();
     }
 
+    /** Returns the number of slots that the jobs could use now. It does not depend on the number of workers. */
+    public static long runnableTasks(ClusterState state) {
+        long running = state.liveJobs().stream()
+                .flatMap(job -> job.stages().stream())
+                .mapToLong(stage -> stage.count(TaskState.RUNNING))
+                .sum();
+        return running + readyTasks(state);
+    }
+
     private static Problem healthy(StatusResponse.Builder status) {
         long jobs = status.getProblemsList().stream()
                 .map(Problem::getSubject)
