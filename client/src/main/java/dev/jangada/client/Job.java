@@ -42,6 +42,7 @@ public final class Job {
     private SortedMap<String, String> arguments = new TreeMap<>();
     private Map<String, String> labels = Map.of();
     private int reducers;
+    private long splitSize;
     private boolean overwrite;
     private boolean append;
     private boolean uploadsInputs;
@@ -72,6 +73,7 @@ public final class Job {
         arguments = from.arguments;
         labels = from.labels;
         reducers = from.reducers;
+        splitSize = from.splitSize;
         overwrite = from.overwrite;
         append = from.append;
         uploadsInputs = from.uploadsInputs;
@@ -298,6 +300,21 @@ public final class Job {
             throw new IllegalArgumentException("the number of reducers must be at least 1, not " + number);
         }
         return with(job -> job.reducers = number);
+    }
+
+    /**
+     * Sets how many bytes of the input files each map task reads. By default, the size grows with the input. A file that
+     * cannot be split is still read by one task.
+     *
+     * @param bytes the size of a split, before decompression
+     * @return the modified copy
+     * @throws IllegalArgumentException if {@code bytes} is less than 1
+     */
+    public Job splitSize(long bytes) {
+        if (bytes < 1) {
+            throw new IllegalArgumentException("the split size must be at least 1 byte, not " + bytes);
+        }
+        return with(job -> job.splitSize = bytes);
     }
 
     /**
@@ -549,6 +566,15 @@ public final class Job {
      */
     public int reducers() {
         return reducers;
+    }
+
+    /**
+     * Returns the size of a split.
+     *
+     * @return the size in bytes, or 0 if the planner chooses
+     */
+    public long splitSize() {
+        return splitSize;
     }
 
     /**

@@ -226,7 +226,7 @@ final class CommandFuzzer {
 
     private Command submit(int job, boolean isStolen) {
         int losses = hasSteps && job == 1 ? 1 : 3;
-        JobSpec.Options options = new JobSpec.Options(2, false, 2, losses, true, 1_000, job == 0 ? 0 : 20_000, 0, 0);
+        JobSpec.Options options = new JobSpec.Options(2, 0, false, 2, losses, true, 1_000, job == 0 ? 0 : 20_000, 0, 0);
         return new Command.SubmitJob(
                 "token-" + job,
                 new JobSpec(

@@ -48,7 +48,7 @@ final class QuotaProbe {
                 Collections.nCopies(arguments, LARGE),
                 List.of(),
                 Optional.empty(),
-                new JobSpec.Options(2, false, 2, 3, true, 1_000, 0, 0, 0),
+                new JobSpec.Options(2, 0, false, 2, 3, true, 1_000, 0, 0, 0),
                 new JobOrigin(person, new TreeMap<>()));
         index++;
         return core.apply(new EntryPosition(1, index, 1_000), new Command.SubmitJob("token-" + index, spec))

@@ -120,6 +120,7 @@ final class RandomCommands {
         Optional<String> output = random.nextInt(4) == 0 ? Optional.empty() : Optional.of("/out/" + random.nextInt(20));
         JobSpec.Options options = new JobSpec.Options(
                 random.nextInt(3),
+                0,
                 false,
                 1 + random.nextInt(3),
                 1 + random.nextInt(30),

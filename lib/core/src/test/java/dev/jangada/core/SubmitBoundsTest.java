@@ -159,7 +159,8 @@ class SubmitBoundsTest {
     }
 
     private static JobSpec.Options options(long reducers, long failures, long losses, long timeout, long deadline) {
-        return new JobSpec.Options((int) reducers, false, (int) failures, (int) losses, true, timeout, deadline, 0, 0);
+        return new JobSpec.Options(
+                (int) reducers, 0, false, (int) failures, (int) losses, true, timeout, deadline, 0, 0);
     }
 
     @ParameterizedTest

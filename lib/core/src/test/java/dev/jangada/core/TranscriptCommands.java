@@ -132,6 +132,7 @@ final class TranscriptCommands {
         String output = value(words, "output", "/out/" + token);
         JobSpec.Options options = new JobSpec.Options(
                 number(words, "reducers", 0),
+                number(words, "split-size", 0),
                 false,
                 number(words, "failures", 4),
                 number(words, "losses", 100),

@@ -66,6 +66,7 @@ public final class SpecCodec {
     public static JobOptions encode(JobSpec.Options options) {
         JobOptions.Builder encoded = JobOptions.newBuilder()
                 .setReducers(options.reducers())
+                .setSplitBytes(options.splitBytes())
                 .setOverwrite(options.overwrite())
                 .setFailureBudget(options.failureBudget())
                 .setLossBudget(options.lossBudget())
@@ -109,6 +110,7 @@ public final class SpecCodec {
                 "job options",
                 () -> new JobSpec.Options(
                         options.getReducers(),
+                        options.getSplitBytes(),
                         options.getOverwrite(),
                         options.getFailureBudget() == 0 ? fallback.failureBudget() : options.getFailureBudget(),
                         options.getLossBudget() == 0 ? fallback.lossBudget() : options.getLossBudget(),

@@ -53,7 +53,7 @@ public final class SampleCommands {
                 List.of(new JobSpec.Argument("k", "v"), new JobSpec.Argument("k", "")),
                 List.of(new JobSpec.Input("/data/in*", "in*")),
                 Optional.of("/data/out"),
-                new JobSpec.Options(3, true, 5, 50, false, 60_000, 3_600_000, 7, 90_000));
+                new JobSpec.Options(3, 0, true, 5, 50, false, 60_000, 3_600_000, 7, 90_000));
     }
 
     /** Returns a sample worker profile. */

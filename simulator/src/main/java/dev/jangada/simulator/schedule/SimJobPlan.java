@@ -101,6 +101,7 @@ public record SimJobPlan(
                 publishes ? Optional.of("/out/" + number) : Optional.empty(),
                 new JobSpec.Options(
                         reduces,
+                        0,
                         false,
                         limits.failureBudget,
                         limits.lossBudget,

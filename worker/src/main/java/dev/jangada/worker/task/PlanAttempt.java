@@ -5,6 +5,7 @@ import dev.jangada.engine.input.Split;
 import dev.jangada.engine.source.SplitRequest;
 import dev.jangada.engine.split.SplitPlan;
 import dev.jangada.engine.split.SplitPlanner;
+import dev.jangada.engine.split.SplitSizing;
 import dev.jangada.engine.task.Counter;
 import dev.jangada.engine.task.Counters;
 import dev.jangada.engine.task.TaskEnvironment;
@@ -39,11 +40,6 @@ final class PlanAttempt {
 
     /** The size limit of a chunk of splits. A single larger split gets its own chunk. */
     static final int CHUNK_BYTES = 256 << 10;
-
-    /** The approximate input size per reduce task, if the user does not set the number of reducers. */
-    private static final long BYTES_PER_REDUCE = 128L << 20;
-
-    private static final int REDUCES_PER_SLOT = 4;
 
     /** The write-once key of the job's initial state. It cannot collide with user keys, which are stored as digests. */
     private static final String START_NOTE = "start";
@@ -98,7 +94,11 @@ final class PlanAttempt {
             inputs.checkUnchanged(position);
         }
         int reduces = plan.reduces(position.partitions());
-        SplitPlan result = SplitPlanner.plan(plan, new SplitRequest(inputs.patterns(), reduces, 0, slots), environment);
+        SplitPlan result = SplitPlanner.plan(
+                plan,
+                new SplitRequest(
+                        inputs.patterns(), reduces, job.request().getOptions().getSplitBytes(), slots),
+                environment);
         if (result.ranges().partitions() > 1) {
             job.classes().sampled(job.job());
         }
@@ -185,11 +185,7 @@ final class PlanAttempt {
     /** Returns the default number of reduce tasks per step. */
     static int reduces(JobRequest request, long inputBytes, int slots) {
         int asked = request.getOptions().getReducers();
-        if (asked != 0) {
-            return asked;
-        }
-        long maxCount = (long) REDUCES_PER_SLOT * slots;
-        return (int) Math.max(1, Math.min(maxCount, (inputBytes + BYTES_PER_REDUCE - 1) / BYTES_PER_REDUCE));
+        return asked != 0 ? asked : SplitSizing.reduces(inputBytes, slots);
     }
 
     private void sendSplits(List<Split> splits) {

@@ -86,8 +86,11 @@ public record PlanPreview(int files, long bytes, boolean isSmall, List<Step> ste
             PlanCursor at = graph.resolveForPreview(next.get(), results);
             PhysicalStep plan = graph.step(at, String.valueOf(steps.size() + 1));
             int reduces = plan.reduces(defaultReduces);
-            StepEstimate forecast =
-                    SplitPlanner.estimate(plan, new SplitRequest(inputs.patterns(), reduces, 0, slots), environment);
+            StepEstimate forecast = SplitPlanner.estimate(
+                    plan,
+                    new SplitRequest(
+                            inputs.patterns(), reduces, request.getOptions().getSplitBytes(), slots),
+                    environment);
             if (graph.preparesBroadcastJoin(at) && forecast.inputBytes() > JobGraph.MAX_BROADCAST_JOIN_BYTES) {
                 next = Optional.of(graph.skip(at));
             } else {

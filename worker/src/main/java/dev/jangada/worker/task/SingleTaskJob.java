@@ -28,7 +28,7 @@ final class SingleTaskJob {
 
     /**
      * Returns whether a job runs as a single task. It must be small, cheap to repeat after a failure, and have no
-     * explicit number of reducers.
+     * explicit number of reducers or split size.
      *
      * @param bytes the total input size
      */
@@ -39,6 +39,7 @@ final class SingleTaskJob {
                 && graph.sinks().stream().allMatch(sink -> sink.output().canConcatenate())
                 && bytes <= MAX_INPUT_BYTES
                 && request.getOptions().getReducers() == 0
+                && request.getOptions().getSplitBytes() == 0
                 && request.getOptions().getSkippableRecords() == 0;
     }
 

@@ -244,6 +244,7 @@ public record JobSubmission(
     private static JobOptions.Builder options(Job job, boolean embedded) {
         JobOptions.Builder options = JobOptions.newBuilder()
                 .setReducers(job.reducers())
+                .setSplitBytes(job.splitSize())
                 .setOverwrite(job.overwrites())
                 .setBackups(job.speculates())
                 .setDeadlineMillis(millis(job.deadline()))

@@ -73,6 +73,7 @@ public record JobSpec(
      * The execution options of a job.
      *
      * @param reducers the number of reduce tasks; 0 lets the planner choose
+     * @param splitBytes the input size of a map task; 0 lets the planner choose
      * @param overwrite whether publishing replaces an existing output
      * @param failureBudget the number of failed attempts of one task at which the job fails; at least 1
      * @param lossBudget the number of lost attempts or outputs of one task at which the job fails
@@ -84,6 +85,7 @@ public record JobSpec(
      */
     public record Options(
             int reducers,
+            long splitBytes,
             boolean overwrite,
             int failureBudget,
             int lossBudget,
@@ -104,7 +106,17 @@ public record JobSpec(
 
         /** Creates options with defaults for all other values. */
         public Options(int reducers, boolean overwrite, int failureBudget, int lossBudget) {
-            this(reducers, overwrite, failureBudget, lossBudget, true, ATTEMPT_TIMEOUT_MILLIS, 0, 0, CHECKPOINT_MILLIS);
+            this(
+                    reducers,
+                    0,
+                    overwrite,
+                    failureBudget,
+                    lossBudget,
+                    true,
+                    ATTEMPT_TIMEOUT_MILLIS,
+                    0,
+                    0,
+                    CHECKPOINT_MILLIS);
         }
 
         /**
@@ -120,10 +132,26 @@ public record JobSpec(
                     : Math.min(attemptTimeoutMillis, MAX_STORAGE_TIMEOUT_MILLIS);
         }
 
+        /** Returns a copy with a different split size. */
+        public Options withSplitBytes(long bytes) {
+            return new Options(
+                    reducers,
+                    bytes,
+                    overwrite,
+                    failureBudget,
+                    lossBudget,
+                    speculation,
+                    attemptTimeoutMillis,
+                    deadlineMillis,
+                    skippableRecords,
+                    checkpointMillis);
+        }
+
         /** Returns a copy with a different checkpoint interval. */
         public Options withCheckpointMillis(long millis) {
             return new Options(
                     reducers,
+                    splitBytes,
                     overwrite,
                     failureBudget,
                     lossBudget,

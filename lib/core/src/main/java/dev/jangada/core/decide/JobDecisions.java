@@ -14,6 +14,7 @@ import dev.jangada.core.value.FailureCause;
 import dev.jangada.core.value.ForgottenJob;
 import dev.jangada.core.value.SpecHash;
 import dev.jangada.core.value.StateBytes;
+import java.util.List;
 import java.util.Optional;
 
 /** Decides the commands that submit, cancel, expire and forget jobs. */
@@ -22,23 +23,26 @@ final class JobDecisions {
 
     static Reply submit(CommandContext context, Command.SubmitJob command) {
         ClusterState state = context.state();
-        // Masters before format 6 do not see the checkpoint interval. A submission may also be retried after the format
-        // was raised, so both forms of the spec must match.
+        // Masters of an older format do not see newer options. A submission may also be retried after the format
+        // was raised, so the older forms of the spec must match too.
         JobSpec reported = command.spec().with(command.spec().origin().inFormat(context.format()));
-        JobSpec asBefore = reported.with(reported.options().withCheckpointMillis(JobSpec.Options.CHECKPOINT_MILLIS));
-        JobSpec spec = context.format() >= LogFormat.V6 ? reported : asBefore;
+        JobSpec beforeV9 = reported.with(reported.options().withSplitBytes(0));
+        JobSpec beforeV6 = beforeV9.with(beforeV9.options().withCheckpointMillis(JobSpec.Options.CHECKPOINT_MILLIS));
+        JobSpec older = context.format() >= LogFormat.V6 ? beforeV9 : beforeV6;
+        JobSpec spec = context.format() >= LogFormat.V9 ? reported : older;
+        List<JobSpec> forms = List.of(spec, older, beforeV6);
         Optional<Job> known = state.jobByToken(command.token());
         if (known.isPresent()) {
             Job job = known.get();
             JobSpec first = job.spec().with(spec.origin());
-            return first.equals(spec) || first.equals(asBefore)
+            return forms.contains(first)
                     ? new Reply.JobAccepted(job.id())
                     : conflict(job.id().value());
         }
         Optional<ForgottenJob> forgotten = state.forgotten(command.token());
         if (forgotten.isPresent()) {
             ForgottenJob job = forgotten.get();
-            return job.specHash() == SpecHash.of(spec) || job.specHash() == SpecHash.of(asBefore)
+            return forms.stream().anyMatch(form -> job.specHash() == SpecHash.of(form))
                     ? new Reply.JobAccepted(job.job())
                     : conflict(job.job().value());
         }

@@ -79,6 +79,10 @@ final class JobSpecValidator {
 
     private void checkOptions(JobSpec.Options options) {
         checkRange("the number of reducers", options.reducers(), 0, Limits.REDUCES_PER_JOB);
+        require(
+                options.splitBytes() >= 0,
+                "the split size is " + Long.toUnsignedString(options.splitBytes()) + ": it must be 0 to "
+                        + Long.MAX_VALUE);
         checkRange("the failure budget", options.failureBudget(), 1, Limits.BUDGET_PER_TASK);
         checkRange("the loss budget", options.lossBudget(), 1, Limits.BUDGET_PER_TASK);
         if (options.attemptTimeoutMillis() != 0) {

@@ -35,6 +35,9 @@ public final class SpecHash {
                 .add(options.failureBudget())
                 .add(options.lossBudget());
         addNonDefaultOptions(hash, options);
+        if (options.splitBytes() != 0) { // Since log format 9.
+            hash.add("splits").add(options.splitBytes());
+        }
         if (options.checkpointMillis() != JobSpec.Options.CHECKPOINT_MILLIS) { // Since log format 6.
             hash.add("checkpoints").add(options.checkpointMillis());
         }

@@ -55,7 +55,7 @@ final class SplittableFiles extends InputFiles {
     public List<Split> cut(long splitBytes) throws IOException, TaskException {
         List<Split> splits = new ArrayList<>();
         for (long from = 0; from < bytes(); from += splitBytes) {
-            List<FileRange> ranges = slice(from, Math.min(bytes(), from + splitBytes));
+            List<FileRange> ranges = slice(from, from + Math.min(bytes() - from, splitBytes));
             for (int first = 0; first < ranges.size(); first += MAX_RANGES) {
                 int end = Math.min(ranges.size(), first + MAX_RANGES);
                 splits.add(new Split(splits.size(), source, ranges.subList(first, end)));
