@@ -46,6 +46,9 @@ public final class Limits {
     public static final int HISTORY_HEAD = 200;
     /** The number of entries that are kept from the end of a job's history. */
     public static final int HISTORY_TAIL = 800;
+    /** A step stops waiting for its result to be stored once the upload of one part has failed this often. */
+    public static final int UPLOAD_FAILURES = 10;
+
     /** The number of attempts that are kept per task. */
     public static final int ATTEMPTS_REMEMBERED = 16;
     /** The number of failures with log tails that are kept per job. */

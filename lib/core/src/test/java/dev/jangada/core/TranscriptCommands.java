@@ -15,6 +15,7 @@ import dev.jangada.core.command.NextStep;
 import dev.jangada.core.command.PartMetadata;
 import dev.jangada.core.command.PlanSummary;
 import dev.jangada.core.command.PoisonRecord;
+import dev.jangada.core.command.UploadResult;
 import dev.jangada.core.command.WorkerProfile;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -102,6 +103,8 @@ final class TranscriptCommands {
                                 text(rest, 2),
                                 "log",
                                 Optional.of(new PoisonRecord(Long.parseLong(rest.get(1)), "record " + rest.get(1)))));
+            case "upload" ->
+                new Command.ReportUpload(attempt, worker, UploadResult.valueOf(rest.get(0)), text(rest, 1));
             case "release" -> new Command.ReleaseAttempt(attempt, worker, text(rest, 0));
             default -> throw new IllegalArgumentException("no such command: " + verb);
         };
@@ -170,7 +173,13 @@ final class TranscriptCommands {
 
     private static Command register(List<String> words) {
         WorkerProfile profile = new WorkerProfile(
-                value(words, "address", words.get(0) + ":1"), "machine", "/tmp", number(words, "slots", 2), "test");
+                value(words, "address", words.get(0) + ":1"),
+                "machine",
+                "/tmp",
+                number(words, "slots", 2),
+                "test",
+                words.contains("stores") || words.contains("preemptible"),
+                words.contains("preemptible"));
         return new Command.RegisterWorker(new WorkerId(words.get(0)), words.get(1), profile);
     }
 

@@ -98,7 +98,8 @@ final class TranscriptFormatter {
                     + failure.record().map(record -> " at " + value(record)).orElse("");
         }
         if (value instanceof WorkerProfile profile) {
-            return "slots=" + profile.slots() + " at " + profile.address();
+            return "slots=" + profile.slots() + " at " + profile.address() + (profile.canStore() ? " stores" : "")
+                    + (profile.isPreemptible() ? " preemptible" : "");
         }
         return valueOfWork(value);
     }

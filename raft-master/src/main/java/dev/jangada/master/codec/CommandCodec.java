@@ -4,6 +4,7 @@ import com.google.protobuf.ByteString;
 import dev.jangada.core.Blob;
 import dev.jangada.core.TaskId;
 import dev.jangada.core.command.Command;
+import dev.jangada.core.command.UploadResult;
 import dev.jangada.protocol.v1.AddSplitsCommand;
 import dev.jangada.protocol.v1.AssignAttemptCommand;
 import dev.jangada.protocol.v1.AttemptOutcome;
@@ -22,6 +23,7 @@ import dev.jangada.protocol.v1.RaiseFormatCommand;
 import dev.jangada.protocol.v1.RegisterWorkerCommand;
 import dev.jangada.protocol.v1.ReleaseAttemptCommand;
 import dev.jangada.protocol.v1.ReportOutputLostCommand;
+import dev.jangada.protocol.v1.ReportUploadCommand;
 import dev.jangada.protocol.v1.ResumeWorkerCommand;
 import dev.jangada.protocol.v1.RetireWorkerCommand;
 import dev.jangada.protocol.v1.RevokeCommand;
@@ -96,6 +98,7 @@ public final class CommandCodec {
                     FAIL_ATTEMPT,
                     TIME_OUT_ATTEMPT,
                     RELEASE_ATTEMPT,
+                    REPORT_UPLOAD,
                     REPORT_OUTPUT_LOST -> decodeAttemptCommand(logged);
             case COMMAND_NOT_SET -> throw new MalformedMessageException("the log entry holds no command");
         };
@@ -133,6 +136,7 @@ public final class CommandCodec {
                         IdCodec.decode(logged.getReleaseAttempt().getAttempt()),
                         IdCodec.decode(logged.getReleaseAttempt().getWorker()),
                         logged.getReleaseAttempt().getReason());
+            case REPORT_UPLOAD -> decode(logged.getReportUpload());
             case REPORT_OUTPUT_LOST -> decode(logged.getReportOutputLost());
             default -> throw new IllegalStateException("not about an attempt: " + logged.getCommandCase());
         };
@@ -169,6 +173,14 @@ public final class CommandCodec {
                 IdCodec.decode(command.getWorker()),
                 IdCodec.decode(command.getLost()),
                 AttemptCodec.decode(command.getTrouble()),
+                command.getCause());
+    }
+
+    private static Command decode(ReportUploadCommand command) throws MalformedMessageException {
+        return new Command.ReportUpload(
+                IdCodec.decode(command.getOutput()),
+                IdCodec.decode(command.getWorker()),
+                MalformedMessageException.checked("upload result", () -> UploadResult.valueOf(command.getResult())),
                 command.getCause());
     }
 
@@ -332,6 +344,17 @@ public final class CommandCodec {
                             .setWorker(IdCodec.encode(command.worker()))
                             .setLost(IdCodec.encode(command.lost()))
                             .setTrouble(AttemptCodec.encode(command.errorKind()))
+                            .setCause(command.cause()))
+                    .build();
+        }
+
+        @Override
+        public LoggedCommand reportUpload(Command.ReportUpload command) {
+            return LoggedCommand.newBuilder()
+                    .setReportUpload(ReportUploadCommand.newBuilder()
+                            .setOutput(IdCodec.encode(command.output()))
+                            .setWorker(IdCodec.encode(command.worker()))
+                            .setResult(command.result().name())
                             .setCause(command.cause()))
                     .build();
         }

@@ -13,6 +13,7 @@ import dev.jangada.protocol.v1.SavedRecordSkipped;
 import dev.jangada.protocol.v1.SavedRollback;
 import dev.jangada.protocol.v1.SavedSpeculationStarted;
 import dev.jangada.protocol.v1.SavedTaskRetried;
+import dev.jangada.protocol.v1.SavedUploadFailed;
 import java.util.Optional;
 
 /** Converts a job's history to and from protobuf. A new kind of event does not compile until it has an encoding. */
@@ -120,6 +121,14 @@ final class HistoryCodec {
         }
 
         @Override
+        public SavedHistoryEntry.Builder uploadFailed(JobHistoryEvent.UploadFailed event) {
+            return saved.setUploadFailed(SavedUploadFailed.newBuilder()
+                    .setOutput(IdCodec.encode(event.output()))
+                    .setWorker(IdCodec.encode(event.worker()))
+                    .setCause(event.cause()));
+        }
+
+        @Override
         public SavedHistoryEntry.Builder checkpointAbandoned(JobHistoryEvent.CheckpointAbandoned event) {
             return saved.setCheckpointAbandoned(event.reason());
         }
@@ -158,6 +167,7 @@ final class HistoryCodec {
                 new JobHistoryEvent.StepsUndone(
                         entry.getStepsUndone(),
                         entry.hasRollback() ? Optional.of(decode(entry.getRollback())) : Optional.empty());
+            case UPLOAD_FAILED -> decode(entry.getUploadFailed());
             case CHECKPOINT_WRITTEN -> decode(entry.getCheckpointWritten());
             case CHECKPOINT_ABANDONED -> new JobHistoryEvent.CheckpointAbandoned(entry.getCheckpointAbandoned());
             case WHAT_NOT_SET -> throw new MalformedMessageException("a history entry says nothing");
@@ -199,5 +209,10 @@ final class HistoryCodec {
 
     private static JobHistoryEvent.Rollback decode(SavedRollback to) {
         return new JobHistoryEvent.Rollback(to.getSteps(), to.getRound(), to.getUndoneSteps());
+    }
+
+    private static JobHistoryEvent decode(SavedUploadFailed failed) throws MalformedMessageException {
+        return new JobHistoryEvent.UploadFailed(
+                IdCodec.decode(failed.getOutput()), IdCodec.decode(failed.getWorker()), failed.getCause());
     }
 }

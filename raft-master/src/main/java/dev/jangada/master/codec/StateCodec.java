@@ -206,6 +206,8 @@ public final class StateCodec {
                 .setBackup(attempt.isSpeculative())
                 .setEndReason(attempt.endReason())
                 .setOutputBytes(attempt.outputBytes())
+                .setStored(attempt.isStored())
+                .setUploadFailures(attempt.uploadFailures())
                 .setConsumedVersion(attempt.consumedVersion())
                 .setRunMillis(attempt.statistics().runMillis())
                 .addAllCounters(attempt.counters());
@@ -388,7 +390,9 @@ public final class StateCodec {
                 attempt.getConsumedVersion(),
                 attempt.hasPart() ? Optional.of(AttemptCodec.decode(attempt.getPart())) : Optional.empty(),
                 attempt.getCountersList(),
-                AccountingCodec.statistics(attempt.getRunMillis(), attempt.getHotKey()));
+                AccountingCodec.statistics(attempt.getRunMillis(), attempt.getHotKey()),
+                attempt.getStored(),
+                attempt.getUploadFailures());
     }
 
     static Optional<Failure.Kind> decodeFailure(FailureKind kind) throws MalformedMessageException {

@@ -25,6 +25,7 @@ final class AffectedEntities implements Event.Visitor {
     private final Set<JobId> mapped = new HashSet<>();
     private final List<AttemptId> ended = new ArrayList<>();
     private int assigned;
+    private boolean isResultAwaited;
 
     /** Returns the workers that received attempts or changed state. */
     Set<WorkerId> workers() {
@@ -64,6 +65,11 @@ final class AffectedEntities implements Event.Visitor {
     /** Returns the number of attempts that were assigned. */
     int assigned() {
         return assigned;
+    }
+
+    /** Returns whether a step began to wait for uploads. */
+    boolean isResultAwaited() {
+        return isResultAwaited;
     }
 
     private void ended(AttemptId attempt) {
@@ -209,6 +215,21 @@ final class AffectedEntities implements Event.Visitor {
     @Override
     public void stepsUndone(Event.StepsUndone event) {
         jobs.add(event.job());
+    }
+
+    @Override
+    public void outputStored(Event.OutputStored event) {
+        jobs.add(event.output().task().job());
+    }
+
+    @Override
+    public void uploadFailed(Event.UploadFailed event) {
+        jobs.add(event.output().task().job());
+    }
+
+    @Override
+    public void resultAwaited(Event.ResultAwaited event) {
+        isResultAwaited = true;
     }
 
     @Override

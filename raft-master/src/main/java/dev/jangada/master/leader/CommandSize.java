@@ -35,6 +35,9 @@ final class CommandSize {
                             .mapToInt(log -> SMALL + of(log.text()))
                             .sum();
         }
+        if (command instanceof Command.ReportUpload upload) {
+            return SMALL + of(upload.cause());
+        }
         if (command instanceof Command.Revoke revoke) {
             return SMALL + of(revoke.subject());
         }

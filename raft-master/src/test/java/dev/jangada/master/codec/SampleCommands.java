@@ -23,6 +23,7 @@ import dev.jangada.core.command.NextStep;
 import dev.jangada.core.command.PartMetadata;
 import dev.jangada.core.command.PlanSummary;
 import dev.jangada.core.command.StepLabel;
+import dev.jangada.core.command.UploadResult;
 import dev.jangada.core.command.WorkerProfile;
 import java.util.List;
 import java.util.Map;
@@ -99,6 +100,7 @@ public final class SampleCommands {
                 new Command.ReportOutputLost(REDUCE_ATTEMPT, REF, MAP_ATTEMPT, FetchErrorKind.MISSING, "404"),
                 new Command.ReportOutputLost(REDUCE_ATTEMPT, REF, MAP_ATTEMPT, FetchErrorKind.CORRUPT, "crc"),
                 new Command.ReportOutputLost(REDUCE_ATTEMPT, REF, MAP_ATTEMPT, FetchErrorKind.UNREACHABLE, "refused"),
+                new Command.ReportUpload(MAP_ATTEMPT, REF, UploadResult.FAILED, "full"),
                 new Command.BeginTerm("m1", 800),
                 new Command.RaiseFormat(LogFormat.LATEST),
                 new Command.BeginIncarnation("3f9a0c"),

@@ -243,6 +243,18 @@ public sealed interface Command {
     }
 
     /**
+     * Reports the end of an upload of a committed attempt's output. Sent by the worker that holds it, since log format 9.
+     *
+     * @param cause the error; empty if the output is stored
+     */
+    record ReportUpload(AttemptId output, WorkerRef worker, UploadResult result, String cause) implements Command {
+        @Override
+        public <R> R accept(Visitor<R> visitor) {
+            return visitor.reportUpload(this);
+        }
+    }
+
+    /**
      * Records a new leader. It is the first command that a leader proposes in its term.
      *
      * @param leader the master's id
@@ -326,6 +338,8 @@ public sealed interface Command {
         R releaseAttempt(ReleaseAttempt command);
 
         R reportOutputLost(ReportOutputLost command);
+
+        R reportUpload(ReportUpload command);
 
         R beginTerm(BeginTerm command);
 

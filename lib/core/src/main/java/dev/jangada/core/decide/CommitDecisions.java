@@ -8,7 +8,6 @@ import dev.jangada.core.TaskKind;
 import dev.jangada.core.command.AttemptResult;
 import dev.jangada.core.command.AttemptStatistics;
 import dev.jangada.core.command.Command;
-import dev.jangada.core.command.NextStep;
 import dev.jangada.core.command.Refusal;
 import dev.jangada.core.command.Reply;
 import dev.jangada.core.command.StepLabel;
@@ -132,9 +131,8 @@ final class CommitDecisions {
             }
             return;
         }
-        Optional<NextStep> next = job.steps().next();
-        if (next.isPresent()) {
-            StepDecisions.advance(context, job, next.get());
+        if (job.steps().next().isPresent()) {
+            UploadDecisions.endOrWait(context, job);
         } else if (job.steps().writesCheckpoint()) {
             CheckpointDecisions.complete(context, job);
         } else {

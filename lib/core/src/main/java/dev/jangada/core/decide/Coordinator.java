@@ -169,6 +169,11 @@ public final class Coordinator {
         }
 
         @Override
+        public Reply reportUpload(Command.ReportUpload command) {
+            return UploadDecisions.report(context, command);
+        }
+
+        @Override
         public Reply beginTerm(Command.BeginTerm command) {
             return ClusterDecisions.beginTerm(context, command);
         }

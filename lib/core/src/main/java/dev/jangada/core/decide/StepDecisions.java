@@ -14,6 +14,7 @@ import dev.jangada.core.lifecycle.JobState;
 import dev.jangada.core.state.Attempt;
 import dev.jangada.core.state.Job;
 import dev.jangada.core.state.StepResult;
+import dev.jangada.core.state.StoredOutputs;
 import dev.jangada.core.value.Checkpoint;
 import dev.jangada.core.value.Checkpoints;
 import dev.jangada.core.value.FailureCause;
@@ -91,9 +92,17 @@ final class StepDecisions {
 
     /** Returns all results that a step may read, from the checkpoint or from workers, oldest first. */
     static List<Checkpoint.Result> results(CommandContext context, Job step) {
-        Checkpoints checkpoints = context.state().firstStep(step).steps().checkpoints();
-        List<Checkpoint.Result> results = new ArrayList<>(checkpoints.resultsOf(stored(step)));
-        reads(step).forEach(id -> results.add(new Checkpoint.Result(id, parts(context, id))));
+        return results(context, context.state().firstStep(step), stored(step), reads(step));
+    }
+
+    private static List<Checkpoint.Result> results(
+            CommandContext context, Job first, List<JobId> stored, List<JobId> reads) {
+        List<Checkpoint.Result> results =
+                new ArrayList<>(first.steps().checkpoints().resultsOf(stored));
+        for (JobId id : reads) {
+            Job result = context.state().job(id).orElseThrow();
+            results.add(new Checkpoint.Result(id, parts(context, id), StoredOutputs.filesOf(result)));
+        }
         return results;
     }
 
@@ -117,8 +126,10 @@ final class StepDecisions {
         return step.steps().step().map(Step::reads).orElse(List.of());
     }
 
-    /** Ends the step {@code done}, whose tasks are all committed, and starts a checkpoint or the next step. */
-    static void advance(CommandContext context, Job done, NextStep next) {
+    /** Ends the step {@code done}, whose tasks are all committed, and starts the next step. If all that it may read is stored, that is a checkpoint. */
+    static void advance(CommandContext context, Job done, NextStep next, boolean mayCheckpoint) {
+        boolean isStored = context.format() >= LogFormat.V9
+                && StoredOutputs.awaited(context.state(), done).isEmpty();
         context.emit(new Event.JobStateChanged(done.id(), JobState.STEPPING, Optional.empty()));
         List<JobId> kept = new ArrayList<>();
         for (JobId earlier : reads(done)) {
@@ -132,7 +143,10 @@ final class StepDecisions {
         List<JobId> stored =
                 stored(done).stream().filter(next.keeps()::contains).toList();
         Job first = context.state().firstStep(done);
-        if (CheckpointDecisions.isDue(context, first)) {
+        if (isStored) {
+            CheckpointDecisions.record(context, done, next.from(), results(context, first, stored, kept));
+        }
+        if (!isStored && mayCheckpoint && CheckpointDecisions.isDue(context, first)) {
             CheckpointDecisions.begin(
                     context, done, new Step(first.id(), last(first) + 1, next.from(), kept, stored, true));
         } else {

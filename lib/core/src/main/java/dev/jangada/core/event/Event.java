@@ -263,6 +263,30 @@ public sealed interface Event {
         }
     }
 
+    /** A committed attempt's output is in the job's storage, and no longer depends on its worker. */
+    record OutputStored(AttemptId output) implements Event {
+        @Override
+        public void accept(Visitor visitor) {
+            visitor.outputStored(this);
+        }
+    }
+
+    /** An output could not be stored. {@code failures} is its new count of failed uploads. */
+    record UploadFailed(AttemptId output, int failures, String cause) implements Event {
+        @Override
+        public void accept(Visitor visitor) {
+            visitor.uploadFailed(this);
+        }
+    }
+
+    /** All tasks of a step are committed, and the step waits until its result is stored. */
+    record ResultAwaited(JobId step) implements Event {
+        @Override
+        public void accept(Visitor visitor) {
+            visitor.resultAwaited(this);
+        }
+    }
+
     /** A checkpoint was completed and replaces the previous one. */
     record CheckpointWritten(JobId job, Checkpoint checkpoint) implements Event {
         @Override
@@ -456,6 +480,12 @@ public sealed interface Event {
         void stepBegan(StepBegan event);
 
         void stepsUndone(StepsUndone event);
+
+        void outputStored(OutputStored event);
+
+        void uploadFailed(UploadFailed event);
+
+        void resultAwaited(ResultAwaited event);
 
         void checkpointWritten(CheckpointWritten event);
 

@@ -136,6 +136,14 @@ public sealed interface JobHistoryEvent {
         }
     }
 
+    /** An output could not be stored. Only the first failure of each output is recorded. */
+    record UploadFailed(AttemptId output, WorkerRef worker, String cause) implements JobHistoryEvent {
+        @Override
+        public <R> R accept(Visitor<R> visitor) {
+            return visitor.uploadFailed(this);
+        }
+    }
+
     /**
      * The extent of a rollback.
      *
@@ -178,6 +186,8 @@ public sealed interface JobHistoryEvent {
         R stepBegan(StepBegan event);
 
         R stepsUndone(StepsUndone event);
+
+        R uploadFailed(UploadFailed event);
 
         R checkpointWritten(CheckpointWritten event);
 

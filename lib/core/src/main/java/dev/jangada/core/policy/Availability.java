@@ -197,6 +197,7 @@ public final class Availability {
         }
         return state.job(report.lost().task().job())
                 .flatMap(job -> job.attempt(report.lost()))
+                .filter(output -> !output.isStored())
                 .flatMap(output -> state.trusted(output.worker()));
     }
 

@@ -168,7 +168,9 @@ public record ClusterImage(
             long consumedVersion,
             Optional<PartMetadata> part,
             List<Long> counters,
-            AttemptStatistics statistics) {
+            AttemptStatistics statistics,
+            boolean isStored,
+            int uploadFailures) {
         public AttemptImage {
             counters = List.copyOf(counters);
         }

@@ -424,8 +424,8 @@ public final class ClusterState {
         Worker worker = workers.get(attempt.worker().worker());
         if (worker != null && attempt.isLive()) {
             worker.addLive(attempt);
-        } else if (worker != null && needed && attempt.keepsRunFile()) {
-            worker.addOutput(attempt.task().id().job());
+        } else if (worker != null && needed && attempt.keepsRunFile() && !attempt.isStored()) {
+            worker.addOutput(attempt.task().id().job(), attempt);
         }
     }
 

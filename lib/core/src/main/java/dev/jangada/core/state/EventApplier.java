@@ -224,7 +224,7 @@ final class EventApplier implements Event.Visitor {
             job.mapOutputChanged(task);
         }
         if (attempt.keepsRunFile() && StepResult.isOutputNeeded(job, task.kind())) {
-            worker.addOutput(job.id());
+            worker.addOutput(job.id(), attempt);
         }
         if (event.attempt().task().kind() == TaskKind.REDUCE) {
             job.fetchFailureLog().reachedAll(worker.ref());
@@ -332,13 +332,11 @@ final class EventApplier implements Event.Visitor {
     public void mapOutputsLost(Event.MapOutputsLost event) {
         Job job = job(event.job());
         Stage maps = stage(event.job(), TaskKind.MAP);
-        Worker holder = worker(event.holder());
         for (int map : event.maps()) {
             Task task = maps.taskForAssignment(map);
             loseOutput(job, task, event.cause());
             move(maps, map, TaskState.READY);
             job.mapOutputChanged(task);
-            holder.removeOutput(job.id());
         }
         List<Integer> listed = event.maps()
                 .subList(0, Math.min(MAX_MAPS_IN_HISTORY, event.maps().size()));
@@ -358,7 +356,6 @@ final class EventApplier implements Event.Visitor {
             Task task = reduces.taskForAssignment(reduce);
             loseOutput(job, task, event.cause());
             move(reduces, reduce, TaskState.READY);
-            worker(event.holder()).removeOutput(job.id());
             addHistory(historyOwner(job), new JobHistoryEvent.TaskRequeued(task.id(), RetryReason.OUTPUT_LOST));
         }
     }
@@ -368,8 +365,46 @@ final class EventApplier implements Event.Visitor {
                 task.committed().orElseThrow(() -> new InvariantViolation(task + " has no committed output to lose"));
         listener.onTransition(Transitions.ATTEMPT.edge(attempt.state(), AttemptState.OUTPUT_LOST, attempt));
         job.counterTable().subtract(attempt.counters());
+        dropOutput(job, attempt);
         attempt.uncommit(AttemptState.OUTPUT_LOST, cause);
         task.countLoss();
+    }
+
+    private void dropOutput(Job job, Attempt output) {
+        if (output.isStored()) {
+            stage(job.id(), output.task().kind()).addStored(-1);
+        } else {
+            worker(output.worker()).removeOutput(job.id(), output);
+        }
+    }
+
+    @Override
+    public void outputStored(Event.OutputStored event) {
+        Attempt output = attempt(event.output());
+        Job job = job(event.output().task().job());
+        require(output.keepsRunFile() && !output.isStored(), output, "has no output to store");
+        output.markStored();
+        worker(output.worker()).removeOutput(job.id(), output);
+        stage(job.id(), output.task().kind()).addStored(1);
+        JobSteps steps = cluster.firstStep(job).steps();
+        int current = steps.taken().map(StepsTaken::last).orElse(1);
+        steps.updateCheckpoints(checkpoints -> checkpoints.storedIn(current));
+    }
+
+    @Override
+    public void uploadFailed(Event.UploadFailed event) {
+        Attempt output = attempt(event.output());
+        if (output.uploadFailures() == 0) {
+            addHistory(
+                    historyOwner(job(event.output().task().job())),
+                    new JobHistoryEvent.UploadFailed(event.output(), output.worker(), event.cause()));
+        }
+        output.setUploadFailures(event.failures());
+    }
+
+    @Override
+    public void resultAwaited(Event.ResultAwaited event) {
+        require(StoredOutputs.isWaiting(job(event.step())), event.step(), "waits for its result too early");
     }
 
     @Override
@@ -407,8 +442,7 @@ final class EventApplier implements Event.Visitor {
         Job first = job(event.job());
         addHistory(
                 first,
-                new JobHistoryEvent.StepsUndone(
-                        Limits.truncate(event.cause(), Limits.REASON_LENGTH), rollback(first.steps())));
+                new JobHistoryEvent.StepsUndone(Limits.truncate(event.cause(), Limits.REASON_LENGTH), rollback(first)));
         first.steps().undo();
         if (now.format() >= LogFormat.V6) {
             first.steps().updateCheckpoints(checkpoints -> checkpoints.since(now.timeMillis()));
@@ -418,13 +452,15 @@ final class EventApplier implements Event.Visitor {
         }
     }
 
-    private static Optional<JobHistoryEvent.Rollback> rollback(JobSteps steps) {
+    private Optional<JobHistoryEvent.Rollback> rollback(Job first) {
+        JobSteps steps = first.steps();
         Checkpoints checkpoints = steps.checkpoints();
-        if (checkpoints.begun() == 0) {
+        if (checkpoints.isUnused()) {
             return Optional.empty();
         }
         StepsTaken taken = steps.taken().orElseThrow();
-        int finished = checkpoints.lastStep() == taken.last() ? taken.counted() : taken.counted() - 1;
+        boolean isCopying = cluster.lastStep(first).orElse(first).steps().writesCheckpoint();
+        int finished = isCopying ? taken.counted() : taken.counted() - 1;
         int kept = checkpoints.latest().map(Checkpoint::steps).orElse(0);
         int round = checkpoints.latest().map(Checkpoint::round).orElse(0);
         return Optional.of(new JobHistoryEvent.Rollback(kept, round, finished - kept));
@@ -434,7 +470,14 @@ final class EventApplier implements Event.Visitor {
     public void checkpointWritten(Event.CheckpointWritten event) {
         Job first = job(event.job());
         Checkpoint written = event.checkpoint();
-        long took = now.timeMillis() - cluster.lastStep(first).orElseThrow().submittedMillis();
+        Job last = cluster.lastStep(first).orElse(first);
+        long began = last.steps().writesCheckpoint()
+                ? last.submittedMillis()
+                : StepResult.parts(last).stream()
+                        .mapToLong(Attempt::endedMillis)
+                        .max()
+                        .orElse(now.timeMillis());
+        long took = now.timeMillis() - began;
         first.steps().updateCheckpoints(checkpoints -> checkpoints.with(written).since(now.timeMillis()));
         addHistory(first, new JobHistoryEvent.CheckpointWritten(written.steps(), written.round(), took));
     }
@@ -468,7 +511,7 @@ final class EventApplier implements Event.Visitor {
         Job job = job(event.attempt().task().job());
         listener.onTransition(Transitions.ATTEMPT.edge(attempt.state(), AttemptState.VOIDED, attempt));
         if (attempt.keepsRunFile()) {
-            worker(attempt.worker()).removeOutput(job.id());
+            dropOutput(job, attempt);
         }
         job.counterTable().subtract(attempt.counters());
         attempt.uncommit(AttemptState.VOIDED, "it read a map output that is lost and that may come out different");

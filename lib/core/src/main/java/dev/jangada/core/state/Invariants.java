@@ -98,6 +98,7 @@ public final class Invariants {
 
     private void checkCounts(Stage stage) {
         int sum = 0;
+        int stored = 0;
         int ready = 0;
         for (int i = stage.nextReady(0); i >= 0; i = stage.nextReady(i + 1)) {
             ready++;
@@ -109,7 +110,12 @@ public final class Invariants {
         }
         for (int i = 0; i < stage.size(); i++) {
             sum += stage.state(i) == TaskState.COMMITTED ? 1 : 0;
+            Task task = stage.taskOrNull(i);
+            for (int j = 0; task != null && j < task.attempts().size(); j++) {
+                stored += task.attempts().get(j).isStored() ? 1 : 0;
+            }
         }
+        require(stored == stage.stored(), "the count of stored outputs is wrong", stage.kind());
         require(sum == stage.count(TaskState.COMMITTED), "the count of committed tasks is wrong", stage.kind());
     }
 
@@ -160,6 +166,7 @@ public final class Invariants {
                     attempt.slotSinceMillis() == 0 || attempt.slotSinceMillis() >= attempt.assignedMillis(),
                     "it ran before it was assigned",
                     attempt);
+            require(!attempt.isStored() || attempt.keepsRunFile(), "it is stored but has no output", attempt);
             if (attempt.isLive()) {
                 live++;
                 Worker worker = state.workerOrNull(attempt.worker().worker());
@@ -171,7 +178,7 @@ public final class Invariants {
                         attempt);
             } else if (attempt.keepsRunFile() && StepResult.isOutputNeeded(job, task.kind())) {
                 require(
-                        state.trusted(attempt.worker()).isPresent(),
+                        attempt.isStored() || state.trusted(attempt.worker()).isPresent(),
                         "its needed output is on a fenced worker",
                         attempt);
             }
@@ -199,7 +206,12 @@ public final class Invariants {
                     done || reduces.count(TaskState.READY) == 0,
                     "reduces are ready although a map is not committed",
                     job);
-            require(!done || !reduces.isCommitted(), "it is running although all tasks are committed", job);
+            require(
+                    !done
+                            || !reduces.isCommitted()
+                            || !StoredOutputs.awaited(state, job).isEmpty(),
+                    "it is running although all tasks are committed",
+                    job);
         }
         require((maps != null) == job.plan().isPresent(), "its tasks do not match its plan", job);
         require(
@@ -343,7 +355,11 @@ public final class Invariants {
             Task task = stage.taskOrNull(i);
             for (int j = 0; task != null && j < task.attempts().size(); j++) {
                 Attempt attempt = task.attempts().get(j);
-                count += attempt.keepsRunFile() && attempt.worker().equals(worker.ref()) ? 1 : 0;
+                count += attempt.keepsRunFile()
+                                && !attempt.isStored()
+                                && attempt.worker().equals(worker.ref())
+                        ? 1
+                        : 0;
             }
         }
         return count;

@@ -135,6 +135,14 @@ final class JobHistory {
         }
 
         @Override
+        public StableHash uploadFailed(JobHistoryEvent.UploadFailed event) {
+            return hash.add(50)
+                    .add(event.output().toString())
+                    .add(event.worker().toString())
+                    .add(event.cause());
+        }
+
+        @Override
         public StableHash checkpointWritten(JobHistoryEvent.CheckpointWritten event) {
             return hash.add(10).add(event.steps()).add(event.round()).add(event.tookMillis());
         }

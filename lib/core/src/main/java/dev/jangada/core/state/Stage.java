@@ -26,6 +26,7 @@ public final class Stage {
     private final @Nullable Task[] tasks;
     private final int[] counts = new int[STATES.length];
     private final BitSet ready;
+    private int stored;
 
     Stage(JobId job, TaskKind kind, int size, TaskState initial) {
         this.job = job;
@@ -45,6 +46,7 @@ public final class Stage {
         }
         for (ClusterImage.TaskImage task : image.tasks()) {
             stage.tasks[task.index()] = Task.of(stage, task);
+            stage.stored += task.attempts().stream().anyMatch(ClusterImage.AttemptImage::isStored) ? 1 : 0;
         }
         return stage;
     }
@@ -99,6 +101,15 @@ public final class Stage {
     /** Returns the number of tasks in {@code state}. */
     public int count(TaskState state) {
         return counts[state.ordinal()];
+    }
+
+    /** Returns the number of committed tasks whose output is stored. */
+    public int stored() {
+        return stored;
+    }
+
+    void addStored(int change) {
+        stored += change;
     }
 
     /** Returns whether all tasks are committed. This is true for an empty stage. */

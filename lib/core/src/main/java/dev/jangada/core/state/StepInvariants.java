@@ -61,8 +61,7 @@ final class StepInvariants {
                                     <= steps.checkpoints().sinceMillis(),
                     "its checkpoints record a rollback that did not happen",
                     job);
-            if (steps.checkpoints().begun()
-                    == 0) { // With checkpoints, the counted steps are not numbered consecutively.
+            if (steps.checkpoints().isUnused()) { // With checkpoints, the counted steps are not numbered consecutively.
                 steps.taken().ifPresent(taken -> checkCounters(job, taken));
             }
         }

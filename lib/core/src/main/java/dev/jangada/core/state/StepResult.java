@@ -39,7 +39,7 @@ public final class StepResult {
     }
 
     /** Returns whether the run files of the committed tasks of {@code kind} may still be read. */
-    static boolean isOutputNeeded(Job job, TaskKind kind) {
+    public static boolean isOutputNeeded(Job job, TaskKind kind) {
         boolean isLeaving =
                 job.state() == JobState.RUNNING && job.steps().next().isPresent();
         boolean isPart = (isLeaving || job.steps().isResultNeeded()) && kind == producerKind(job);

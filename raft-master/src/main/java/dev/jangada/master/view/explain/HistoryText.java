@@ -114,6 +114,14 @@ public final class HistoryText implements JobHistoryEvent.Visitor<HistoryText.Li
     }
 
     @Override
+    public Line uploadFailed(JobHistoryEvent.UploadFailed event) {
+        return new Line(
+                "UPLOAD_FAILED",
+                "Worker " + event.worker().worker() + " could not store the output of " + event.output() + ": "
+                        + event.cause());
+    }
+
+    @Override
     public Line checkpointAbandoned(JobHistoryEvent.CheckpointAbandoned event) {
         return new Line(
                 "CHECKPOINT_ABANDONED",
