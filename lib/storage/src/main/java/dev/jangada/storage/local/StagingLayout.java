@@ -62,4 +62,9 @@ record StagingLayout(Path directory) {
     static Path old(Path parent) {
         return parent.resolve("old");
     }
+
+    /** Returns the empty file that an attempt creates just before it verifies its part. */
+    Path verificationMarker(String partName, int attempt) {
+        return attempts().resolve(partName + "." + attempt + ".verified");
+    }
 }
