@@ -120,7 +120,8 @@ final class LocalWorkerEnvironment implements WorkerEnvironment, Closeable {
                 configuration.slots(),
                 configuration.attemptMemoryBytes(),
                 directory.memory(),
-                configuration.cacheBytes());
+                configuration.cacheBytes(),
+                directory.disks());
         JobRuntime.SharedResources sharedResources = new JobRuntime.SharedResources(context, artifacts::paths);
         ExecutorSettings settings = configuration.executors();
         Executor bare = switch (settings.kind()) {

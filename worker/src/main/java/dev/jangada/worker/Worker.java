@@ -93,6 +93,7 @@ public final class Worker implements AutoCloseable {
         Worker worker = null;
         try {
             offerMemory(configuration, directory);
+            directory.useDisks(configuration.executors().disks());
             worker = assemble(configuration, directory, address);
         } catch (WorkerDirectoryException e) {
             throw new WorkerStartException(String.valueOf(e.getMessage()), e);

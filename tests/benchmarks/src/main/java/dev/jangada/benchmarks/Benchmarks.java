@@ -172,6 +172,13 @@ public final class Benchmarks implements Callable<Integer> {
         return 0;
     }
 
+    @Command(
+            name = "shuffle",
+            description = "Measure the bytes read and the CPU time of shuffles with up to 2,000 x 1,000 tasks.")
+    int shuffle() throws Exception {
+        return new ShuffleBenchmark(workDirectory(directory), out).run() ? 0 : 1;
+    }
+
     @Command(name = "failover", description = "Measure the time from killing the leader to the next task assignment.")
     int failover(
             @Option(

@@ -11,6 +11,7 @@ import dev.jangada.protocol.v1.ResultDescription;
 import dev.jangada.storage.JobIdentity;
 import dev.jangada.storage.Principal;
 import dev.jangada.worker.local.JobDirectory;
+import dev.jangada.worker.local.LocalDisks;
 import dev.jangada.worker.shuffle.LocalSegments;
 import dev.jangada.worker.shuffle.MapOutputTracker;
 import dev.jangada.worker.shuffle.SegmentFetcher;
@@ -140,13 +141,36 @@ public final class JobRuntime implements Closeable {
         throw new IllegalStateException(job + " has no description of the result of " + step);
     }
 
+    /** Creates an attempt's scratch directory on one of the worker's disks. Skips disks that cannot be written. */
+    public Path makeWork(AttemptRef attempt) throws IOException {
+        IOException failure = null;
+        for (Path disk : LocalDisks.inOrderOfUse(context().disks())) {
+            try {
+                return directoryOn(disk).makeWork(attempt);
+            } catch (IOException e) {
+                failure = e;
+            }
+        }
+        if (failure != null) {
+            throw failure;
+        }
+        return directory.makeWork(attempt);
+    }
+
+    private JobDirectory directoryOn(Path disk) {
+        return JobDirectory.of(disk, context().worker().getEpoch(), job);
+    }
+
     /** Stores a finished attempt's run file, on disk or in memory, for other tasks to read. */
     public void keep(Path run, AttemptRef attempt, JobTraits traits) throws IOException {
         Optional<Path> inMemory = context().memory().isForAll() || traits.inMemory()
                 ? context().memory().take(run, context().worker(), attempt)
                 : Optional.empty();
+        Optional<Path> disk = context().disks().stream().filter(run::startsWith).findFirst();
         if (inMemory.isPresent()) {
             directory.link(inMemory.get(), attempt);
+        } else if (disk.isPresent()) {
+            directory.link(directoryOn(disk.get()).keep(run, attempt), attempt);
         } else {
             directory.keep(run, attempt);
         }

@@ -96,8 +96,8 @@ public final class ShuffleService {
 
     private static FileChannel open(Path path) throws IOException {
         try {
-            // An output in memory is a link to a file with the same name. Any other link may be a job's attempt to read
-            // a file that it cannot see.
+            // An output in memory or on another disk is a link to a file with the same name. Any other link may be a
+            // job's attempt to read a file that it cannot see.
             Path file = !SandboxDirectory.contains(path) && Files.isSymbolicLink(path) ? path.toRealPath() : path;
             if (!file.endsWith(path.getFileName())) {
                 throw FetchException.gone(path + " is not a run file", null);
@@ -117,7 +117,7 @@ public final class ShuffleService {
         return probe.getHolder().getWorker().equals(me.self().getWorker()) ? "" : "another worker answers there";
     }
 
-    private Path locate(FetchRequest request) throws FetchException {
+    private Path locate(FetchRequest request) throws IOException {
         Identity me = identity.get();
         if (!request.getClusterId().equals(me.clusterId())) {
             throw FetchException.gone(
@@ -135,7 +135,7 @@ public final class ShuffleService {
         return locate(me.self(), request.getMap());
     }
 
-    private Path locate(WorkerToken holder, AttemptRef output) throws FetchException {
+    private Path locate(WorkerToken holder, AttemptRef output) throws IOException {
         try {
             TaskStage stage = AttemptNames.check(output).getStage();
             if (stage != TaskStage.MAP && stage != TaskStage.REDUCE) {
@@ -145,10 +145,17 @@ public final class ShuffleService {
             if (roots.isEmpty()) {
                 return JobDirectory.mapOutput(directory, holder, output);
             }
-            // In a sandbox, a link means only that the output is in memory. The job controls its target, so the target
-            // is ignored.
-            Path onDisk = JobDirectory.mapOutput(roots.get(0), holder, output);
-            return Files.isSymbolicLink(onDisk) ? JobDirectory.mapOutput(roots.get(1), holder, output) : onDisk;
+            Path file = JobDirectory.mapOutput(roots.get(0), holder, output);
+            if (!Files.isSymbolicLink(file)) {
+                return file;
+            }
+            // The job controls the link's target, so the target may only select one of the job's own directories.
+            Path target = Files.readSymbolicLink(file);
+            return roots.stream()
+                    .map(root -> JobDirectory.mapOutput(root, holder, output))
+                    .filter(target::equals)
+                    .findFirst()
+                    .orElseThrow(() -> FetchException.gone(file + " is not a run file", null));
         } catch (IllegalArgumentException e) {
             throw FetchException.gone(String.valueOf(e.getMessage()), e);
         }

@@ -134,8 +134,7 @@ public final class AttemptRunner {
         JobGraph graph = graphs.get();
         control.check();
         boolean needsFiles = !graph.isMapOnly() && (!graph.isOneStep() || attempt.getStage() != TaskStage.PLAN);
-        Path work =
-                needsFiles ? job.directory().makeWork(attempt) : job.directory().makeIdleWork();
+        Path work = needsFiles ? job.makeWork(attempt) : job.directory().makeIdleWork();
         try (RecordSkipping skips = RecordSkipping.of(job, assignment)) {
             TaskEnvironment environment = new TaskEnvironment(
                     work,

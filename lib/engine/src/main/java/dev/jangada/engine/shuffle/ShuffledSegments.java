@@ -37,6 +37,9 @@ import org.jspecify.annotations.Nullable;
  */
 public final class ShuffledSegments implements Closeable {
 
+    /** A large heap has room for segments that do not fit into an array. */
+    private static final int MAX_ARRAY_BYTES = 1 << 30;
+
     private final ReduceTask task;
     private final TaskEnvironment environment;
     private final Combiner combiner;
@@ -138,7 +141,7 @@ public final class ShuffledSegments implements Closeable {
         }
         Segment.Streamed streamed = (Segment.Streamed) segment;
         try (InputStream stream = streamed.stream()) {
-            if (memory + streamed.length() <= environment.memoryBytes() / 2) {
+            if (streamed.length() <= MAX_ARRAY_BYTES && memory + streamed.length() <= environment.memoryBytes() / 2) {
                 return new InMemory(streamed.mapIndex(), readIntoMemory(streamed, stream));
             }
             return copyToFile(streamed, stream);

@@ -165,7 +165,8 @@ public final class ExecutorMain {
                 setup.getSlots(),
                 setup.getAttemptMemoryBytes(),
                 new MapOutputMemory(setup.getOutputMemory(), setup.getOutputMemoryForAll()),
-                setup.getCacheBytes());
+                setup.getCacheBytes(),
+                setup.getDisksList().stream().map(Path::of).toList());
         List<Path> jars = setup.getArtifactsList().stream().map(Path::of).toList();
         return new JobRuntime.SharedResources(context, digests -> jars);
     }
