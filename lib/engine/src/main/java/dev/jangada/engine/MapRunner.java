@@ -129,11 +129,7 @@ public final class MapRunner {
         if (search.isPresent()
                 && task.split().data().isEmpty()
                 && !environment.skipMode().isOn()) {
-            return new FormatReader(
-                    TextFormat.containing(search.get()),
-                    task.split(),
-                    environment.storage(),
-                    environment.cancellation());
+            return FormatReader.ofTask(TextFormat.containing(search.get()), task.split(), environment, latch);
         }
         return RecordSource.of(branch.source()).open(task.split(), environment, latch);
     }

@@ -22,8 +22,10 @@ import dev.jangada.protocol.v1.LostOutput;
 import dev.jangada.protocol.v1.Outcome;
 import dev.jangada.protocol.v1.PlanChunk;
 import dev.jangada.protocol.v1.Report;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
@@ -38,6 +40,12 @@ final class WorkerReports {
     private final SoftState soft;
     private final Listener listener;
     private final WorkerHealth health;
+
+    /**
+     * The first refusal of each attempt whose outcome is in flight. If splits are refused, the commit that follows them is
+     * refused too, but only the first message names the limit.
+     */
+    private final Map<AttemptId, String> firstRefusals = new HashMap<>();
 
     WorkerReports(
             CommandBatcher proposals,
@@ -175,8 +183,9 @@ final class WorkerReports {
                 || (refused.code() != Refusal.INVALID && refused.code() != Refusal.LIMIT)) {
             return false;
         }
+        String message = firstRefusals.computeIfAbsent(attempt, first -> refused.message());
         if (!pendingCommands.isEnding(attempt)) {
-            Failure failure = new Failure(Failure.Kind.PERMANENT, refused.message(), "");
+            Failure failure = new Failure(Failure.Kind.PERMANENT, message, "");
             proposals.add(
                     new Command.FailAttempt(attempt, worker, failure),
                     (next, applied) -> settle(attempt, worker, next));
@@ -185,6 +194,7 @@ final class WorkerReports {
     }
 
     private void settle(AttemptId attempt, WorkerRef worker, Decision decision) {
+        firstRefusals.remove(attempt);
         if (isOfAnotherTerm(decision)) {
             return; // the worker resends the outcome to the next leader
         }

@@ -24,6 +24,7 @@ final class WorkerSessions {
     private final PendingCommands pendingCommands;
     private final Map<WorkerChannel, WorkerSession> byChannel = new LinkedHashMap<>();
     private final Map<WorkerId, WorkerSession> byWorker = new HashMap<>();
+    private final SendBudget budget = new SendBudget();
     /**
      * Whether any session may have pending directives. This avoids scanning thousands of sessions after each heartbeat.
      */
@@ -137,18 +138,26 @@ final class WorkerSessions {
         }
         mayHaveDirectives = !unreadable.isEmpty();
         if (!ready.isEmpty()) {
-            sendDirectives(ready);
+            sendDirectives(ready, nowMillis);
         }
         return unreadable;
     }
 
-    private void sendDirectives(List<WorkerSession> ready) {
+    /** Serves sessions until the budget is used up. The others stay dirty for a later round. */
+    private void sendDirectives(List<WorkerSession> ready, long nowMillis) {
+        long available = budget.available(nowMillis);
         List<List<LeaderMessage>> messages = core.read(state -> {
             MapOutputLists outputs = new MapOutputLists(state);
-            return ready.stream()
-                    .map(session -> session.directives(state, outputs, pendingCommands::isEnding, terms))
-                    .toList();
+            List<List<LeaderMessage>> built = new ArrayList<>();
+            for (long left = available; left > 0 && built.size() < ready.size(); ) {
+                WorkerSession session = ready.get(built.size());
+                List<LeaderMessage> directives = session.directives(state, outputs, pendingCommands::isEnding, terms);
+                left -= budget.charge(session.channel(), directives, nowMillis);
+                built.add(directives);
+            }
+            return built;
         });
+        mayHaveDirectives |= messages.size() < ready.size();
         for (int i = 0; i < messages.size(); i++) {
             messages.get(i).forEach(ready.get(i).channel()::send);
         }

@@ -25,6 +25,7 @@ import dev.jangada.storage.MountNamespace;
 import dev.jangada.storage.PartSummary;
 import dev.jangada.storage.StorageException;
 import dev.jangada.storage.StorageRetries;
+import dev.jangada.storage.support.CachedListings;
 import dev.jangada.worker.attempt.AttemptControl;
 import dev.jangada.worker.attempt.AttemptListener;
 import dev.jangada.worker.attempt.Outcomes;
@@ -160,7 +161,8 @@ public final class AttemptRunner {
         try {
             if (attempt.getStage() == TaskStage.PLAN) {
                 CheckpointAttempt.prune(job);
-                return new PlanAttempt(job, assignment, listener).run(graph, environment, shared);
+                return new PlanAttempt(job, assignment, listener)
+                        .run(graph, environment.with(new CachedListings(environment.storage())), shared);
             }
             PlanCursor position = job.stepPlan().position();
             if (job.stepPlan().isWhole()) {

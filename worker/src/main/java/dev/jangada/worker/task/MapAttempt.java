@@ -28,7 +28,7 @@ final class MapAttempt {
 
     AttemptOutcome run(PhysicalStep plan, TaskEnvironment environment) throws TaskException, IOException {
         AttemptRef attempt = assignment.getAttempt();
-        Split split = Split.decode(assignment.getSplit().toByteArray());
+        Split split = SplitStore.resolve(assignment.getSplit().toByteArray(), environment.output());
         MapTask task = new MapTask(
                 attempt.getIndex(),
                 job.privateNumber(attempt.getNumber()),

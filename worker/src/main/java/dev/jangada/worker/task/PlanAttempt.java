@@ -188,11 +188,12 @@ final class PlanAttempt {
         return asked != 0 ? asked : SplitSizing.reduces(inputBytes, slots);
     }
 
-    private void sendSplits(List<Split> splits) {
+    private void sendSplits(List<Split> planned) throws IOException {
+        List<byte[]> splits = SplitStore.encode(planned, job.output().area());
         PlanChunk.Builder chunk = PlanChunk.newBuilder().setAttempt(attempt);
         int bytes = 0;
         for (int i = 0; i < splits.size(); i++) {
-            byte[] split = splits.get(i).encode();
+            byte[] split = splits.get(i);
             if (bytes > 0 && bytes + split.length > CHUNK_BYTES) {
                 listener.planned(chunk.build());
                 chunk = PlanChunk.newBuilder().setAttempt(attempt).setFirstIndex(i);

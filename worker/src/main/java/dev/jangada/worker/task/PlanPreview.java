@@ -16,6 +16,7 @@ import dev.jangada.planner.physical.NextStep;
 import dev.jangada.planner.physical.PlanCursor;
 import dev.jangada.protocol.v1.JobRequest;
 import dev.jangada.storage.routing.Storages;
+import dev.jangada.storage.support.CachedListings;
 import dev.jangada.worker.job.JobInputs;
 import dev.jangada.worker.job.NoOutput;
 import java.io.IOException;
@@ -67,13 +68,14 @@ public record PlanPreview(int files, long bytes, boolean isSmall, List<Step> ste
      * @throws IOException if an input is missing or unreadable
      */
     public static PlanPreview of(JobGraph graph, JobRequest request, int slots) throws IOException, TaskException {
-        JobInputs inputs = JobInputs.of(request, graph.inputNames(), PlanCursor.START, Storages.byPath());
+        JobInputs inputs =
+                JobInputs.of(request, graph.inputNames(), PlanCursor.START, new CachedListings(Storages.byPath()));
         List<Step> steps = new ArrayList<>();
         PlaceholderResults results = new PlaceholderResults(steps);
         TaskEnvironment environment = new TaskEnvironment(
                         Path.of("."),
                         TaskEnvironment.MIN_MEMORY,
-                        Storages.byPath(),
+                        inputs.storage(),
                         new NoOutput(),
                         ProgressSink.NONE,
                         CancellationCheck.NEVER)

@@ -156,6 +156,15 @@ class PlanAttemptTest {
     }
 
     @Test
+    void splitSizeIsHonoredUpToTheLimitOfTasks() throws IOException {
+        JobRequest.Builder tiny = copy().setOptions(JobOptions.newBuilder().setSplitBytes(2));
+        assertThat(plan(tiny).getCommitted().getPlanned().getMaps()).isEqualTo(4);
+
+        Files.writeString(root.resolve("in.txt"), "a\n".repeat(1_000_001));
+        assertPermanent(plan(tiny), "at most 1000000 tasks", "raise --split-size");
+    }
+
+    @Test
     void inputsAreReadByTheirNames() throws IOException {
         Files.writeString(root.resolve("more.txt"), "three\n");
         JobRequest.Builder both = copy().setDefinition(CopyBoth.class.getName());

@@ -82,7 +82,8 @@ final class CommitDecisions {
                         context,
                         job.spec(),
                         "the plan of " + job,
-                        planned.plan().shared().size() + from);
+                        planned.plan().shared().size() + from,
+                        "lower --reducers");
     }
 
     private static void commitWinner(
@@ -194,11 +195,15 @@ final class CommitDecisions {
         if (known.size() + (long) added.size() > Limits.TASKS_PER_JOB || bytes > Limits.SPLIT_BYTES_PER_JOB) {
             return CommandContext.refused(
                     Refusal.LIMIT,
-                    "a job may have at most " + Limits.TASKS_PER_JOB + " splits with a total of "
-                            + Limits.SPLIT_BYTES_PER_JOB + " bytes: use larger splits");
+                    "a step may have at most " + Limits.TASKS_PER_JOB + " splits with a total of "
+                            + Limits.SPLIT_BYTES_PER_JOB + " bytes: raise --split-size");
         }
-        Optional<Reply> tooLarge =
-                StateQuota.checkBytes(context, job.spec(), "the plan of " + job, bytes - job.splitBytes());
+        Optional<Reply> tooLarge = StateQuota.checkBytes(
+                context,
+                job.spec(),
+                "the plan of " + job,
+                bytes - job.splitBytes(),
+                "raise --split-size or read fewer files");
         if (tooLarge.isPresent()) {
             return tooLarge.get();
         }

@@ -62,7 +62,8 @@ final class JobDecisions {
                     Refusal.LIMIT, "there are " + Limits.LIVE_JOBS + " live jobs: wait until one of them ends");
         }
         Optional<Reply> tooLarge = StateQuota.checkLiveJobs(context, spec)
-                .or(() -> StateQuota.checkBytes(context, spec, "this job", StateBytes.of(spec)));
+                .or(() -> StateQuota.checkBytes(
+                        context, spec, "this job", StateBytes.of(spec), "move large data into files"));
         if (tooLarge.isPresent()) {
             return tooLarge.get();
         }

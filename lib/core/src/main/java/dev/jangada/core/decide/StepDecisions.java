@@ -63,7 +63,8 @@ final class StepDecisions {
             return refused(
                     Refusal.INVALID,
                     "the start position of the next step may have at most " + Limits.STEP_FROM_BYTES
-                            + " bytes, but has " + next.from().size());
+                            + " bytes, but has " + next.from().size()
+                            + ": use fewer data sets and broadcast variables, or divide the job");
         }
         List<JobId> reads = new ArrayList<>(stored(job));
         reads.addAll(reads(job));
@@ -82,12 +83,18 @@ final class StepDecisions {
             return refused(
                     Refusal.LIMIT,
                     "a step may read at most " + Limits.PARTS_PER_STEP + " result parts, but the step after " + job
-                            + " would read " + parts + ": use fewer reducers");
+                            + " would read " + parts
+                            + (reduces > 0
+                                    ? ": lower --reducers, or raise --split-size"
+                                    : ": raise --split-size, or lower --reducers"));
         }
         Job first = context.state().firstStep(job);
         return last(first) - first.steps().checkpoints().begun() < Limits.STEPS_PER_JOB
                 ? Optional.empty()
-                : refused(Refusal.LIMIT, "a job may have at most " + Limits.STEPS_PER_JOB + " steps");
+                : refused(
+                        Refusal.LIMIT,
+                        "a job may have at most " + Limits.STEPS_PER_JOB
+                                + " steps: lower the iteration limit of its loops, or divide the job");
     }
 
     /** Returns all results that a step may read, from the checkpoint or from workers, oldest first. */

@@ -141,7 +141,7 @@ class MalformedNumbersIT {
                 assertThat(detail.getCode()).as(what + " of " + number).isEqualTo(ErrorCode.INVALID);
                 assertThat(detail.getMessage())
                         .contains(what, Long.toUnsignedString(read))
-                        .endsWith(" to " + most);
+                        .containsPattern(" to " + most + "(; change .+)?$");
             }
         }
     }
