@@ -118,6 +118,12 @@ public final class Benchmarks implements Callable<Integer> {
                 Files.exists(module.resolve("pom.xml")) ? module : clone.resolve("benchmarks"));
     }
 
+    private static Programs ownPrograms() {
+        return programs(
+                System.getProperty("jangada.launcher", "bin/jangada"),
+                Path.of(System.getProperty("jangada.benchmarks", "tests/benchmarks")));
+    }
+
     private static Programs programs(String launcher, Path module) {
         return new Programs(
                 launcher,
@@ -146,12 +152,7 @@ public final class Benchmarks implements Callable<Integer> {
                     int size,
             @Option(names = "--dir", description = "working directory (default: a temporary one)") @Nullable Path dir)
             throws Exception {
-        new DataSetBenchmark(workDirectory(dir), out)
-                .run(
-                        size,
-                        programs(
-                                System.getProperty("jangada.launcher", "bin/jangada"),
-                                Path.of(System.getProperty("jangada.benchmarks", "tests/benchmarks"))));
+        new DataSetBenchmark(workDirectory(dir), out).run(size, ownPrograms());
         return 0;
     }
 
@@ -176,7 +177,7 @@ public final class Benchmarks implements Callable<Integer> {
             name = "shuffle",
             description = "Measure the bytes read and the CPU time of shuffles with up to 2,000 x 1,000 tasks.")
     int shuffle() throws Exception {
-        return new ShuffleBenchmark(workDirectory(directory), out).run() ? 0 : 1;
+        return new ShuffleBenchmark(workDirectory(directory), out, ownPrograms()).run() ? 0 : 1;
     }
 
     @Command(name = "failover", description = "Measure the time from killing the leader to the next task assignment.")

@@ -1,6 +1,7 @@
 package dev.jangada.benchmarks;
 
 import dev.jangada.benchmarks.jobs.RandomShuffle;
+import dev.jangada.benchmarks.suite.Programs;
 import dev.jangada.benchmarks.support.BenchmarkCluster;
 import dev.jangada.client.Jangada;
 import dev.jangada.client.Job;
@@ -22,9 +23,11 @@ final class ShuffleBenchmark {
 
     private final Path directory;
     private final PrintWriter out;
+    private final Programs programs;
     private final List<Process> workers = new ArrayList<>();
 
-    ShuffleBenchmark(Path directory, PrintWriter out) {
+    ShuffleBenchmark(Path directory, PrintWriter out, Programs programs) {
+        this.programs = programs;
         this.directory = directory;
         this.out = out;
     }
@@ -55,7 +58,7 @@ final class ShuffleBenchmark {
         String id = "w" + (workers.size() + 1);
         Path log = directory.resolve(id + ".log");
         List<String> command = new ArrayList<>(List.of("unshare", "--map-root-user", "--mount"));
-        command.addAll(List.of(System.getProperty("jangada.launcher", "bin/jangada"), "worker", "--id", id));
+        command.addAll(List.of(programs.launcher(), "worker", "--id", id));
         command.addAll(List.of("--directory", directory.resolve(id).toString(), "--masters", cluster.masters()));
         command.addAll(List.of("--security", "none", "--executor", "in-process", "--slots", "1"));
         Process worker = new ProcessBuilder(command)
@@ -72,7 +75,7 @@ final class ShuffleBenchmark {
     }
 
     private long shuffle(Jangada jangada, int megabytes, int maps, int reduces) {
-        JobStatus status = jangada.run(Job.of(RandomShuffle.class)
+        JobStatus status = jangada.run(Job.jar(programs.jobsJar(), RandomShuffle.class.getName())
                 .arg("maps", String.valueOf(maps))
                 .arg("records", String.valueOf(megabytes * RECORDS_PER_MEGABYTE))
                 .reducers(reduces)

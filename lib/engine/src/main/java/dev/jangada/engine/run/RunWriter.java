@@ -11,6 +11,7 @@ import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.zip.CRC32C;
 import org.jspecify.annotations.Nullable;
 
@@ -27,7 +28,6 @@ public final class RunWriter implements Closeable {
     private final Path target;
     private final Path temporary;
     private final int partitions;
-    private final FileChannel channel;
     private final List<Extent> extents = new ArrayList<>();
     private final CRC32C blockCrc = new CRC32C();
     private final CRC32C extentCrc = new CRC32C();
@@ -36,29 +36,31 @@ public final class RunWriter implements Closeable {
 
     private final @Nullable BlockCompressor compressor;
 
+    /** Null until the first write. */
+    private @Nullable FileChannel channel;
+
     private long position;
     private long extentStart;
     private long records;
     private int blockRecords;
     private boolean finished;
 
-    /** Creates the temporary file. */
-    public RunWriter(Path target, int partitions) throws IOException {
+    /** Creates a writer that does not compress. */
+    public RunWriter(Path target, int partitions) {
         this(target, partitions, null);
     }
 
     /** Creates a writer for sorted records, which compresses common prefixes if that saves enough. */
-    public static RunWriter ofSorted(Path target, int partitions) throws IOException {
+    public static RunWriter ofSorted(Path target, int partitions) {
         return new RunWriter(target, partitions, new BlockCompressor());
     }
 
-    private RunWriter(Path target, int partitions, @Nullable BlockCompressor compressor) throws IOException {
+    private RunWriter(Path target, int partitions, @Nullable BlockCompressor compressor) {
         this.target = target;
         this.partitions = partitions;
         this.compressor = compressor;
         this.temporary = target.resolveSibling(target.getFileName() + ".tmp");
-        this.channel = FileChannel.open(
-                temporary, StandardOpenOption.CREATE, StandardOpenOption.TRUNCATE_EXISTING, StandardOpenOption.WRITE);
+
         position = RunIndex.position(partitions); // finish writes the index before this position.
         extentStart = position;
         startBlock();
@@ -102,13 +104,33 @@ public final class RunWriter implements Closeable {
         extentCrc.reset();
     }
 
+    /**
+     * Ends a run of one partition without creating a file, if its records form one block of at most {@code maxBytes}.
+     *
+     * @return the segment; empty if the caller must end the partition and {@link #finish} the file instead
+     */
+    public Optional<byte[]> finishInMemory(long maxBytes) {
+        if (partitions != 1 || channel != null || blockRecords == 0 || block.length() > maxBytes) {
+            return Optional.empty();
+        }
+        ByteBuffer encoded = encodeBlock(Block.FLAG_LAST);
+        byte[] segment = new byte[encoded.remaining()];
+        encoded.get(segment);
+        return Optional.of(segment);
+    }
+
+    /** Returns the number of records of a finished run. */
+    public long records() {
+        return records;
+    }
+
     /** Writes the index and renames the file to its final name. */
     public RunFile finish() throws IOException {
         if (extents.size() != partitions) {
             throw new IllegalStateException(extents.size() + " of " + partitions + " partitions were written");
         }
         writeFully(ByteBuffer.wrap(RunIndex.encode(records, extents)), 0);
-        channel.close();
+        channel().close();
         Files.move(temporary, target, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
         finished = true;
         return new RunFile(target, position, records, extents);
@@ -117,10 +139,21 @@ public final class RunWriter implements Closeable {
     /** Deletes the temporary file unless {@link #finish} has succeeded. */
     @Override
     public void close() throws IOException {
-        channel.close();
-        if (!finished) {
+        if (channel != null && !finished) {
+            channel.close();
             Files.deleteIfExists(temporary);
         }
+    }
+
+    private FileChannel channel() throws IOException {
+        if (channel == null) {
+            channel = FileChannel.open(
+                    temporary,
+                    StandardOpenOption.CREATE,
+                    StandardOpenOption.TRUNCATE_EXISTING,
+                    StandardOpenOption.WRITE);
+        }
+        return channel;
     }
 
     private void startBlock() {
@@ -130,17 +163,21 @@ public final class RunWriter implements Closeable {
     }
 
     private void writeBlock(byte flags) throws IOException {
-        int packed = compressor == null ? 0 : compressor.compress(block.bytes(), block.length(), blockRecords);
-        if (compressor != null && packed > 0) {
-            writeBlock(compressor.compressed(), packed, Block.CODEC_PREFIX, flags);
-        } else {
-            writeBlock(block.bytes(), block.length(), Block.CODEC_NONE, flags);
-        }
+        ByteBuffer encoded = encodeBlock(flags);
+        writeFully(encoded, position);
+        position += encoded.limit();
         startBlock();
     }
 
-    /** Fills in the header at the start of {@code bytes} and writes the block. */
-    private void writeBlock(byte[] bytes, int length, byte codec, byte flags) throws IOException {
+    private ByteBuffer encodeBlock(byte flags) {
+        int packed = compressor == null ? 0 : compressor.compress(block.bytes(), block.length(), blockRecords);
+        return compressor != null && packed > 0
+                ? encodeBlock(compressor.compressed(), packed, Block.CODEC_PREFIX, flags)
+                : encodeBlock(block.bytes(), block.length(), Block.CODEC_NONE, flags);
+    }
+
+    /** Fills in the header at the start of {@code bytes} and returns the block. */
+    private ByteBuffer encodeBlock(byte[] bytes, int length, byte codec, byte flags) {
         ByteBuffer view = ByteBuffer.wrap(bytes, 0, length);
         view.putInt(Block.MAGIC).put(codec).put(flags).putShort((short) 0);
         view.putInt(length - Block.HEADER_BYTES).putInt(block.length() - Block.HEADER_BYTES);
@@ -151,15 +188,14 @@ public final class RunWriter implements Closeable {
         view.putInt((int) blockCrc.getValue());
         extentCrc.update(bytes, 0, length);
         records += blockRecords;
-        writeFully(view.rewind(), position);
-        position += length;
+        return view.rewind();
     }
 
     private void writeFully(ByteBuffer buffer, long offset) throws IOException {
         int end = buffer.limit();
         while (buffer.position() < end) {
             buffer.limit(Math.min(end, buffer.position() + Block.CHUNK_BYTES));
-            channel.write(buffer, offset + buffer.position());
+            channel().write(buffer, offset + buffer.position());
         }
     }
 }

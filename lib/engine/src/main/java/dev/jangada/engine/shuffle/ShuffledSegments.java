@@ -195,12 +195,6 @@ public final class ShuffledSegments implements Closeable {
                 new EOFException("the stream ended after " + got + " of " + segment.length() + " bytes"));
     }
 
-    private Path newFile(String name) {
-        Path file = environment.workDirectory().resolve(name);
-        files.put(file, 1);
-        return file;
-    }
-
     /** Returns a cursor over all segments in key order. Call this once, after {@link #fetchAll}. */
     public RecordCursor merged() throws IOException, TaskException {
         List<FetchedSegment> runs = new ArrayList<>();
@@ -237,17 +231,30 @@ public final class ShuffledSegments implements Closeable {
 
     private FetchedSegment mergeGroup(List<FetchedSegment> group, int pass, int number)
             throws IOException, TaskException {
-        try (RunWriter out = RunWriter.ofSorted(newFile("merge-" + pass + "-" + number + ".run"), 1)) {
+        Path file = environment.workDirectory().resolve("merge-" + pass + "-" + number + ".run");
+        try (RunWriter out = RunWriter.ofSorted(file, 1)) {
             combiner.copy(cursor(group), out);
-            out.endPartition();
             closeReaders();
-            RunFile run = out.finish();
+            FetchedSegment run = finish(out);
             release(group);
-            tally.add(Counter.SPILLED_RECORDS, run.records());
-            tally.add(Counter.SPILLED_BYTES, run.bytes());
-            return new OnDisk(
-                    -1, run.path(), run.extent(0).offset(), run.extent(0).length());
+            tally.add(Counter.SPILLED_RECORDS, out.records());
+            return run;
         }
+    }
+
+    /** Keeps a tiny run in memory. It counts as spilled anyway, so that counters do not depend on where a task runs. */
+    private FetchedSegment finish(RunWriter out) throws IOException {
+        byte[] tiny = out.finishInMemory(environment.memoryBytes() / 2 - memory).orElse(null);
+        if (tiny != null) {
+            memory += tiny.length;
+            tally.add(Counter.SPILLED_BYTES, tiny.length);
+            return new InMemory(-1, tiny);
+        }
+        out.endPartition();
+        RunFile run = out.finish();
+        files.put(run.path(), 1);
+        tally.add(Counter.SPILLED_BYTES, run.extent(0).length());
+        return new OnDisk(-1, run.path(), run.extent(0).offset(), run.extent(0).length());
     }
 
     /** Deletes the temporary files that hold only merged segments. Files that are read in place are not temporary. */

@@ -104,6 +104,7 @@ class RunFileTest {
     void anUnfinishedFileLeavesNothing() throws Exception {
         try (RunWriter out = new RunWriter(work.resolve("a.run"), 1)) {
             append(out, "a", "b");
+            out.endPartition();
         }
         assertThat(work).isEmptyDirectory();
     }

@@ -58,17 +58,18 @@ class ShuffledSegmentsTest {
         return new Segment.Streamed(map, extent.length(), in);
     }
 
-    /** The sizes need no intermediate pass, a partial one, and two. */
+    /** The sizes need no intermediate pass, a partial one, and two. The last case fits into memory. */
     @ParameterizedTest
-    @CsvSource({"64, 1", "100, 2", "4500, 64"})
-    void segmentsShareOneFileAndMergedFilesAreDeleted(int maps, int filesInLastMerge) throws Exception {
+    @CsvSource({"64, 16, 1, 1", "100, 16, 1, 2", "4500, 16, 1, 64", "300, 4096, 0, 0"})
+    void segmentsShareOneFileAndMergedFilesAreDeleted(
+            int maps, long budgetKibibytes, int filesAfterFetch, int filesInLastMerge) throws Exception {
         List<RunFile> runs = new ArrayList<>();
         for (int kind = 0; kind < KINDS; kind++) {
             runs.add(output(kind));
         }
         InMemoryStorage storage = new InMemoryStorage();
         TaskEnvironment environment = new TaskEnvironment(
-                work, 16 << 10, storage, storage.area(), ProgressSink.NONE, CancellationCheck.NEVER);
+                work, budgetKibibytes << 10, storage, storage.area(), ProgressSink.NONE, CancellationCheck.NEVER);
         AtomicInteger left = new AtomicInteger(maps);
         try (ShuffledSegments segments = new ShuffledSegments(
                 new ReduceTask(0, 0, maps, 1),
@@ -76,7 +77,7 @@ class ShuffledSegmentsTest {
                 Combiners.none(CancellationCheck.NEVER),
                 new CounterTally())) {
             segments.fetchAll(() -> segment(left.decrementAndGet(), runs.get(left.get() % KINDS)));
-            assertThat(work.toFile().list()).hasSize(1);
+            assertThat(work.toFile().list()).hasSize(filesAfterFetch);
 
             RecordCursor merged = segments.merged();
             assertThat(work.toFile().list()).hasSize(filesInLastMerge);
