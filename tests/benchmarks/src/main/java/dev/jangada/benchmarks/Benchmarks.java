@@ -14,6 +14,7 @@ import java.io.PrintWriter;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.Callable;
@@ -176,8 +177,22 @@ public final class Benchmarks implements Callable<Integer> {
     @Command(
             name = "shuffle",
             description = "Measure the bytes read and the CPU time of shuffles with up to 2,000 x 1,000 tasks.")
-    int shuffle() throws Exception {
-        return new ShuffleBenchmark(workDirectory(directory), out, ownPrograms()).run() ? 0 : 1;
+    int shuffle(
+            @Option(names = "--workers", defaultValue = "2", description = "workers (default: ${DEFAULT-VALUE})")
+                    int workers,
+            @Option(
+                            names = "--megabytes",
+                            defaultValue = "100",
+                            description = "size of the records (default: ${DEFAULT-VALUE})")
+                    int size,
+            @Option(
+                            names = "--tasks",
+                            split = ",",
+                            defaultValue = "20x10,2000x250,2000x1000",
+                            description = "map and reduce tasks of each job (default: ${DEFAULT-VALUE})")
+                    List<String> shapes)
+            throws Exception {
+        return new ShuffleBenchmark(workDirectory(directory), out, ownPrograms()).run(workers, size, shapes) ? 0 : 1;
     }
 
     @Command(name = "failover", description = "Measure the time from killing the leader to the next task assignment.")

@@ -32,19 +32,25 @@ final class ShuffleBenchmark {
         this.out = out;
     }
 
-    /** Returns whether every job read less than three times its shuffle. */
-    boolean run() throws IOException, InterruptedException {
+    /**
+     * Returns whether every job read less than three times its shuffle.
+     *
+     * @param shapes the numbers of map and reduce tasks of each job, such as {@code 20x10}
+     */
+    boolean run(int workerCount, int megabytes, List<String> shapes) throws IOException, InterruptedException {
         List<String> options = List.of("--masters", "1", "--workers", "0", "--security", "none");
         try (BenchmarkCluster cluster = BenchmarkCluster.start(directory.resolve("cluster"), options);
                 Jangada jangada = Jangada.connect(cluster.masters())) {
-            addWorker(cluster, jangada);
+            while (workers.size() < workerCount) {
+                addWorker(cluster, jangada);
+            }
+            shuffle(jangada, 10, 40, 40); // Makes the workers load their classes.
             out.println("workers   maps x reduces  shuffle MB  read MB  ratio  CPU s  CPU us/segment");
-            boolean passes = measure(jangada, 50, 250, 1_000);
-            passes &= measure(jangada, 50, 280, 1_000);
-            addWorker(cluster, jangada);
-            passes &= measure(jangada, 100, 20, 10);
-            passes &= measure(jangada, 100, 2_000, 250);
-            passes &= measure(jangada, 100, 2_000, 1_000);
+            boolean passes = true;
+            for (String shape : shapes) {
+                String[] tasks = shape.split("x", 2);
+                passes &= measure(jangada, megabytes, Integer.parseInt(tasks[0]), Integer.parseInt(tasks[1]));
+            }
             return passes;
         } finally {
             for (Process worker : workers) {
@@ -53,7 +59,7 @@ final class ShuffleBenchmark {
         }
     }
 
-    /** Starts a worker, and runs a job so that it loads its classes. */
+    /** Starts a worker, and waits until it has joined. */
     private void addWorker(BenchmarkCluster cluster, Jangada jangada) throws IOException, InterruptedException {
         String id = "w" + (workers.size() + 1);
         Path log = directory.resolve(id + ".log");
@@ -71,7 +77,6 @@ final class ShuffleBenchmark {
                 throw new IOException("worker " + id + " did not start: see " + log);
             }
         }
-        shuffle(jangada, 10, 100, 100);
     }
 
     private long shuffle(Jangada jangada, int megabytes, int maps, int reduces) {
