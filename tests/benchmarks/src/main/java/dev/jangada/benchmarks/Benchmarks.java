@@ -2,6 +2,8 @@ package dev.jangada.benchmarks;
 
 import dev.jangada.benchmarks.kernels.Kernels;
 import dev.jangada.benchmarks.load.LoadBenchmark;
+import dev.jangada.benchmarks.load.PlanningBenchmark;
+import dev.jangada.benchmarks.load.ScaleBenchmark;
 import dev.jangada.benchmarks.suite.DataSetBenchmark;
 import dev.jangada.benchmarks.suite.IterationBenchmark;
 import dev.jangada.benchmarks.suite.Programs;
@@ -284,6 +286,40 @@ public final class Benchmarks implements Callable<Integer> {
             throws Exception {
         new LoadBenchmark(workDirectory(dir), out, new LoadBenchmark.Size(workers, maps, reduces)).run();
         return 0;
+    }
+
+    @Command(
+            name = "scale",
+            description = "Simulate a sort of sparse files on many workers, with 400 MB of heap for each master.")
+    int scale(
+            @Option(
+                            names = "--terabytes",
+                            defaultValue = "100",
+                            description = "size of the input (default: ${DEFAULT-VALUE})")
+                    int terabytes,
+            @Option(
+                            names = "--workers",
+                            defaultValue = "1000",
+                            description = "simulated workers (default: ${DEFAULT-VALUE})")
+                    int workers,
+            @Option(names = "--masters", defaultValue = "3", description = "masters (default: ${DEFAULT-VALUE})")
+                    int masters)
+            throws Exception {
+        new ScaleBenchmark(workDirectory(directory), out).run(terabytes, workers, masters);
+        return 0;
+    }
+
+    @Command(
+            name = "planning",
+            description = "Measure the planning of a job on a simulated S3 bucket with a latency of 30 ms.")
+    int planning(
+            @Option(
+                            names = "--objects",
+                            defaultValue = "40000",
+                            description = "number of 256 MB objects (default: ${DEFAULT-VALUE})")
+                    int objects)
+            throws Exception {
+        return new PlanningBenchmark(objects).run(workDirectory(directory), out) ? 0 : 1;
     }
 
     @Command(
