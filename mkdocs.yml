@@ -58,6 +58,7 @@ nav:
           - guides/slow-jobs.md
           - guides/skew.md
           - guides/bad-records.md
+          - guides/resume.md
           - guides/chaos-testing.md
       - Storage:
           - guides/s3.md

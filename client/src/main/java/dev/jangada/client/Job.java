@@ -52,6 +52,8 @@ public final class Job {
     private boolean speculates = true;
     private @Nullable Duration attemptTimeout;
     private @Nullable Duration checkpointEvery;
+    private @Nullable Duration holdAfter;
+    private @Nullable Duration holdFor;
     private Duration deadline = Duration.ZERO;
     private int skippableRecords;
     private @Nullable String token;
@@ -83,6 +85,8 @@ public final class Job {
         speculates = from.speculates;
         attemptTimeout = from.attemptTimeout;
         checkpointEvery = from.checkpointEvery;
+        holdAfter = from.holdAfter;
+        holdFor = from.holdFor;
         deadline = from.deadline;
         skippableRecords = from.skippableRecords;
         token = from.token;
@@ -419,6 +423,29 @@ public final class Job {
     }
 
     /**
+     * Sets how long the job must have run for a failure to {@linkplain JobState#HELD hold} it. The default is one minute.
+     * An embedded cluster holds no jobs by default.
+     *
+     * @param time the time since the job's start, or zero to hold it after any failure of a planned job's task
+     * @return the modified copy
+     * @throws IllegalArgumentException if the time is negative
+     */
+    public Job holdAfter(Duration time) {
+        return with(job -> job.holdAfter = notNegative("the time after which a job is held", time));
+    }
+
+    /**
+     * Sets how long a held job can be resumed. Its files are then removed. The default is 24 hours.
+     *
+     * @param time at most a year, or zero to never hold the job
+     * @return the modified copy
+     * @throws IllegalArgumentException if the time is negative
+     */
+    public Job holdFor(Duration time) {
+        return with(job -> job.holdFor = notNegative("the time for which a job is held", time));
+    }
+
+    /**
      * Sets a time limit after which the job fails. By default, there is none.
      *
      * @param limit the maximum time from submission to completion, or zero for no limit
@@ -656,6 +683,24 @@ public final class Job {
      */
     public Optional<Duration> checkpointEvery() {
         return Optional.ofNullable(checkpointEvery);
+    }
+
+    /**
+     * Returns how long the job must have run for a failure to hold it.
+     *
+     * @return the time, or empty for the default
+     */
+    public Optional<Duration> holdAfter() {
+        return Optional.ofNullable(holdAfter);
+    }
+
+    /**
+     * Returns how long the job is held after a failure.
+     *
+     * @return the time, or empty for the default
+     */
+    public Optional<Duration> holdFor() {
+        return Optional.ofNullable(holdFor);
     }
 
     /**

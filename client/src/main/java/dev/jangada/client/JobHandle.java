@@ -50,6 +50,27 @@ public interface JobHandle {
     JobStatus cancel(String reason);
 
     /**
+     * Stops the job's running attempts and assigns no new ones. Workers then copy its finished work to its storage, and
+     * {@link JobStatus.Suspension#needsWorkers} tells when they are done. A held job stays held.
+     *
+     * @return the status after the request
+     * @throws RefusedException if the job is publishing, stopping or has ended
+     */
+    JobStatus pause();
+
+    /**
+     * Lets a paused or held job continue. If the job is held or the options change it, this method waits until a worker has
+     * checked that the finished work is still valid. It does not wait for the job to end.
+     *
+     * @param options the changes, or {@link ResumeOptions#NONE}
+     * @return a description of the results that are kept, such as {@code the results of steps 1 to 3}
+     * @throws RefusedException if the job is neither paused nor held, or a change would make its results invalid; the job
+     *     is then unchanged
+     * @throws InvalidJobException if a jar cannot be read, or the job has no jar to replace
+     */
+    String resume(ResumeOptions options);
+
+    /**
      * Fetches the job's history and an analysis of its retries and delays.
      *
      * @return the information that {@code jangada jobs explain} prints
@@ -60,7 +81,7 @@ public interface JobHandle {
      * Waits until the job succeeds.
      *
      * @return the final status
-     * @throws JobFailedException if the job fails
+     * @throws JobFailedException if the job fails, even if it is then held
      * @throws JobCancelledException if the job is cancelled
      * @throws PathMismatchException if this handle submitted the job, and its output exists on a worker but not on
      *     this host
@@ -78,7 +99,7 @@ public interface JobHandle {
     JobStatus await(Duration timeout);
 
     /**
-     * Waits until the job ends and reports each change to a listener. Unlike {@link #await()}, this method does not
+     * Waits until the job ends or is held, and reports each change to a listener. Unlike {@link #await()}, this method does not
      * throw if the job fails or is cancelled.
      *
      * @param listener receives the changes on the calling thread

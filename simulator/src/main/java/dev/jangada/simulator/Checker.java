@@ -196,7 +196,9 @@ final class Checker {
             }
             case CANCELLED -> {
                 ShadowState.require(
-                        plan.cancelAt() > 0, SimCheck.OUTCOME_IS_POSSIBLE, id + " was cancelled without a request");
+                        plan.cancelAt() > 0 || shadow.resumes().wasHeld(id),
+                        SimCheck.OUTCOME_IS_POSSIBLE,
+                        id + " was cancelled without a request");
                 unpublished(id, account);
             }
             default -> unpublished(id, account);
@@ -258,7 +260,10 @@ final class Checker {
         ShadowState.require(before == null, SimCheck.PUBLISHED_IS_FINAL, output + " was published twice");
     }
 
-    private static boolean isComplete(JobId id, ShadowState.ShadowJob account) {
+    private boolean isComplete(JobId id, ShadowState.ShadowJob account) {
+        if (shadow.resumes().wasRestarted(id)) {
+            return true; // Only the later steps count, and their parts are compared with the winners.
+        }
         for (int i = 0; i < account.plan().maps(); i++) {
             if (account.winner(new TaskId(id, TaskKind.MAP, i)) == null) {
                 return false;

@@ -51,6 +51,7 @@ final class CheckpointChecker {
         private long atRiskSince;
         private long wentBackAt;
         private boolean goesBack;
+        private boolean isResumed;
 
         JobCheckpoints(long interval) {
             this.interval = interval;
@@ -81,6 +82,13 @@ final class CheckpointChecker {
             checkpointsOf(lost.job()).writer = null;
             checkpointsOf(lost.job()).files.clear();
             sim.cover(Coverage.CHECKPOINT_LOST);
+        } else if (event instanceof Event.StepsDiscarded discarded) {
+            JobCheckpoints checkpoints = checkpointsOf(discarded.job());
+            checkpoints.isResumed = true;
+            if (discarded.keptSteps() == 0) {
+                checkpoints.writer = null;
+                checkpoints.files.clear();
+            }
         } else if (event instanceof Event.StepsUndone undone) {
             ShadowState.require(
                     checkpointsOf(undone.job()).writer == null
@@ -134,7 +142,11 @@ final class CheckpointChecker {
                 ? checkpoints.interval
                 : Math.min(checkpoints.interval, checkpoints.atRiskSince - checkpoints.wentBackAt);
         ShadowState.require(
-                step.writesCheckpoint() == (!checkpoints.goesBack && checkpoints.interval > 0 && atRisk >= allowed),
+                step.writesCheckpoint()
+                        == (!checkpoints.goesBack
+                                && !checkpoints.isResumed
+                                && checkpoints.interval > 0
+                                && atRisk >= allowed),
                 SimCheck.CHECKPOINTS_ARE_ON_TIME,
                 step + " begins with " + atRisk + " ms at risk");
         if (checkpoints.goesBack) {
@@ -151,6 +163,7 @@ final class CheckpointChecker {
             }
         }
         checkpoints.goesBack = false;
+        checkpoints.isResumed = false;
         checkpoints.live = step;
     }
 

@@ -124,6 +124,7 @@ final class SimAttempt {
     }
 
     private void work() {
+        sim.checker().shadow().resumes().checkCode(attempt, jars());
         Optional<Outcome> failure = failure();
         if (failure.isPresent()) {
             executor.end(this, failure.get());
@@ -152,6 +153,7 @@ final class SimAttempt {
                 }
             }
             case PUBLISH -> publish();
+            case CHECK -> commit(AttemptOutcome.newBuilder().setChecked(ByteString.EMPTY));
             default -> {
                 boolean isPublished = sim.storage().abort(attempt.getJob());
                 commit(AttemptOutcome.newBuilder()
@@ -256,12 +258,27 @@ final class SimAttempt {
         if (isLastMap && plan.kind() == SimJobPlan.Kind.HOPELESS) {
             return Optional.of(failed(FailureKind.PERMANENT, "the input is no text"));
         }
+        if (meetsBug() || (attempt.getStage() == TaskStage.CHECK && jars().equals(ResumeChecker.WRONG_JAR))) {
+            return Optional.of(failed(FailureKind.PERMANENT, "the code is wrong"));
+        }
         if (isOfUser() && occurs(RandomFault.FAIL_USER)) {
             return Optional.of(failed(FailureKind.USER_CODE, "user code throws by chance"));
         }
         return occurs(RandomFault.FAIL_ENVIRONMENT)
                 ? Optional.of(failed(FailureKind.ENVIRONMENT, "the disk is full"))
                 : Optional.empty();
+    }
+
+    private List<String> jars() {
+        return job.description().getRequest().getArtifactsList();
+    }
+
+    private boolean meetsBug() {
+        int reduces = job.plan().reduces();
+        return jars().equals(ResumeChecker.BUGGY_JAR)
+                && !job.hasNextStep()
+                && attempt.getStage() == (reduces == 0 ? TaskStage.MAP : TaskStage.REDUCE)
+                && attempt.getIndex() == Math.max(0, reduces - 1);
     }
 
     private boolean isFirstSkipped() {

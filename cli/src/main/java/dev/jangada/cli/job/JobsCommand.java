@@ -11,10 +11,12 @@ import dev.jangada.cli.render.JobReport;
 import dev.jangada.cli.render.StatusReport;
 import dev.jangada.cli.render.Table;
 import dev.jangada.cli.terminal.CommandException;
+import dev.jangada.cli.terminal.ExitCode;
 import dev.jangada.cli.terminal.InterruptHook;
 import dev.jangada.cli.terminal.Terminal;
 import dev.jangada.client.JobExplanation;
 import dev.jangada.client.JobStatus;
+import dev.jangada.client.ResumeOptions;
 import dev.jangada.client.address.MasterAddresses;
 import dev.jangada.client.internal.rpc.MasterClient;
 import dev.jangada.client.internal.rpc.StatusDecoder;
@@ -39,16 +41,17 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** Implements {@code jangada jobs}, which lists, inspects, watches and cancels jobs. */
+/** Implements {@code jangada jobs}, which lists, inspects and controls jobs. */
 @Command(
         name = "jobs",
         addMethodSubcommands = false,
-        description = "List, inspect, watch and cancel jobs. The default subcommand is list.",
+        description = "List, inspect, watch, pause, resume and cancel jobs. The default subcommand is list.",
         footerHeading = "%nExamples:%n",
         footer = {
             "  jangada jobs list -o json",
             "  jangada jobs watch job-17",
             "  jangada jobs cancel job-17 --reason 'wrong input'",
+            "  jangada jobs resume job-17 --jar fixed.jar",
             "  jangada jobs explain job-17"
         })
 public final class JobsCommand {
@@ -108,6 +111,7 @@ public final class JobsCommand {
 
     private void printStatus(JobStatus job) {
         terminal.out().println(JobReport.headline(job));
+        JobReport.suspension(job, terminal.out());
         if (job.isTerminal()) {
             if (job.state() == dev.jangada.client.JobState.SUCCEEDED) {
                 JobReport.success(job, terminal.out());
@@ -148,6 +152,31 @@ public final class JobsCommand {
         }
     }
 
+    @Command(
+            name = "resume",
+            description =
+                    "Continue a paused job, or a failed job that is held, and wait for it. The exit codes are those of 'jangada run'.")
+    int resume(
+            @Parameters(paramLabel = "JOB", description = JOB_HELP) String job,
+            @Mixin ResumeCommandLine changes,
+            @Option(names = "--detach", description = "exit once the job is resumed, without waiting for it")
+                    boolean detach,
+            @Option(names = "--timeout", paramLabel = "TIME", description = "maximum time to wait, such as 90s or 10m")
+                    @Nullable
+                    Duration timeout,
+            @Mixin ClusterOptions options,
+            @Mixin OutputOption output) {
+        ResumeOptions parsed = changes.options();
+        try (MasterClient client = options.client(terminal)) {
+            new JobWaiter(terminal, client, job, Optional.empty()).resume(parsed, Optional.ofNullable(timeout), output);
+            if (detach) {
+                output.print(terminal, client.job(job), () -> {});
+                return ExitCode.SUCCEEDED;
+            }
+        }
+        return watch(job, timeout, options, output);
+    }
+
     @Command(name = "cancel", description = "Cancel a job. Output that it has already published is kept.")
     void cancel(
             @Parameters(paramLabel = "JOB", description = JOB_HELP) String job,
@@ -164,15 +193,18 @@ public final class JobsCommand {
                     boolean force,
             @Mixin ClusterOptions options,
             @Mixin OutputOption output) {
+        JobInfo info;
+
         try (MasterClient client = options.client(terminal)) {
-            JobInfo info = client.cancel(job, reason, force);
-            String why = info.getState() == JobPhase.FAILED ? ": " + PrintableText.ofLine(info.getReason()) : "";
-            output.print(
-                    terminal,
-                    info,
-                    () -> terminal.out()
-                            .println(job + " is " + info.getState().name().toLowerCase(Locale.ROOT) + why));
+            info = client.cancel(job, reason, force);
         }
+
+        String why = info.getState() == JobPhase.FAILED ? ": " + PrintableText.ofLine(info.getReason()) : "";
+        output.print(
+                terminal,
+                info,
+                () -> terminal.out()
+                        .println(job + " is " + info.getState().name().toLowerCase(Locale.ROOT) + why));
     }
 
     @Command(name = "counters", description = "Show the counters of a job. Only one attempt of each task is counted.")
@@ -241,6 +273,7 @@ public final class JobsCommand {
         JobExplanation explanation = StatusDecoder.explanation(response);
         JobStatus job = explanation.job();
         terminal.out().println(JobReport.headline(job));
+        JobReport.suspension(job, terminal.out());
         explanation.findings().forEach(finding -> terminal.out().println("* " + finding));
         if (response.getStepsCount() > 0) {
             terminal.out().println();

@@ -120,6 +120,19 @@ public final class RunCommand implements Callable<Integer> {
     private @Nullable Duration deadline;
 
     @Option(
+            names = "--hold-after",
+            paramLabel = "TIME",
+            description =
+                    "keep the finished work for 'jobs resume' if the job fails after this time; 0s always keeps it (default: 1m)")
+    private @Nullable Duration holdAfter;
+
+    @Option(
+            names = "--hold-for",
+            paramLabel = "TIME",
+            description = "how long a failed job can be resumed; 0s cleans it up at once (default: 24h)")
+    private @Nullable Duration holdFor;
+
+    @Option(
             names = "--skip-records",
             paramLabel = "N",
             description = "skip up to N records on which the job's code fails")
@@ -195,6 +208,10 @@ public final class RunCommand implements Callable<Integer> {
             throw CommandException.usage("--detach requires a cluster: add --masters or set JANGADA_MASTERS");
         }
         Supplier<Warehouse> storage = () -> warehouse.find(terminal, masters);
+
+        if (masters.isEmpty() && (holdAfter != null || (holdFor != null && !holdFor.isZero()))) {
+            throw CommandException.usage("a job that runs in this process cannot be held");
+        }
         JobSubmission submission;
         try {
             submission = JobSubmission.of(job, masters.isEmpty(), storage);
@@ -347,6 +364,12 @@ public final class RunCommand implements Callable<Integer> {
         }
         if (checkpointEvery != null) {
             result = result.checkpointEvery(checkpointEvery);
+        }
+        if (holdAfter != null) {
+            result = result.holdAfter(holdAfter);
+        }
+        if (holdFor != null) {
+            result = result.holdFor(holdFor);
         }
         if (deadline != null) {
             result = result.deadline(deadline);

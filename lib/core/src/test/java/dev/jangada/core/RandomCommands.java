@@ -8,12 +8,14 @@ import dev.jangada.core.command.Command;
 import dev.jangada.core.command.EventKind;
 import dev.jangada.core.command.Failure;
 import dev.jangada.core.command.FetchErrorKind;
+import dev.jangada.core.command.HoldPolicy;
 import dev.jangada.core.command.JobOrigin;
 import dev.jangada.core.command.JobSpec;
 import dev.jangada.core.command.NextStep;
 import dev.jangada.core.command.PartMetadata;
 import dev.jangada.core.command.PlanSummary;
 import dev.jangada.core.command.PoisonRecord;
+import dev.jangada.core.command.ResumeRequest;
 import dev.jangada.core.command.WorkerProfile;
 import dev.jangada.core.policy.Exclusion;
 import dev.jangada.core.policy.Placement;
@@ -51,7 +53,10 @@ final class RandomCommands {
     }
 
     Command next() {
-        int dice = random.nextInt(103);
+        int dice = random.nextInt(110);
+        if (dice >= 103) {
+            return dice == 103 ? new Command.PauseJob(anyJob()) : resume().orElseGet(this::nonsense);
+        }
         if (dice >= 100) {
             return ofOperator();
         }
@@ -92,6 +97,24 @@ final class RandomCommands {
         return liveAttempt().map(this::ofAttempt).orElseGet(this::nonsense);
     }
 
+    /** Returns a request to resume a suspended job, if there is one. */
+    Optional<Command> resume() {
+        return state.liveJobs().stream()
+                .filter(job -> job.resume().suspension().isPresent()
+                        && job.resume().pending().isEmpty())
+                .findFirst()
+                .map(job -> new Command.ResumeJob(
+                        job.id(),
+                        new ResumeRequest(
+                                "r" + random.nextInt(9),
+                                random.nextBoolean()
+                                        ? List.of()
+                                        : List.of(String.valueOf(random.nextInt(9))
+                                                .repeat(64)),
+                                Optional.of(random.nextInt(9)).filter(records -> records < 3),
+                                Math.max(0, random.nextInt(7) - 3))));
+    }
+
     /** Returns an assignment that Placement would propose, if there is one. */
     Optional<Command> placed() {
         List<Placement.FreeCapacity> open = new ArrayList<>();
@@ -128,7 +151,8 @@ final class RandomCommands {
                 600_000,
                 random.nextInt(4) == 0 ? 1 + random.nextInt(3_000) : 0,
                 0,
-                random.nextInt(3) * 100L);
+                random.nextInt(3) * 100L,
+                new HoldPolicy(random.nextInt(2) * 500L, random.nextInt(3) * 1_000L));
         return new Command.SubmitJob(
                 token, new JobSpec(token, "builtin:drawn", List.of(), List.of(), List.of(), output, options, origin()));
     }
@@ -291,6 +315,7 @@ final class RandomCommands {
                 goesOn
                         ? new AttemptResult.Kept(counters(), 5, job.mapOutputsVersion())
                         : new AttemptResult.Reduced(counters(), part("part-r-%05d", index), job.mapOutputsVersion());
+            case CHECK -> new AttemptResult.Checked(Blob.copyOf(new byte[] {5}));
             case PUBLISH -> new AttemptResult.Done();
             case ABORT ->
                 random.nextInt(4) == 0 ? new AttemptResult.Done() : new AttemptResult.Cleaned(random.nextBoolean());

@@ -8,6 +8,7 @@ import dev.jangada.core.command.Command;
 import dev.jangada.core.command.EventKind;
 import dev.jangada.core.command.Failure;
 import dev.jangada.core.command.FetchErrorKind;
+import dev.jangada.core.command.HoldPolicy;
 import dev.jangada.core.command.JobOrigin;
 import dev.jangada.core.command.JobSpec;
 import dev.jangada.core.command.LogTail;
@@ -15,6 +16,7 @@ import dev.jangada.core.command.NextStep;
 import dev.jangada.core.command.PartMetadata;
 import dev.jangada.core.command.PlanSummary;
 import dev.jangada.core.command.PoisonRecord;
+import dev.jangada.core.command.ResumeRequest;
 import dev.jangada.core.command.UploadResult;
 import dev.jangada.core.command.WorkerProfile;
 import java.nio.charset.StandardCharsets;
@@ -38,6 +40,8 @@ final class TranscriptCommands {
             case "cancel" -> new Command.CancelJob(new JobId(rest.get(0)), text(rest, 1));
             case "force" -> new Command.CancelJob(new JobId(rest.get(0)), text(rest, 1), true);
             case "forget-worker" -> new Command.ForgetWorker(worker(rest.get(0)));
+            case "pause" -> new Command.PauseJob(new JobId(rest.get(0)));
+            case "resume-job" -> resume(rest);
             case "expire" -> new Command.ExpireJob(new JobId(rest.get(0)));
             case "forget" -> new Command.ForgetJob(new JobId(rest.get(0)));
             case "register" -> register(rest);
@@ -67,6 +71,17 @@ final class TranscriptCommands {
         };
     }
 
+    private static Command resume(List<String> words) {
+        String jar = value(words, "jar", "");
+        return new Command.ResumeJob(
+                new JobId(words.get(0)),
+                new ResumeRequest(
+                        words.get(1),
+                        jar.isEmpty() ? List.of() : List.of(jar.repeat(64)),
+                        Optional.of(number(words, "skip", -1)).filter(records -> records >= 0),
+                        number(words, "from", 0)));
+    }
+
     private static Command lost(List<String> words, FetchErrorKind errorKind) {
         return new Command.ReportOutputLost(
                 attempt(words.get(0)), worker(words.get(1)), attempt(words.get(2)), errorKind, text(words, 3));
@@ -87,6 +102,7 @@ final class TranscriptCommands {
             case "keep" ->
                 new Command.CommitAttempt(
                         attempt, worker, new AttemptResult.Kept(counters(rest), 10, number(rest, "version", 0)));
+            case "checked" -> new Command.CommitAttempt(attempt, worker, new AttemptResult.Checked(Blob.EMPTY));
             case "done" -> new Command.CommitAttempt(attempt, worker, new AttemptResult.Done());
             case "cleaned" ->
                 new Command.CommitAttempt(attempt, worker, new AttemptResult.Cleaned(rest.contains("published")));
@@ -143,7 +159,8 @@ final class TranscriptCommands {
                 number(words, "timeout", 600_000),
                 number(words, "deadline", 0),
                 number(words, "skip", 0),
-                number(words, "checkpoints", 30_000));
+                number(words, "checkpoints", 30_000),
+                new HoldPolicy(number(words, "hold-after", 60_000), number(words, "hold-for", 86_400_000)));
         JobSpec spec = new JobSpec(
                 value(words, "name", "count"),
                 "builtin:wordcount",

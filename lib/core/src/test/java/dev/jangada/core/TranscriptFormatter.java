@@ -11,6 +11,7 @@ import dev.jangada.core.command.PartMetadata;
 import dev.jangada.core.command.PlanSummary;
 import dev.jangada.core.command.PoisonRecord;
 import dev.jangada.core.command.Reply;
+import dev.jangada.core.command.ResumeRequest;
 import dev.jangada.core.command.WorkerProfile;
 import dev.jangada.core.event.HistoryEntry;
 import dev.jangada.core.state.Attempt;
@@ -86,6 +87,9 @@ final class TranscriptFormatter {
                             ? ""
                             : " as " + spec.origin().principal())
                     + (spec.origin().isOperator() ? " (operator)" : "");
+        }
+        if (value instanceof ResumeRequest request) {
+            return request.token();
         }
         if (value instanceof PoisonRecord record) {
             return record.position() + " '" + record.where() + "'";

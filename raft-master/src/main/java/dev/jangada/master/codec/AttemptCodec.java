@@ -53,6 +53,8 @@ public final class AttemptCodec {
                     .setConsumedVersion(kept.consumedVersion()));
         } else if (result instanceof AttemptResult.Cleaned cleaned) {
             outcome.setDone(Nothing.getDefaultInstance()).setPublished(cleaned.isPublished());
+        } else if (result instanceof AttemptResult.Checked checked) {
+            outcome.setChecked(BlobCodec.encode(checked.inputs()));
         } else if (result instanceof AttemptResult.Done) {
             outcome.setDone(Nothing.getDefaultInstance());
         } else {
@@ -81,6 +83,7 @@ public final class AttemptCodec {
                         counters,
                         decode(outcome.getReduced().getPart()),
                         outcome.getReduced().getConsumedVersion());
+            case CHECKED -> new AttemptResult.Checked(BlobCodec.decode(outcome.getChecked()));
             case DONE ->
                 outcome.hasPublished() ? new AttemptResult.Cleaned(outcome.getPublished()) : new AttemptResult.Done();
             case RESULT_NOT_SET -> throw new MalformedMessageException("an attempt's outcome has no result");

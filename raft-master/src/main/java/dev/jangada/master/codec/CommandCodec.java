@@ -19,11 +19,13 @@ import dev.jangada.protocol.v1.FenceWorkerCommand;
 import dev.jangada.protocol.v1.ForgetJobCommand;
 import dev.jangada.protocol.v1.ForgetWorkerCommand;
 import dev.jangada.protocol.v1.LoggedCommand;
+import dev.jangada.protocol.v1.PauseJobCommand;
 import dev.jangada.protocol.v1.RaiseFormatCommand;
 import dev.jangada.protocol.v1.RegisterWorkerCommand;
 import dev.jangada.protocol.v1.ReleaseAttemptCommand;
 import dev.jangada.protocol.v1.ReportOutputLostCommand;
 import dev.jangada.protocol.v1.ReportUploadCommand;
+import dev.jangada.protocol.v1.ResumeJobCommand;
 import dev.jangada.protocol.v1.ResumeWorkerCommand;
 import dev.jangada.protocol.v1.RetireWorkerCommand;
 import dev.jangada.protocol.v1.RevokeCommand;
@@ -89,6 +91,9 @@ public final class CommandCodec {
                 new Command.BeginIncarnation(logged.getBeginIncarnation().getName());
             case FORGET_JOB ->
                 new Command.ForgetJob(IdCodec.job(logged.getForgetJob().getJob()));
+            case PAUSE_JOB ->
+                new Command.PauseJob(IdCodec.job(logged.getPauseJob().getJob()));
+            case RESUME_JOB -> decode(logged.getResumeJob());
             case EXPIRE_JOB ->
                 new Command.ExpireJob(IdCodec.job(logged.getExpireJob().getJob()));
             case ASSIGN_ATTEMPT,
@@ -140,6 +145,10 @@ public final class CommandCodec {
             case REPORT_OUTPUT_LOST -> decode(logged.getReportOutputLost());
             default -> throw new IllegalStateException("not about an attempt: " + logged.getCommandCase());
         };
+    }
+
+    private static Command decode(ResumeJobCommand command) throws MalformedMessageException {
+        return new Command.ResumeJob(IdCodec.job(command.getJob()), ResumeCodec.decode(command.getChanges()));
     }
 
     private static Command decode(RegisterWorkerCommand command) throws MalformedMessageException {
@@ -315,6 +324,23 @@ public final class CommandCodec {
                             .setWorker(IdCodec.encode(command.worker()))
                             .setSilentMillis(command.silentMillis())
                             .setLogTail(command.logTail()))
+                    .build();
+        }
+
+        @Override
+        public LoggedCommand pauseJob(Command.PauseJob command) {
+            return LoggedCommand.newBuilder()
+                    .setPauseJob(
+                            PauseJobCommand.newBuilder().setJob(command.job().value()))
+                    .build();
+        }
+
+        @Override
+        public LoggedCommand resumeJob(Command.ResumeJob command) {
+            return LoggedCommand.newBuilder()
+                    .setResumeJob(ResumeJobCommand.newBuilder()
+                            .setJob(command.job().value())
+                            .setChanges(ResumeCodec.encode(command.request())))
                     .build();
         }
 

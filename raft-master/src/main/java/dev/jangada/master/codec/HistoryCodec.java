@@ -92,6 +92,11 @@ final class HistoryCodec {
         }
 
         @Override
+        public SavedHistoryEntry.Builder suspensionChanged(JobHistoryEvent.SuspensionChanged event) {
+            return saved.setSuspensionChanged(event.text());
+        }
+
+        @Override
         public SavedHistoryEntry.Builder cleanupSkipped(JobHistoryEvent.CleanupSkipped event) {
             return saved.setCleanupSkipped(SavedCleanupSkipped.newBuilder().setWhy(event.reason()));
         }
@@ -157,6 +162,7 @@ final class HistoryCodec {
             case OUTPUTS_LOST -> decode(entry.getOutputsLost());
             case TASK_AGAIN -> decode(entry.getTaskAgain());
             case RECORD_SKIPPED -> decode(entry.getRecordSkipped());
+            case SUSPENSION_CHANGED -> new JobHistoryEvent.SuspensionChanged(entry.getSuspensionChanged());
             case CLEANUP_SKIPPED ->
                 new JobHistoryEvent.CleanupSkipped(entry.getCleanupSkipped().getWhy());
             case STEP_BEGUN ->

@@ -1,6 +1,7 @@
 package dev.jangada.master.codec;
 
 import dev.jangada.core.Limits;
+import dev.jangada.core.command.HoldPolicy;
 import dev.jangada.core.command.JobOrigin;
 import dev.jangada.core.command.JobSpec;
 import dev.jangada.protocol.v1.Argument;
@@ -77,6 +78,10 @@ public final class SpecCodec {
         if (options.checkpointMillis() != JobSpec.Options.CHECKPOINT_MILLIS) {
             encoded.setCheckpointMillis(options.checkpointMillis());
         }
+        if (!options.hold().equals(HoldPolicy.DEFAULT)) {
+            encoded.setHoldAfterMillis(options.hold().afterMillis())
+                    .setHoldForMillis(options.hold().forMillis());
+        }
         return encoded.build();
     }
 
@@ -122,6 +127,13 @@ public final class SpecCodec {
                         options.getSkippableRecords(),
                         // The core validates this, because masters that do not know the field must decode the same
                         // commands.
-                        options.hasCheckpointMillis() ? options.getCheckpointMillis() : fallback.checkpointMillis()));
+                        options.hasCheckpointMillis() ? options.getCheckpointMillis() : fallback.checkpointMillis(),
+                        hold(options)));
+    }
+
+    private static HoldPolicy hold(JobOptions options) {
+        return new HoldPolicy(
+                options.hasHoldAfterMillis() ? options.getHoldAfterMillis() : HoldPolicy.DEFAULT.afterMillis(),
+                options.hasHoldForMillis() ? options.getHoldForMillis() : HoldPolicy.DEFAULT.forMillis());
     }
 }

@@ -23,6 +23,7 @@ import dev.jangada.core.value.FetchFailure;
 import dev.jangada.core.value.ForgottenJob;
 import dev.jangada.core.value.Incarnation;
 import dev.jangada.core.value.JobCounts;
+import dev.jangada.core.value.ResumeState;
 import dev.jangada.core.value.RetryRestrictions;
 import dev.jangada.core.value.Revocation;
 import dev.jangada.core.value.TermRecord;
@@ -150,10 +151,13 @@ public final class StateCodec {
                     .setHolder(IdCodec.encode(failure.holder())));
         }
         StepCodec.encode(job.steps(), saved);
+        if (!job.resume().equals(ResumeState.NONE)) {
+            saved.setResume(ResumeCodec.encode(job.resume()));
+        }
         return saved;
     }
 
-    private static SavedVerdict encode(FailureCause verdict) {
+    static SavedVerdict encode(FailureCause verdict) {
         SavedVerdict.Builder saved = SavedVerdict.newBuilder()
                 .setKind(StateEnums.VERDICT.encode(verdict.kind()))
                 .setCount(verdict.count())
@@ -326,10 +330,11 @@ public final class StateCodec {
                 history,
                 job.getHistoryDropped(),
                 unreached,
-                StepCodec.decode(job));
+                StepCodec.decode(job),
+                ResumeCodec.decode(job.getResume()));
     }
 
-    private static FailureCause decode(SavedVerdict verdict) throws MalformedMessageException {
+    static FailureCause decode(SavedVerdict verdict) throws MalformedMessageException {
         return new FailureCause(
                 StateEnums.VERDICT.decode(verdict.getKind()),
                 verdict.hasAttempt() ? Optional.of(IdCodec.decode(verdict.getAttempt())) : Optional.empty(),

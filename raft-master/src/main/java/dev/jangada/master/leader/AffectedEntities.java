@@ -105,6 +105,13 @@ final class AffectedEntities implements Event.Visitor {
     }
 
     @Override
+    public void suspensionChanged(Event.OfSuspension event) {
+        jobs.add(event.job());
+        moved.add(event.job());
+        known.add(event.job());
+    }
+
+    @Override
     public void jobForgotten(Event.JobForgotten event) {
         jobs.add(event.job());
         moved.add(event.job());

@@ -206,7 +206,7 @@ final class Scheduler implements WorkerReports.Listener {
         int ready = 0;
         for (Job job : state.liveJobs()) {
             for (Stage stage : job.stages()) {
-                ready += stage.count(TaskState.READY);
+                ready += state.isAssignable(job, stage.kind()) ? stage.count(TaskState.READY) : 0;
             }
         }
         return ready;
@@ -269,7 +269,7 @@ final class Scheduler implements WorkerReports.Listener {
         for (Job job : state.liveJobs()) {
             Map<TaskKind, Double> means = meanRunMillis.getOrDefault(job.id(), Map.of());
             for (Stage stage : job.stages()) {
-                if (stage.count(TaskState.READY) > 0) {
+                if (stage.count(TaskState.READY) > 0 && state.isAssignable(job, stage.kind())) {
                     longest = Math.max(longest, means.getOrDefault(stage.kind(), Double.NaN));
                 }
             }

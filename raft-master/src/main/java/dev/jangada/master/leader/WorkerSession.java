@@ -64,6 +64,7 @@ final class WorkerSession {
     private static final class KnownJob {
         private boolean isDescribed;
         private boolean hasPlan;
+        private int version;
         /** Whether the worker was assigned a reduce attempt, and so needs changes to the map outputs. */
         private boolean isReduced;
 
@@ -281,7 +282,9 @@ final class WorkerSession {
         Job job = state.job(attempt.id().task().job()).orElseThrow();
         KnownJob known = jobs.computeIfAbsent(job.id(), id -> new KnownJob());
         boolean isPlanned = job.plan().isPresent();
-        if (!known.isDescribed || (isPlanned && !known.hasPlan)) {
+        int version = state.firstStep(job).resume().version();
+        if (!known.isDescribed || (isPlanned && !known.hasPlan) || known.version != version) {
+            known.version = version;
             known.isDescribed = true;
             known.hasPlan = isPlanned;
             out.describe(JobMessages.describe(job, state, terms.clusterId()));

@@ -103,6 +103,16 @@ public enum Coverage {
     RESULT_RECOMPUTED,
     /** A job failed because results of its steps were lost too often. */
     RESULTS_LOST_TOO_OFTEN,
+    /** A job was paused. */
+    JOB_PAUSED,
+    /** A job was held after a failure. */
+    JOB_HELD,
+    /** A request to resume a job was refused by its check. */
+    RESUME_REFUSED,
+    /** A job was resumed with a fixed jar. */
+    RESUMED_WITH_FIX,
+    /** A resume discarded the results of steps. */
+    STEPS_DISCARDED,
     /** Two masters acted as leader at the same time. */
     TWO_LEADERS,
     /** The leader changed while a job was running. */

@@ -128,6 +128,12 @@ public enum SimCheck {
     OUTCOME_IS_TRUE,
     /** A forced cancellation ends every job. */
     FORCE_ENDS_JOB,
+    /** A paused or held job runs no task except the check of a request to resume it. */
+    SUSPENDED_RUNS_NOTHING,
+    /** Tasks run the jar of the last accepted request, and no request is accepted with a jar that its check refuses. */
+    RESUMED_RUNS_CHECKED_CODE,
+    /** A resume discards exactly the steps that the request names. */
+    RESUME_KEEPS_FINISHED_STEPS,
     /** Production code throws no exception. */
     NO_CRASH,
     /** The Raft model itself is safe: a term has one leader, and committed entries never change. */

@@ -1,9 +1,11 @@
 package dev.jangada.worker.job;
 
+import com.google.protobuf.InvalidProtocolBufferException;
 import dev.jangada.engine.collect.KeyRanges;
 import dev.jangada.planner.graph.JobTraits;
 import dev.jangada.planner.physical.PlanCursor;
 import dev.jangada.protocol.v1.AttemptRef;
+import dev.jangada.protocol.v1.CheckedInputs;
 import dev.jangada.protocol.v1.JobDescription;
 import dev.jangada.protocol.v1.JobRequest;
 import dev.jangada.protocol.v1.Plan;
@@ -40,7 +42,7 @@ public final class JobRuntime implements Closeable {
     private final Map<String, Result> results = new ConcurrentHashMap<>();
     private volatile StepPlan stepPlan = new StepPlan(KeyRanges.NONE, PlanCursor.START);
     private final JobClasses classes;
-    private final JobPaths paths;
+    private volatile JobPaths paths;
 
     /**
      * The resources that all jobs in an executor share.
@@ -75,7 +77,26 @@ public final class JobRuntime implements Closeable {
         if (newer.hasPlan() && !newer.getPlan().getShared().isEmpty()) {
             stepPlan = StepPlan.decode(newer.getPlan().getShared().toByteArray());
         }
+        if (newer.getVersion() != description.getVersion()) {
+            paths = new JobPaths(newer.getRequest(), shared.artifacts());
+        }
+
         description = newer;
+    }
+
+    /** Returns the inputs as they were when the job was last resumed. All fields are empty if it never was. */
+    public CheckedInputs checkedInputs() {
+        try {
+            return CheckedInputs.parseFrom(description.getCheckedInputs());
+        } catch (InvalidProtocolBufferException e) {
+            throw new IllegalArgumentException("the checked inputs of " + job + " are damaged", e);
+        }
+    }
+
+    /** Returns the suffix of write-once entries. A job that discards all of its work must not see the old entries. */
+    public String writeOnceSuffix() {
+        int generation = checkedInputs().getGeneration();
+        return generation == 0 ? "" : "g" + generation;
     }
 
     /** Returns the job's id. */

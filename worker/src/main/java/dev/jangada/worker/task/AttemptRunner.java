@@ -125,6 +125,7 @@ public final class AttemptRunner {
                         : runStep(graphs());
             }
             case PUBLISH -> publish();
+            case CHECK -> new CheckAttempt(job, assignment.getKept(), control).run(graphs().get());
             case ABORT -> abort();
             case TASK_STAGE_UNSPECIFIED, UNRECOGNIZED ->
                 throw new IllegalArgumentException("no known stage: " + attempt);
@@ -157,7 +158,7 @@ public final class AttemptRunner {
 
     private AttemptOutcome runStep(JobGraph graph, Supplier<JobGraph> graphs, TaskEnvironment environment)
             throws TaskException, IOException {
-        BroadcastReader shared = new BroadcastReader(environment);
+        BroadcastReader shared = new BroadcastReader(environment, job.writeOnceSuffix());
         try {
             if (attempt.getStage() == TaskStage.PLAN) {
                 CheckpointAttempt.prune(job);

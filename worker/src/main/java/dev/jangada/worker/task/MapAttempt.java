@@ -28,7 +28,8 @@ final class MapAttempt {
 
     AttemptOutcome run(PhysicalStep plan, TaskEnvironment environment) throws TaskException, IOException {
         AttemptRef attempt = assignment.getAttempt();
-        Split split = SplitStore.resolve(assignment.getSplit().toByteArray(), environment.output());
+        Split split = RepairedFiles.in(job.checkedInputs(), job.job())
+                .applyTo(SplitStore.resolve(assignment.getSplit().toByteArray(), environment.output()));
         MapTask task = new MapTask(
                 attempt.getIndex(),
                 job.privateNumber(attempt.getNumber()),

@@ -18,6 +18,7 @@ import dev.jangada.planner.physical.PlanCursor;
 import dev.jangada.protocol.v1.Assignment;
 import dev.jangada.protocol.v1.AttemptOutcome;
 import dev.jangada.protocol.v1.AttemptRef;
+import dev.jangada.protocol.v1.CheckedInputs;
 import dev.jangada.protocol.v1.FollowingStep;
 import dev.jangada.protocol.v1.JobRequest;
 import dev.jangada.protocol.v1.Plan;
@@ -73,7 +74,8 @@ final class PlanAttempt {
             JobInputs.Listing listing = begin(graph, environment.storage());
             wholeInput = listing.distinct();
             long bytes = listing.bytes();
-            if (!job.description().hasStep() && SingleTaskJob.appliesTo(graph, job.request(), bytes)) {
+            if (step.getRestarts() == 0 && SingleTaskJob.appliesTo(graph, job.request(), bytes)) {
+                view = view.map(seen -> seen.afterPlanning(graph, List.of()));
                 return AttemptOutcome.newBuilder()
                         .setPlanned(planned(graph, 0, 1, StepPlan.whole(listing.start(1, graph)))
                                 .setInputFiles(wholeInput.count())
@@ -91,8 +93,9 @@ final class PlanAttempt {
         PhysicalStep plan = graph.step(position, job.job());
         if (plan.readsInputs() && job.description().hasStep()) {
             job.paths().checkInputs(job, graph, TaskStage.PLAN);
-            inputs.checkUnchanged(position);
+            inputs.checkUnchanged(withCheckedInputs(position));
         }
+        view = view.map(seen -> seen.afterPlanning(graph, plan.branches()));
         int reduces = plan.reduces(position.partitions());
         SplitPlan result = SplitPlanner.plan(
                 plan,
@@ -124,6 +127,14 @@ final class PlanAttempt {
                 .setDeterministic(graph.deterministic())
                 .setPublishes(graph.writes())
                 .setShared(withView(sent.encode()));
+    }
+
+    /** Returns the cursor with the state of the inputs that the last resume accepted, if they had changed. */
+    private PlanCursor withCheckedInputs(PlanCursor position) {
+        CheckedInputs checked = job.checkedInputs();
+        return checked.hasPaths()
+                ? position.started(position.partitions(), checked.getState(), position.fingerprint())
+                : position;
     }
 
     private ByteString withView(byte[] bytes) {
@@ -162,7 +173,7 @@ final class PlanAttempt {
         job.output().prepare(graph, inputs, listing);
         // List the data sets again. If the job also writes one, it must not read a version older than its transaction's
         // base.
-        return seen(inputs, new JobInputs.Listing(listing.files(), inputs.dataSets()));
+        return seen(inputs, new JobInputs.Listing(listing.files(), inputs.dataSets(), listing.byName()));
     }
 
     private JobInputs.Listing seen(JobInputs inputs, JobInputs.Listing listing) throws IOException {
@@ -176,10 +187,11 @@ final class PlanAttempt {
      * Stores the initial state once and returns the stored one. A job that restarts after data loss must read the same
      * inputs as before.
      */
-    private static PlanCursor agreed(PlanCursor start, JobGraph graph, TaskEnvironment environment) throws IOException {
+    private PlanCursor agreed(PlanCursor start, JobGraph graph, TaskEnvironment environment) throws IOException {
         return graph.isOneStep() || !graph.writes()
                 ? start
-                : PlanCursor.decode(environment.output().createWriteOnce(START_NOTE, start.encode()));
+                : PlanCursor.decode(
+                        environment.output().createWriteOnce(START_NOTE + job.writeOnceSuffix(), start.encode()));
     }
 
     /** Returns the default number of reduce tasks per step. */

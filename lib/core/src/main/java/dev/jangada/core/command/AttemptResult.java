@@ -1,5 +1,6 @@
 package dev.jangada.core.command;
 
+import dev.jangada.core.Blob;
 import dev.jangada.core.CounterSet;
 import java.util.Optional;
 
@@ -96,6 +97,18 @@ public sealed interface AttemptResult {
         }
     }
 
+    /**
+     * The result of a CHECK task, which allows its job to resume.
+     *
+     * @param inputs describes the inputs as the job reads them from now on; only workers interpret it
+     */
+    record Checked(Blob inputs) implements AttemptResult {
+        @Override
+        public <R> R accept(Visitor<R> visitor) {
+            return visitor.checked(this);
+        }
+    }
+
     /** Has one method for each result type. */
     interface Visitor<R> {
         R planned(Planned result);
@@ -107,6 +120,8 @@ public sealed interface AttemptResult {
         R kept(Kept result);
 
         R cleaned(Cleaned result);
+
+        R checked(Checked result);
 
         R done(Done result);
     }

@@ -82,6 +82,7 @@ public record JobSpec(
      * @param deadlineMillis how long the job may take, measured from its submission; 0 for no limit
      * @param skippableRecords how many bad records the whole job may skip
      * @param checkpointMillis the interval between checkpoints of a multi-step job; 0 disables checkpoints
+     * @param hold whether and how long the job is held after a failure
      */
     public record Options(
             int reducers,
@@ -93,7 +94,8 @@ public record JobSpec(
             long attemptTimeoutMillis,
             long deadlineMillis,
             int skippableRecords,
-            long checkpointMillis) {
+            long checkpointMillis,
+            HoldPolicy hold) {
         /** The same as Hadoop's default for {@code mapreduce.task.timeout}. */
         public static final long ATTEMPT_TIMEOUT_MILLIS = 600_000;
 
@@ -116,7 +118,8 @@ public record JobSpec(
                     ATTEMPT_TIMEOUT_MILLIS,
                     0,
                     0,
-                    CHECKPOINT_MILLIS);
+                    CHECKPOINT_MILLIS,
+                    HoldPolicy.DEFAULT);
         }
 
         /**
@@ -144,11 +147,26 @@ public record JobSpec(
                     attemptTimeoutMillis,
                     deadlineMillis,
                     skippableRecords,
-                    checkpointMillis);
+                    checkpointMillis,
+                    hold);
         }
 
         /** Returns a copy with a different checkpoint interval. */
         public Options withCheckpointMillis(long millis) {
+            return with(skippableRecords, millis, hold);
+        }
+
+        /** Returns a copy with a different limit on skipped records. */
+        public Options withSkippableRecords(int records) {
+            return with(records, checkpointMillis, hold);
+        }
+
+        /** Returns a copy with a different hold policy. */
+        public Options with(HoldPolicy other) {
+            return with(skippableRecords, checkpointMillis, other);
+        }
+
+        private Options with(int records, long millis, HoldPolicy policy) {
             return new Options(
                     reducers,
                     splitBytes,
@@ -158,8 +176,9 @@ public record JobSpec(
                     speculation,
                     attemptTimeoutMillis,
                     deadlineMillis,
-                    skippableRecords,
-                    millis);
+                    records,
+                    millis,
+                    policy);
         }
     }
 }

@@ -149,6 +149,16 @@ final class AttemptResultValidator implements AttemptResult.Visitor<Optional<Str
     }
 
     @Override
+    public Optional<String> checked(AttemptResult.Checked result) {
+        if (kind != TaskKind.CHECK) {
+            return wrongKind("the result of a check");
+        }
+        return result.inputs().size() > Limits.CHECKED_INPUTS_BYTES
+                ? Optional.of("too many input files have changed: resume the job with --from-step 1")
+                : Optional.empty();
+    }
+
+    @Override
     public Optional<String> done(AttemptResult.Done result) {
         return kind == TaskKind.PUBLISH || kind == TaskKind.ABORT ? Optional.empty() : wrongKind("nothing");
     }

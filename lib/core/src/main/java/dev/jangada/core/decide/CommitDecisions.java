@@ -47,6 +47,13 @@ final class CommitDecisions {
                     return refusal.get();
                 }
             }
+            if (result instanceof AttemptResult.Checked checked) {
+                Optional<Reply> refusal = StateQuota.checkBytes(
+                        context, job.spec(), "resuming " + job, checked.inputs().size(), "use --from-step 1");
+                if (refusal.isPresent()) {
+                    return refusal.get();
+                }
+            }
             commitWinner(context, attempt, result, normalize(context, attempt, command.statistics()));
             advanceJob(context, job, command.attempt().task().kind(), result);
             return CommandContext.accepted();
@@ -110,6 +117,7 @@ final class CommitDecisions {
             }
             case MAP, REDUCE -> afterTask(context, job);
             case PUBLISH -> context.emit(new Event.JobStateChanged(job.id(), JobState.SUCCEEDED, Optional.empty()));
+            case CHECK -> ResumeDecisions.checked(context, job, (AttemptResult.Checked) result);
             case ABORT -> JobTermination.cleanedUp(context, job, result);
         }
     }

@@ -98,6 +98,13 @@ final class JobSpecValidator {
                     "--attempt-timeout");
         }
         checkRange("the deadline in ms", options.deadlineMillis(), 0, Limits.JOB_TIME_MILLIS, "--deadline");
+        checkRange(
+                "the time before a hold in ms",
+                options.hold().afterMillis(),
+                0,
+                Limits.JOB_TIME_MILLIS,
+                "--hold-after");
+        checkRange("the hold time in ms", options.hold().forMillis(), 0, Limits.JOB_TIME_MILLIS, "--hold-for");
         long interval = options.checkpointMillis(); // The client sends it as an unsigned number.
         require(
                 interval >= 0 && interval <= Limits.JOB_TIME_MILLIS,

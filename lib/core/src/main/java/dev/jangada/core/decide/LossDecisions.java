@@ -106,7 +106,7 @@ final class LossDecisions {
                 return;
             }
         }
-        if (!job.isDeterministic()) {
+        if (!job.isDeterministic() || ResumeDecisions.isRevised(context, job)) {
             resetReduces(context, reduces);
         }
     }
@@ -115,7 +115,7 @@ final class LossDecisions {
      * Restarts all running and committed reduces. A nondeterministic map may produce different output when it is rerun,
      * and data from two runs must not be mixed.
      */
-    private static void resetReduces(CommandContext context, Stage reduces) {
+    static void resetReduces(CommandContext context, Stage reduces) {
         for (int i = 0; i < reduces.size(); i++) {
             TaskState state = reduces.state(i);
             if (state != TaskState.RUNNING && state != TaskState.COMMITTED) {

@@ -15,6 +15,7 @@ import dev.jangada.core.command.JobSpec;
 import dev.jangada.core.command.NextStep;
 import dev.jangada.core.command.PlanSummary;
 import dev.jangada.core.command.PoisonRecord;
+import dev.jangada.core.command.ResumeRequest;
 import dev.jangada.core.command.WorkerProfile;
 import dev.jangada.core.lifecycle.JobState;
 import dev.jangada.core.lifecycle.TaskState;
@@ -76,6 +77,35 @@ public sealed interface Event {
             visitor.jobStateChanged(this);
         }
     }
+
+    /** An event in the suspension or resumption of a job. */
+    sealed interface OfSuspension extends Event {
+        /** Returns the id of the job's first step. */
+        JobId job();
+
+        @Override
+        default void accept(Visitor visitor) {
+            visitor.suspensionChanged(this);
+        }
+    }
+
+    /** A job was held after {@code failure}, or paused if there is none. */
+    record JobSuspended(JobId job, Optional<FailureCause> failure) implements OfSuspension {}
+
+    /** A ready CHECK task was added for a request to resume a job. */
+    record CheckQueued(JobId job, ResumeRequest request) implements OfSuspension {}
+
+    /** The pending request to resume a job was refused. The job stays suspended. */
+    record ResumeRefused(JobId job, String reason) implements OfSuspension {}
+
+    /** The pending request passed its check. The job's spec changes, and its unfinished tasks get new budgets. */
+    record JobRevised(JobId job, Blob inputs) implements OfSuspension {}
+
+    /** The results of all but the first {@code keptSteps} steps were discarded on request. */
+    record StepsDiscarded(JobId job, int keptSteps) implements OfSuspension {}
+
+    /** A job runs again. {@code kept} describes the results that it keeps. */
+    record JobResumed(JobId job, String token, String kept) implements OfSuspension {}
 
     /** A finished job was removed from the state. */
     record JobForgotten(JobId job) implements Event {
@@ -440,6 +470,8 @@ public sealed interface Event {
         void jobSubmitted(JobSubmitted event);
 
         void jobStateChanged(JobStateChanged event);
+
+        void suspensionChanged(OfSuspension event);
 
         void jobForgotten(JobForgotten event);
 

@@ -94,6 +94,14 @@ public sealed interface JobHistoryEvent {
         }
     }
 
+    /** The job was paused, held or resumed. {@code text} continues a sentence that starts with the job. */
+    record SuspensionChanged(String text) implements JobHistoryEvent {
+        @Override
+        public <R> R accept(Visitor<R> visitor) {
+            return visitor.suspensionChanged(this);
+        }
+    }
+
     /** The job's staged files were not removed. */
     record CleanupSkipped(String reason) implements JobHistoryEvent {
         @Override
@@ -180,6 +188,8 @@ public sealed interface JobHistoryEvent {
         R taskRequeued(TaskRequeued event);
 
         R recordSkipped(RecordSkipped event);
+
+        R suspensionChanged(SuspensionChanged event);
 
         R cleanupSkipped(CleanupSkipped event);
 

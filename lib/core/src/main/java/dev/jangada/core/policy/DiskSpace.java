@@ -104,7 +104,7 @@ public final class DiskSpace {
                 long remoteMaps = tasks(job, TaskKind.MAP) - mean.mapsByHolder().getOrDefault(worker.ref(), 0L);
                 yield Math.max(mean.reduceBytes(), mean.mapBytes() * remoteMaps / Math.max(1, tasks(job, kind)));
             }
-            case PLAN, PUBLISH, ABORT -> 0;
+            case PLAN, PUBLISH, ABORT, CHECK -> 0;
         };
         return bytes < MIN_COUNTED_BYTES ? 0 : Math.min(bytes, MAX_COUNTED_BYTES);
     }

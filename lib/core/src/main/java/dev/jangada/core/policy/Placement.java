@@ -42,7 +42,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Placement {
     private static final List<TaskKind> ORDER =
-            List.of(TaskKind.ABORT, TaskKind.PUBLISH, TaskKind.PLAN, TaskKind.REDUCE, TaskKind.MAP);
+            List.of(TaskKind.ABORT, TaskKind.PUBLISH, TaskKind.CHECK, TaskKind.PLAN, TaskKind.REDUCE, TaskKind.MAP);
     private static final long FIRST_BACK_OFF_MILLIS = 100;
     private static final long LONGEST_BACK_OFF_MILLIS = 10_000;
     private static final int MAX_DOUBLINGS = 7;
@@ -134,7 +134,10 @@ public final class Placement {
         Map<String, SubmitterQueue> bySubmitter = new LinkedHashMap<>();
         int order = 0;
         for (Job job : state.liveJobs()) {
-            JobQueue queue = new JobQueue(job, order++, Affinity.preferredWorkers(state, job));
+            JobQueue queue = new JobQueue(
+                    job,
+                    order++,
+                    state.isSuspended(job) ? new LinkedHashMap<>() : Affinity.preferredWorkers(state, job));
             SubmitterQueue share =
                     bySubmitter.computeIfAbsent(job.spec().origin().submitter(), first -> new SubmitterQueue());
             share.live += queue.live;
@@ -200,7 +203,7 @@ public final class Placement {
     private @Nullable TaskId next(JobQueue queue) {
         for (Stage stage = queue.stage(); stage != null; stage = queue.stage()) {
             int index = stage.nextReady(queue.index);
-            if (index < 0) {
+            if (index < 0 || !state.isAssignable(queue.job, stage.kind())) {
                 queue.nextStage();
                 continue;
             }

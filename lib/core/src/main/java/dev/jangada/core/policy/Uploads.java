@@ -45,7 +45,7 @@ public final class Uploads {
 
     /** Returns whether the worker stores every needed output of the step, and not only the parts of a checkpoint. */
     static boolean storesAll(ClusterState state, Worker worker, Job step) {
-        return worker.profile().isPreemptible() || worker.state() == WorkerState.DRAINING;
+        return worker.profile().isPreemptible() || worker.state() == WorkerState.DRAINING || state.isSuspended(step);
     }
 
     /** Returns the pause after a failed upload of {@code output}. It doubles from 1 s up to 30 s. */

@@ -328,6 +328,11 @@ public final class Attempt {
         }
 
         @Override
+        public Attempt checked(AttemptResult.Checked result) {
+            return Attempt.this;
+        }
+
+        @Override
         public Attempt done(AttemptResult.Done result) {
             return Attempt.this;
         }

@@ -23,6 +23,7 @@ import dev.jangada.core.value.FetchFailure;
 import dev.jangada.core.value.ForgottenJob;
 import dev.jangada.core.value.Incarnation;
 import dev.jangada.core.value.JobCounts;
+import dev.jangada.core.value.ResumeState;
 import dev.jangada.core.value.RetryRestrictions;
 import dev.jangada.core.value.Revocation;
 import dev.jangada.core.value.Step;
@@ -82,6 +83,7 @@ public record ClusterImage(
      * @param historyDropped the number of entries omitted between them
      * @param fetchFailures the unreachable holders that were reported, oldest first
      * @param steps the state of a multi-step job
+     * @param resume the state of a job that has been paused or held
      */
     public record JobImage(
             JobId id,
@@ -104,7 +106,8 @@ public record ClusterImage(
             List<HistoryEntry> history,
             long historyDropped,
             List<FetchFailure> fetchFailures,
-            StepsImage steps) {
+            StepsImage steps,
+            ResumeState resume) {
         public JobImage {
             splits = List.copyOf(splits);
             stages = List.copyOf(stages);

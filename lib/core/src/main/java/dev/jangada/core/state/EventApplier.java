@@ -113,6 +113,11 @@ final class EventApplier implements Event.Visitor {
     }
 
     @Override
+    public void suspensionChanged(Event.OfSuspension event) {
+        new SuspensionApplier(cluster, job(event.job()), now, listener).apply(event);
+    }
+
+    @Override
     public void jobForgotten(Event.JobForgotten event) {
         Job job = job(event.job());
         require(job.isEnded(), job, "is forgotten in state " + job.state());

@@ -8,6 +8,7 @@ import dev.jangada.core.lifecycle.JobState;
 import dev.jangada.core.lifecycle.TaskState;
 import dev.jangada.core.lifecycle.Transitions;
 import dev.jangada.core.lifecycle.WorkerState;
+import dev.jangada.core.value.Step;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -90,10 +91,44 @@ public final class Invariants {
         checkStages(job);
         checkNoMixedOutputs(job);
         checkOutcome(job);
+        checkSuspension(job);
         checkCounters(job);
         if (!job.steps().isSingleStep() || job.state() == JobState.STEPPING) {
             new StepInvariants(state, this::require).check(job);
         }
+    }
+
+    /** A suspended job runs nothing but the check of its pending request. */
+    private void checkSuspension(Job job) {
+        Job first = state.jobOrNull(Step.first(job.id()));
+        boolean isSuspended = first != null && first.resume().suspension().isPresent();
+        int checks = 0;
+        for (Stage stage : job.stages()) {
+            if (stage.kind() == TaskKind.CHECK) {
+                checks = stage.count(TaskState.READY) + stage.count(TaskState.RUNNING);
+            } else {
+                require(!isSuspended || stage.count(TaskState.RUNNING) == 0, "it is suspended but runs a task", job);
+            }
+        }
+        require(
+                checks == (job.resume().pending().isPresent() ? 1 : 0),
+                "its checks do not match its request to resume",
+                job);
+        require(
+                !isSuspended || job.state().isWorking() || job.state() == JobState.STEPPING,
+                "it is suspended without work to resume",
+                job);
+        require(
+                first == null || first.spec().artifacts().equals(job.spec().artifacts()),
+                "its steps have different jars",
+                job);
+        require(
+                first == null
+                        || !job.state().isWorking()
+                        || job.state() == JobState.SUBMITTED
+                        || state.predecessor(job).isEmpty(),
+                "it has started while another job owns its output",
+                job);
     }
 
     private void checkCounts(Stage stage) {
@@ -279,7 +314,10 @@ public final class Invariants {
         if (job.state() == JobState.SUCCEEDED || job.state() == JobState.PUBLISHING) {
             for (Stage stage : job.stages()) {
                 boolean mayBeOpen = stage.kind() == TaskKind.PUBLISH && (publishing(job) || wasFoundPublished(job));
-                boolean committed = stage.isCommitted() || mayBeOpen;
+                boolean committed = stage.isCommitted()
+                        || mayBeOpen
+                        || stage.kind() == TaskKind.CHECK
+                        || (stage.kind() != TaskKind.PUBLISH && StepInvariants.isDiscarded(job));
                 require(committed, "the job is publishing or has succeeded with uncommitted tasks", stage.kind());
             }
             require(job.plan().isPresent(), "it succeeded without a plan", job);

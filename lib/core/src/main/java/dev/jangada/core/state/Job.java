@@ -21,6 +21,7 @@ import dev.jangada.core.value.FailureCause;
 import dev.jangada.core.value.FetchFailure;
 import dev.jangada.core.value.JobCounts;
 import dev.jangada.core.value.MapOutputChange;
+import dev.jangada.core.value.ResumeState;
 import dev.jangada.core.value.SpecHash;
 import dev.jangada.core.value.StableHash;
 import dev.jangada.core.value.StateBytes;
@@ -43,7 +44,7 @@ import org.jspecify.annotations.Nullable;
 public final class Job {
     private final JobId id;
     private final String token;
-    private final JobSpec spec;
+    private JobSpec spec;
     private final long submittedMillis;
     private final String incarnation;
     private final Map<TaskKind, Stage> stages = new EnumMap<>(TaskKind.class);
@@ -53,7 +54,7 @@ public final class Job {
     private final ArrayDeque<FailedAttempt> failures = new ArrayDeque<>();
     private final ArrayList<Blob> splits = new ArrayList<>();
     private final FetchFailures fetchFailureLog = new FetchFailures();
-    private final long specBytes;
+    private long specBytes;
     private long splitBytes;
     private long failureBytes;
     private JobState state = JobState.SUBMITTED;
@@ -66,6 +67,7 @@ public final class Job {
     private int skips;
     private JobCounts counts = JobCounts.NONE;
     private JobSteps steps = new JobSteps(null);
+    private ResumeState resume = ResumeState.NONE;
 
     Job(JobId id, String token, JobSpec spec, long submittedMillis, String incarnation) {
         this(id, token, spec, submittedMillis, incarnation, new CounterTable(), new JobHistory());
@@ -114,6 +116,7 @@ public final class Job {
         job.failovers = image.failovers();
         job.counts = image.counts();
         job.steps = JobSteps.of(image.steps());
+        job.resume = image.resume();
         image.recentFailures().forEach(job::remember);
         image.splits().forEach(job::addSplit);
         image.stages().forEach(stage -> job.stages.put(stage.kind(), Stage.of(image.id(), stage)));
@@ -164,7 +167,8 @@ public final class Job {
                 history.entries(),
                 history.dropped(),
                 List.copyOf(fetchFailureLog.all()),
-                steps.image());
+                steps.image(),
+                resume);
     }
 
     void addTo(StableHash hash) {
@@ -194,6 +198,7 @@ public final class Job {
             hash.add(incarnation);
         }
         steps.addTo(hash);
+        resume.addTo(hash);
     }
 
     private static void addTo(StableHash hash, PlanSummary plan) {
@@ -254,7 +259,7 @@ public final class Job {
     public long stateBytes() {
         int shared = plan == null ? 0 : plan.shared().size();
         long own = steps.isLaterStep() ? 0 : specBytes; // A later step shares the spec of the first.
-        return own + splitBytes + shared + failureBytes + steps.bytes();
+        return own + splitBytes + shared + failureBytes + steps.bytes() + resume.bytes();
     }
 
     public long submittedMillis() {
@@ -322,6 +327,53 @@ public final class Job {
     /** Returns the state of a multi-step job. */
     public JobSteps steps() {
         return steps;
+    }
+
+    /** Returns whether the job is paused or held, and how it was resumed. Only the first step has this state. */
+    public ResumeState resume() {
+        return resume;
+    }
+
+    /** Returns when a held job will be cleaned up, or empty if the job is not held. */
+    public Optional<Long> heldUntilMillis() {
+        long deadline = spec.options().deadlineMillis();
+        return resume.suspension()
+                .filter(suspension -> suspension.failure().isPresent())
+                .map(held -> held.sinceMillis() + spec.options().hold().forMillis())
+                .map(end -> deadline == 0 ? end : Math.min(end, submittedMillis + deadline));
+    }
+
+    /** Returns the hash of the spec with which the job was submitted. Resuming a job can change its spec. */
+    public long submittedHash() {
+        return resume.revision().map(ResumeState.Revision::submittedHash).orElseGet(() -> SpecHash.of(spec));
+    }
+
+    void setResume(ResumeState changed) {
+        resume = changed;
+    }
+
+    /** Replaces the spec and forgets the failures, which say nothing about the new code or the workers. */
+    void revise(JobSpec revised) {
+        spec = revised;
+        specBytes = StateBytes.of(revised);
+        failures.clear();
+        failureBytes = 0;
+        for (Stage stage : stages.values()) {
+            for (int i = 0; i < stage.size(); i++) {
+                Task task = stage.taskOrNull(i);
+                if (task != null && task.state() != TaskState.COMMITTED) {
+                    skips -= task.restrictions().skips().size();
+                    task.forgetFailures();
+                }
+            }
+        }
+    }
+
+    void addCheck() {
+        Stage checks = stages.get(TaskKind.CHECK);
+        stages.put(
+                TaskKind.CHECK,
+                checks == null ? new Stage(id, TaskKind.CHECK, 1, TaskState.READY) : checks.withReadyTask());
     }
 
     /** Returns the number of distinct counter names. */
@@ -453,6 +505,9 @@ public final class Job {
         }
         if (to.isEnded()) {
             endedMillis = millis;
+        }
+        if (to.isStopping()) {
+            resume = resume.with(Optional.empty());
         }
         if (to != JobState.PLANNING && to != JobState.RUNNING) {
             steps.setNext(null);

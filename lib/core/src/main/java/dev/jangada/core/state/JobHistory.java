@@ -115,6 +115,11 @@ final class JobHistory {
         }
 
         @Override
+        public StableHash suspensionChanged(JobHistoryEvent.SuspensionChanged event) {
+            return hash.add(60).add(event.text());
+        }
+
+        @Override
         public StableHash cleanupSkipped(JobHistoryEvent.CleanupSkipped event) {
             return hash.add(6).add(event.reason());
         }

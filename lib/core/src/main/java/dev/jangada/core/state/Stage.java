@@ -51,6 +51,14 @@ public final class Stage {
         return stage;
     }
 
+    /** Returns a copy with one more task. The stage must have no live attempts, because workers refer to them. */
+    Stage withReadyTask() {
+        ClusterImage.StageImage image = image();
+        List<TaskState> more = new ArrayList<>(image.states());
+        more.add(TaskState.READY);
+        return of(job, new ClusterImage.StageImage(kind, more, image.tasks()));
+    }
+
     ClusterImage.StageImage image() {
         List<TaskState> stateImages = new ArrayList<>(states.length);
         List<ClusterImage.TaskImage> taskImages = new ArrayList<>();

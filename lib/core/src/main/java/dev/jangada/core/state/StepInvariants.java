@@ -30,7 +30,7 @@ final class StepInvariants {
         JobSteps steps = job.steps();
         if (job.state() == JobState.STEPPING) {
             boolean isDone = job.isCommitted(TaskKind.MAP) && job.isCommitted(TaskKind.REDUCE);
-            report.require(isDone, "it is STEPPING with uncommitted tasks", job);
+            report.require(isDone || isDiscarded(job), "it is STEPPING with uncommitted tasks", job);
         }
         if (steps.isResultNeeded()) {
             boolean isWhole = job.state() == JobState.STEPPING
@@ -116,5 +116,12 @@ final class StepInvariants {
             sum = isDone ? sum.plus(step.stepCounters()) : sum;
         }
         report.require(sum.equals(taken.counters()), "its counters are not the sums over its steps", first);
+    }
+
+    /** Returns whether a resume may have discarded the first step before its tasks were committed. */
+    static boolean isDiscarded(Job first) {
+        return first.resume().revision().isPresent()
+                && !first.steps().isResultNeeded()
+                && first.steps().taken().filter(taken -> taken.since() > 1).isPresent();
     }
 }

@@ -1,5 +1,6 @@
 package dev.jangada.core.value;
 
+import dev.jangada.core.command.HoldPolicy;
 import dev.jangada.core.command.JobOrigin;
 import dev.jangada.core.command.JobSpec;
 
@@ -40,6 +41,11 @@ public final class SpecHash {
         }
         if (options.checkpointMillis() != JobSpec.Options.CHECKPOINT_MILLIS) { // Since log format 6.
             hash.add("checkpoints").add(options.checkpointMillis());
+        }
+        if (!options.hold().equals(HoldPolicy.DEFAULT)) { // Since log format 9.
+            hash.add("hold")
+                    .add(options.hold().afterMillis())
+                    .add(options.hold().forMillis());
         }
         if (!spec.origin().equals(JobOrigin.NONE)) { // Since log format 7.
             hash.add(spec.origin().submitter()).add(spec.origin().labelText());

@@ -2,20 +2,28 @@ package dev.jangada.master.leader.message;
 
 import dev.jangada.core.Blob;
 import dev.jangada.core.TaskKind;
+import dev.jangada.core.command.JobSpec;
+import dev.jangada.core.command.PlanSummary;
+import dev.jangada.core.command.ResumeRequest;
+import dev.jangada.core.lifecycle.TaskState;
 import dev.jangada.core.lifecycle.WorkerState;
 import dev.jangada.core.state.Attempt;
 import dev.jangada.core.state.ClusterState;
 import dev.jangada.core.state.Job;
+import dev.jangada.core.state.ResumePoint;
 import dev.jangada.core.state.Stage;
 import dev.jangada.core.state.Task;
 import dev.jangada.core.state.Worker;
+import dev.jangada.core.value.ResumeState;
 import dev.jangada.core.value.RetryRestrictions;
+import dev.jangada.core.value.Step;
 import dev.jangada.master.codec.AttemptCodec;
 import dev.jangada.master.codec.BlobCodec;
 import dev.jangada.master.codec.IdCodec;
 import dev.jangada.master.codec.SpecCodec;
 import dev.jangada.protocol.v1.Assignment;
 import dev.jangada.protocol.v1.JobDescription;
+import dev.jangada.protocol.v1.KeptWork;
 import dev.jangada.protocol.v1.WinningPart;
 import java.util.List;
 import java.util.Optional;
@@ -25,13 +33,20 @@ public final class JobMessages {
     private JobMessages() {}
 
     public static JobDescription describe(Job job, ClusterState state, String clusterId) {
+        ResumeState resume = state.firstStep(job).resume();
+        // The check of a request runs with the code that the request brings.
+        JobSpec spec = resume.pending()
+                .map(pending -> pending.request().applyTo(job.spec()))
+                .orElse(job.spec());
         JobDescription.Builder description = JobDescription.newBuilder()
                 .setJob(job.id().value())
-                .setRequest(SpecCodec.encode(job.spec()))
+                .setRequest(SpecCodec.encode(spec))
+                .setVersion(resume.version())
                 .setClusterId(clusterId)
                 .setClusterIncarnation(job.incarnation());
         job.plan().ifPresent(plan -> description.setPlan(AttemptCodec.encode(plan)));
         job.steps().step().ifPresent(step -> description.setStep(StepMessages.describe(step, state)));
+        resume.revision().ifPresent(revision -> description.setCheckedInputs(BlobCodec.encode(revision.inputs())));
         return description.build();
     }
 
@@ -44,6 +59,7 @@ public final class JobMessages {
             case REDUCE -> assignment.setRequiredVersion(job.mapOutputsVersion());
             case PUBLISH -> addWinners(job, state.lastStep(job), assignment);
             case PLAN -> assignment.setClusterSlots(slots(state));
+            case CHECK -> assignment.setKept(keptWork(job, state));
             case ABORT -> {
                 // An abort task needs only the job description.
             }
@@ -60,6 +76,32 @@ public final class JobMessages {
             slots += worker.state() == WorkerState.ACTIVE ? worker.profile().slots() : 0;
         }
         return slots;
+    }
+
+    private static KeptWork keptWork(Job job, ClusterState state) {
+        ResumeRequest request = job.resume().pending().orElseThrow().request();
+        Job step = state.currentStep(job);
+        Blob latest = step.plan()
+                .map(PlanSummary::shared)
+                .filter(shared -> shared.size() > 0)
+                .or(() -> step.steps().step().map(Step::from))
+                .orElse(Blob.EMPTY);
+        KeptWork.Builder kept = KeptWork.newBuilder()
+                .setStep(step.id().value())
+                .setStepNumber(state.currentStepNumber(job))
+                .setLatest(BlobCodec.encode(latest))
+                .setChangesCode(!request.artifacts().isEmpty());
+        ResumePoint.of(state, job, request.fromStep())
+                .ifPresent(point -> kept.setFrom(BlobCodec.encode(point.from()))
+                        .setKeepsPlan(point.keepsCurrentStep() && step.plan().isPresent()));
+        for (int i = 0; kept.getKeepsPlan() && i < step.splits().size(); i++) {
+            if (step.stage(TaskKind.MAP).orElseThrow().state(i) == TaskState.COMMITTED) {
+                kept.addCommittedSplits(BlobCodec.encode(split(step, i)));
+            } else {
+                kept.addOpenSplits(BlobCodec.encode(split(step, i)));
+            }
+        }
+        return kept.build();
     }
 
     private static Blob split(Job job, int index) {

@@ -72,7 +72,7 @@ public final class ClusterDiagnosis {
     /** Returns the number of tasks, in all jobs, that are waiting for a slot. */
     public static long readyTasks(ClusterState state) {
         return state.liveJobs().stream()
-                .flatMap(job -> job.stages().stream())
+                .flatMap(job -> job.stages().stream().filter(stage -> state.isAssignable(job, stage.kind())))
                 .mapToLong(stage -> stage.count(TaskState.READY))
                 .sum();
     }

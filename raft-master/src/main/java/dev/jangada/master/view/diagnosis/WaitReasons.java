@@ -54,6 +54,11 @@ public final class WaitReasons {
     }
 
     public List<String> reasons(Job job) {
+        Optional<Job> predecessor = job.isEnded() ? Optional.empty() : state.predecessor(job);
+        if (predecessor.isPresent()) {
+            return List.of(
+                    "The job is waiting for the cleanup of " + predecessor.get() + ", which has the same output.");
+        }
         long ready = ready(job);
         if (ready == 0) {
             return List.of();
@@ -74,6 +79,7 @@ public final class WaitReasons {
         }
         boolean runs = holders.containsKey(state.firstStep(job));
         return JobWithSteps.of(job, state).stages().stream()
+                .filter(stage -> state.isAssignable(job, stage.kind()))
                 .mapToLong(stage -> (long) stage.count(TaskState.READY) + (runs ? 0 : stage.count(TaskState.RUNNING)))
                 .sum();
     }
