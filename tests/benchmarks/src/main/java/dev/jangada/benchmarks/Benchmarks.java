@@ -303,9 +303,10 @@ public final class Benchmarks implements Callable<Integer> {
                             description = "simulated workers (default: ${DEFAULT-VALUE})")
                     int workers,
             @Option(names = "--masters", defaultValue = "3", description = "masters (default: ${DEFAULT-VALUE})")
-                    int masters)
+                    int masters,
+            @Option(names = "--no-certificates", description = "run without TLS") boolean isPlain)
             throws Exception {
-        new ScaleBenchmark(workDirectory(directory), out).run(terabytes, workers, masters);
+        new ScaleBenchmark(workDirectory(directory), out).run(terabytes, workers, masters, !isPlain);
         return 0;
     }
 

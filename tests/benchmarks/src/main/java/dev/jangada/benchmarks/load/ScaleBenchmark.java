@@ -36,14 +36,19 @@ public record ScaleBenchmark(Path directory, PrintWriter out) {
     private static final String HEAP = "-Xmx380m";
 
     /** Runs the sort once. */
-    public void run(int terabytes, int workers, int masters) throws IOException, InterruptedException {
+    public void run(int terabytes, int workers, int masters, boolean hasCertificates)
+            throws IOException, InterruptedException {
         Path input = sparseFiles(1000 * terabytes);
         Path home = directory.resolve("cluster");
+        List<String> options = new ArrayList<>(List.of("--workers", "0", "--masters", String.valueOf(masters)));
+        if (!hasCertificates) {
+            options.addAll(List.of("--security", "none"));
+        }
         AtomicInteger reduces = new AtomicInteger(Integer.MAX_VALUE);
         try (BenchmarkCluster cluster = BenchmarkCluster.start(
                         System.getProperty("jangada.launcher", "bin/jangada"),
                         home,
-                        List.of("--workers", "0", "--masters", String.valueOf(masters)),
+                        options,
                         Map.of("JANGADA_JAVA_OPTS", HEAP + " -XX:-DisableAttachMechanism"));
                 Jangada jangada = Jangada.connect(cluster.masters());
                 Fleet fleet = new Fleet(cluster.masters(), (job, assignment) -> {
@@ -54,8 +59,8 @@ public record ScaleBenchmark(Path directory, PrintWriter out) {
                 })) {
             attach(fleet, workers, new CertificateAuthority(home.resolve("security")));
             out.printf(
-                    "%d masters with %s, %,d simulated workers with %d slots and certificates%n",
-                    masters, HEAP, workers, SLOTS);
+                    "%d masters with %s, %,d simulated workers with %d slots, certificates: %s%n",
+                    masters, HEAP, workers, SLOTS, hasCertificates);
             List<ProcessHandle> processes = new ArrayList<>();
             for (int i = 1; i <= masters; i++) {
                 processes.add(cluster.process("m" + i));
@@ -86,6 +91,9 @@ public record ScaleBenchmark(Path directory, PrintWriter out) {
         for (int added = 0; added < workers; added += WORKERS_AT_ONCE) {
             int total = Math.min(workers, added + WORKERS_AT_ONCE);
             fleet.add(total - added, SLOTS, id -> {
+                if (!authority.exists()) {
+                    return Security.NONE;
+                }
                 Path files = authority.place("worker", id);
                 authority.issue("worker/" + id, List.of(), CertificateAuthority.VALIDITY, files);
                 return Security.of(Credentials.in(files));
