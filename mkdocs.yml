@@ -131,7 +131,7 @@ nav:
           - internals/formats/artifacts.md
           - internals/formats/run-file.md
           - internals/formats/data-port.md
-          - internals/formats/checkpoint.md
+          - internals/formats/stored-outputs.md
           - internals/formats/output.md
           - internals/formats/output-s3.md
           - internals/formats/data-set.md

@@ -167,7 +167,7 @@ final class ShadowState {
             resumes.onEvent(event);
             steps.onEvent(event);
             entries.onEvent(event);
-            checkpoints.onEvent(event, millis);
+            checkpoints.onEvent(command, event, millis);
         }
         resumes.checkOutputs();
         steps.checkResults();
@@ -194,6 +194,9 @@ final class ShadowState {
         }
         if (command instanceof Command.ReleaseAttempt release) {
             return release.worker();
+        }
+        if (command instanceof Command.ReportUpload upload) {
+            return upload.worker();
         }
         if (command instanceof Command.AddSplits splits) {
             return splits.worker();

@@ -6,10 +6,8 @@ import dev.jangada.protocol.v1.AttemptFailure;
 import dev.jangada.protocol.v1.AttemptOutcome;
 import dev.jangada.protocol.v1.AttemptRef;
 import dev.jangada.protocol.v1.FailureKind;
-import dev.jangada.protocol.v1.FetchErrorKind;
 import dev.jangada.protocol.v1.FollowingStep;
 import dev.jangada.protocol.v1.KeptOutcome;
-import dev.jangada.protocol.v1.LostOutput;
 import dev.jangada.protocol.v1.MapOutcome;
 import dev.jangada.protocol.v1.Nothing;
 import dev.jangada.protocol.v1.Outcome;
@@ -27,8 +25,8 @@ import dev.jangada.simulator.model.DataPlane.Pair;
 import dev.jangada.simulator.model.DataPlane.RunFile;
 import dev.jangada.simulator.schedule.RandomFault;
 import dev.jangada.simulator.schedule.SimJobPlan;
-import dev.jangada.worker.attempt.CheckpointPart;
 import dev.jangada.worker.attempt.Outcomes;
+import dev.jangada.worker.attempt.StoredNames;
 import dev.jangada.worker.shuffle.MapOutputTable;
 import java.util.ArrayList;
 import java.util.List;
@@ -55,7 +53,7 @@ final class SimAttempt {
     private final Simulation sim;
     private final long key;
     private Optional<SimFetch> fetch = Optional.empty();
-    private final List<Pair> ofCheckpoint = new ArrayList<>();
+
     private long begunAt;
     private boolean isOver;
 
@@ -140,7 +138,7 @@ final class SimAttempt {
                 if (isOfInput()) {
                     map();
                 } else if (copies()) {
-                    fetch(List.of(job.step().location(copied())));
+                    executor.end(this, failed(FailureKind.PERMANENT, "only older workers run a copy step"));
                 } else {
                     read(split(), split() + 1);
                 }
@@ -165,63 +163,17 @@ final class SimAttempt {
 
     /** Reads a range of the step's input parts, from the checkpoint or from workers. */
     private void read(int from, int to) {
-        int stored = job.step().stored().size();
-        for (int i = from; i < Math.min(to, stored); i++) {
-            if (!readStored(job.step().stored().get(i))) {
-                return;
-            }
-        }
-        if (to > stored) {
-            fetch(job.step().parts().subList(Math.max(0, from - stored), to - stored));
+        List<MapOutputTable.Location> parts = new ArrayList<>(job.step().stored());
+        parts.addAll(job.step().parts());
+        if (to > from) {
+            fetch(parts.subList(from, to));
         } else {
             fetched(List.of(), 0);
         }
     }
 
-    private boolean readStored(CheckpointPart part) {
-        Optional<RunFile> file = sim.storage().checkpoints().read(job.step().owner(), part);
-        FetchErrorKind errorKind;
-        if (occurs(RandomFault.FAIL_CHECKPOINT)) {
-            errorKind = FetchErrorKind.FETCH_ERROR_KIND_UNREACHABLE;
-        } else if (file.isEmpty()) {
-            errorKind = FetchErrorKind.FETCH_ERROR_KIND_MISSING;
-        } else if (!file.get().isIntact(0)) {
-            errorKind = FetchErrorKind.FETCH_ERROR_KIND_CORRUPT;
-        } else {
-            List<List<Pair>> all = file.get().segments();
-            (attempt.getStage() == TaskStage.MAP ? all : List.of(all.get(attempt.getIndex())))
-                    .forEach(ofCheckpoint::addAll);
-            return true;
-        }
-        executor.core()
-                .lost(LostOutput.newBuilder()
-                        .setReader(attempt)
-                        .setLost(part.reference())
-                        .setTrouble(errorKind)
-                        .build());
-        executor.end(this, failed(FailureKind.FETCH, part.file() + " can't be read"));
-        return false;
-    }
-
     private boolean copies() {
         return job.description().getStep().getCopiesCount() > 0;
-    }
-
-    private CheckpointPart copied() {
-        return CheckpointPart.copiedBy(job.description().getStep(), attempt.getIndex());
-    }
-
-    private void copy(List<Pair> records) {
-        if (occurs(RandomFault.FAIL_CHECKPOINT)) {
-            executor.end(this, failed(FailureKind.ENVIRONMENT, "the storage is full"));
-            return;
-        }
-        RunFile whole = DataPlane.runFile(job.plan(), records);
-        Optional<RunFile> file = occurs(RandomFault.LOSE_CHECKPOINT)
-                ? Optional.empty()
-                : Optional.of(occurs(RandomFault.CORRUPT_CHECKPOINT) ? whole.corrupted() : whole);
-        runAndMaybeRepeat(() -> sim.storage().checkpoints().write(job.step().owner(), copied(), file));
-        commit(AttemptOutcome.newBuilder().setMapped(MapOutcome.getDefaultInstance()));
     }
 
     private void runAndMaybeRepeat(Runnable change) {
@@ -311,7 +263,7 @@ final class SimAttempt {
         StepDescription description = job.description().getStep();
         if (description.hasPruning()) {
             runAndMaybeRepeat(
-                    () -> sim.storage().checkpoints().delete(step.owner(), CheckpointPart.superseded(description)));
+                    () -> sim.storage().storedFiles().delete(step.owner(), StoredNames.obsolete(description)));
         }
         int maps = isOfInput() ? plan.maps() : plan.hasMaps(step.position()) ? step.count() : 0;
         for (int first = 0; first < maps; first += CHUNK) {
@@ -395,13 +347,7 @@ final class SimAttempt {
     }
 
     /** Continues the attempt after all of its input has been fetched. */
-    void fetched(List<Pair> ofWorkers, long consumedVersion) {
-        if (copies()) {
-            copy(ofWorkers);
-            return;
-        }
-        List<Pair> records = new ArrayList<>(ofCheckpoint);
-        records.addAll(ofWorkers);
+    void fetched(List<Pair> records, long consumedVersion) {
         SimJobPlan plan = job.plan();
         AttemptOutcome.Builder outcome = AttemptOutcome.newBuilder();
         if (!isOfInput() && plan.hasMaps(job.step().position()) == (attempt.getStage() == TaskStage.MAP)) {

@@ -45,7 +45,7 @@ final class StepChecker {
         this.shadow = shadow;
     }
 
-    private record Part(int attempt, WorkerRef holder) {}
+    private record Part(int attempt, WorkerRef holder, boolean isStored) {}
 
     private record Result(TaskKind madeBy, int size, Map<Integer, Part> parts) {}
 
@@ -55,6 +55,8 @@ final class StepChecker {
             planned(planned);
         } else if (event instanceof Event.AttemptCommitted committed) {
             committed(committed.attempt());
+        } else if (event instanceof Event.OutputStored stored) {
+            stored(stored.output().task());
         } else if (event instanceof Event.MapOutputsLost lost) {
             lost.maps().forEach(map -> lose(new TaskId(lost.job(), TaskKind.MAP, map)));
         } else if (event instanceof Event.ReduceOutputsLost lost) {
@@ -93,7 +95,14 @@ final class StepChecker {
         Result result = results.get(attempt.task().job());
         WorkerRef holder = shadow.holder(attempt);
         if (result != null && holder != null && result.madeBy == attempt.task().kind()) {
-            result.parts.put(attempt.task().index(), new Part(attempt.number(), holder));
+            result.parts.put(attempt.task().index(), new Part(attempt.number(), holder, false));
+        }
+    }
+
+    private void stored(TaskId task) {
+        Result result = results.get(task.job());
+        if (result != null && result.madeBy == task.kind()) {
+            result.parts.computeIfPresent(task.index(), (index, part) -> new Part(part.attempt, part.holder, true));
         }
     }
 
@@ -122,14 +131,15 @@ final class StepChecker {
         shadow.open(step);
     }
 
-    /** Checks that every result that a running step may read is complete and on workers with a valid epoch. */
+    /** Checks that every result that a running step may read is complete, and is stored or on workers with a valid epoch. */
     void checkResults() {
         for (Step step : live.values()) {
             for (JobId read : step.reads()) {
                 Result result = results.get(read);
                 boolean isWhole = result != null
                         && result.parts.size() == result.size
-                        && result.parts.values().stream().allMatch(part -> shadow.isTrusted(part.holder));
+                        && result.parts.values().stream()
+                                .allMatch(part -> part.isStored || shadow.isTrusted(part.holder));
                 ShadowState.require(
                         isWhole, SimCheck.STEPS_READ_WHOLE_RESULTS, step.id() + " may read " + read + ": " + result);
             }

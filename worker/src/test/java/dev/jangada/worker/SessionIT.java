@@ -293,7 +293,8 @@ class SessionIT {
                 Duration.ZERO,
                 "",
                 false,
-                0);
+                0,
+                false);
 
         assertThatThrownBy(() -> Worker.start(wrong))
                 .isInstanceOf(WorkerStartException.class)

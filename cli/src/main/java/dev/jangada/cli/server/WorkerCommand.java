@@ -96,6 +96,9 @@ public final class WorkerCommand extends ServerCommand {
                     "MIB",
                     "10240",
                     "disk space for cached copies of named data sets, in MiB; 0 disables the cache"),
+            Setting.flag(
+                    "preemptible",
+                    "copy each task output to the job's storage at once, because this machine may disappear without notice"),
             Setting.flag(MEMORY_OUTPUTS, "store map outputs in /dev/shm instead of on disk while there is room"),
             Setting.of(
                     "sandbox",
@@ -193,7 +196,8 @@ public final class WorkerCommand extends ServerCommand {
                 settings.parsed("drain-grace", WorkerCommand::duration).orElse(Duration.ZERO),
                 settings.find("host-id").orElse(""),
                 settings.isOn(MEMORY_OUTPUTS),
-                (long) settings.number("cache-size", 0) << 20);
+                (long) settings.number("cache-size", 0) << 20,
+                settings.isOn("preemptible"));
     }
 
     private static long mebibytesPerSlot(Settings settings, int slots) {

@@ -19,6 +19,7 @@ import java.util.Set;
 final class AffectedEntities implements Event.Visitor {
     private final Set<WorkerId> workers = new HashSet<>();
     private final Set<WorkerRef> fenced = new HashSet<>();
+    private final Set<WorkerId> retired = new HashSet<>();
     private final Set<JobId> jobs = new HashSet<>();
     private final Set<JobId> moved = new HashSet<>();
     private final Set<JobId> known = new HashSet<>();
@@ -35,6 +36,11 @@ final class AffectedEntities implements Event.Visitor {
     /** Returns the worker epochs that are no longer valid. */
     Set<WorkerRef> fenced() {
         return fenced;
+    }
+
+    /** Returns the workers that were retired. */
+    Set<WorkerId> retired() {
+        return retired;
     }
 
     /** Returns the jobs whose description for clients has changed. */
@@ -301,6 +307,7 @@ final class AffectedEntities implements Event.Visitor {
 
     @Override
     public void workerRetired(Event.WorkerRetired event) {
+        retired.add(event.worker());
         workers.add(event.worker());
     }
 

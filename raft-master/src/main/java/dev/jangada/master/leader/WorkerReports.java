@@ -3,12 +3,14 @@ package dev.jangada.master.leader;
 import dev.jangada.api.internal.JobId;
 import dev.jangada.core.AttemptId;
 import dev.jangada.core.Blob;
+import dev.jangada.core.Limits;
 import dev.jangada.core.WorkerRef;
 import dev.jangada.core.command.Command;
 import dev.jangada.core.command.Failure;
 import dev.jangada.core.command.FetchErrorKind;
 import dev.jangada.core.command.Refusal;
 import dev.jangada.core.command.Reply;
+import dev.jangada.core.command.UploadResult;
 import dev.jangada.core.decide.Decision;
 import dev.jangada.master.codec.AccountingCodec;
 import dev.jangada.master.codec.AttemptCodec;
@@ -86,6 +88,7 @@ final class WorkerReports {
                 && report.getOutcomesCount() == 0
                 && report.getPlanChunksCount() == 0
                 && report.getLostOutputsCount() == 0
+                && report.getUploadsCount() == 0
                 && !report.getDraining();
     }
 
@@ -108,6 +111,9 @@ final class WorkerReports {
         }
         for (Outcome outcome : report.getOutcomesList()) {
             take(worker, outcome);
+        }
+        for (Outcome upload : report.getUploadsList()) {
+            takeUpload(session, worker, upload);
         }
         for (AttemptProgress progress : report.getProgressList()) {
             AttemptId attempt = IdCodec.decode(progress.getAttempt());
@@ -175,6 +181,26 @@ final class WorkerReports {
                 settle(attempt, worker, decision);
             }
         });
+    }
+
+    private void takeUpload(WorkerSession session, WorkerRef worker, Outcome upload) throws MalformedMessageException {
+        AttemptId output = IdCodec.decode(upload.getAttempt());
+        if (!session.uploads().isInFlight(output)) {
+            return;
+        }
+        UploadResult result = switch (upload.getFailed().getKind()) {
+            case FETCH -> UploadResult.UNREADABLE;
+            case PERMANENT -> UploadResult.REFUSED;
+            default -> upload.hasCommitted() ? UploadResult.STORED : UploadResult.FAILED;
+        };
+        String cause =
+                upload.hasReleased() ? upload.getReleased() : upload.getFailed().getMessage();
+        proposals.add(
+                new Command.ReportUpload(output, worker, result, Limits.truncate(cause, Limits.REASON_LENGTH)),
+                (decision, applied) -> {
+                    session.uploads().ended(output);
+                    sessions.of(worker).ifPresent(WorkerSession::markDirty);
+                });
     }
 
     /** Fails the attempt if the core refused its command permanently. Otherwise the attempt would stay live forever. */

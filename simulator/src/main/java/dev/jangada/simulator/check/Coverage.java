@@ -91,6 +91,10 @@ public enum Coverage {
     STEP_BEGAN,
     /** A job was rolled back because a result was lost. */
     STEPS_UNDONE,
+    /** A reader used the stored copy of an output. */
+    STORED_OUTPUT_READ,
+    /** A stored output was missing, damaged or unreachable, and was recomputed. */
+    STORED_OUTPUT_LOST,
     /** A checkpoint was completed. */
     CHECKPOINT_WRITTEN,
     /** A checkpoint could not be written, and its job continued. */
@@ -132,6 +136,7 @@ public enum Coverage {
                     ATTEMPT_RELEASED,
                     RESULT_RECOMPUTED,
                     CHECKPOINT_LOST,
+                    STORED_OUTPUT_LOST,
                     RESULTS_LOST_TOO_OFTEN -> true;
             default -> false;
         };

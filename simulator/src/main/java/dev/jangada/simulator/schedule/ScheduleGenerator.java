@@ -233,7 +233,7 @@ public final class ScheduleGenerator {
         Map<RandomFault, Double> rates = new TreeMap<>();
         for (RandomFault choice : RandomFault.values()) {
             if (random.nextInt(4) == 0) {
-                rates.put(choice, baseRate(choice) * any(1, 1, 3));
+                rates.put(choice, (choice == RandomFault.PREEMPTIBLE_WORKER ? 1 : any(1, 1, 3)) * baseRate(choice));
             }
         }
         return rates;
@@ -260,6 +260,9 @@ public final class ScheduleGenerator {
             case FAIL_CHECKPOINT -> 0.25;
             case LOSE_CHECKPOINT, CORRUPT_CHECKPOINT -> 0.1;
             case LATE_CHECKPOINT -> 0.3;
+            case PREEMPTIBLE_WORKER -> 0.8;
+            case SLOW_UPLOAD -> 0.2;
+            case KILL_AFTER_UPLOAD -> 0.1;
         };
     }
 

@@ -8,10 +8,15 @@ import dev.jangada.protocol.v1.AttemptRef;
 import dev.jangada.protocol.v1.CheckedInputs;
 import dev.jangada.protocol.v1.JobDescription;
 import dev.jangada.protocol.v1.JobRequest;
+import dev.jangada.protocol.v1.MapOutputs;
 import dev.jangada.protocol.v1.Plan;
 import dev.jangada.protocol.v1.ResultDescription;
+import dev.jangada.protocol.v1.StoredResult;
 import dev.jangada.storage.JobIdentity;
 import dev.jangada.storage.Principal;
+import dev.jangada.storage.StorageException;
+import dev.jangada.storage.StoredFiles;
+import dev.jangada.worker.attempt.StoredNames;
 import dev.jangada.worker.local.JobDirectory;
 import dev.jangada.worker.local.LocalDisks;
 import dev.jangada.worker.shuffle.LocalSegments;
@@ -24,6 +29,7 @@ import java.nio.file.Path;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The state that the attempts of one job or step share in one JVM: its description, classes and map output locations.
@@ -43,6 +49,7 @@ public final class JobRuntime implements Closeable {
     private volatile StepPlan stepPlan = new StepPlan(KeyRanges.NONE, PlanCursor.START);
     private final JobClasses classes;
     private volatile JobPaths paths;
+    private volatile @Nullable StoredFiles storedFiles;
 
     /**
      * The resources that all jobs in an executor share.
@@ -135,7 +142,26 @@ public final class JobRuntime implements Closeable {
     }
 
     public SegmentFetcher.Access segments() {
-        return new SegmentFetcher.Access(description.getClusterId(), outputs, local, tls);
+        return access(outputs);
+    }
+
+    private SegmentFetcher.Access access(MapOutputTracker locations) {
+        return new SegmentFetcher.Access(
+                description.getClusterId(),
+                locations,
+                local,
+                tls,
+                outputs,
+                name -> storedFiles().open(name));
+    }
+
+    private StoredFiles storedFiles() throws StorageException {
+        StoredFiles files = storedFiles;
+        if (files == null) {
+            files = output().area().storedFiles();
+            storedFiles = files;
+        }
+        return files;
     }
 
     /**
@@ -154,9 +180,12 @@ public final class JobRuntime implements Closeable {
     private Result findResult(String step) {
         for (ResultDescription result : description.getStep().getResultsList()) {
             if (result.getParts().getJob().equals(step)) {
-                MapOutputTracker parts = new MapOutputTracker(result);
-                return new Result(
-                        new SegmentFetcher.Access(description.getClusterId(), parts, local, tls), result.getCount());
+                return open(result);
+            }
+        }
+        for (StoredResult result : description.getStep().getStoredList()) {
+            if (result.getStep().equals(step)) {
+                return open(StoredNames.describe(result));
             }
         }
         throw new IllegalStateException(job + " has no description of the result of " + step);
@@ -180,6 +209,13 @@ public final class JobRuntime implements Closeable {
 
     private JobDirectory directoryOn(Path disk) {
         return JobDirectory.of(disk, context().worker().getEpoch(), job);
+    }
+
+    private Result open(ResultDescription result) {
+        outputs.apply(MapOutputs.newBuilder()
+                .addAllDeparted(result.getParts().getDepartedList())
+                .build());
+        return new Result(access(new MapOutputTracker(result)), result.getCount());
     }
 
     /** Stores a finished attempt's run file, on disk or in memory, for other tasks to read. */

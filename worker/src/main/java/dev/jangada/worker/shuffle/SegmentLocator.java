@@ -10,11 +10,6 @@ import java.nio.file.Path;
 /** Locates a segment in a local run file. Thread-safe. */
 public final class SegmentLocator {
 
-    /**
-     * The partition number that means the whole file, which a checkpoint copies. Each version of the run file format has its own number, so a worker never receives a file that it cannot read.
-     */
-    public static final int WHOLE = Integer.MAX_VALUE - 1;
-
     private SegmentLocator() {}
 
     /**
@@ -27,10 +22,7 @@ public final class SegmentLocator {
         RunIndex.Source source = RunIndex.source(file);
         String name = path.toString();
         try {
-            if (partition == WHOLE) {
-                RunIndex.header(source, name);
-                return new Extent(0, file.size(), 0);
-            }
+
             Extent extent = readEntry(source, name, partition);
             if (file.size() < extent.end()) {
                 throw new CorruptSegmentException(-1, name, "it is shorter than its index says");

@@ -120,9 +120,11 @@ public final class AttemptRunner {
         return switch (attempt.getStage()) {
             case PLAN, MAP, REDUCE -> {
                 job.paths().checkOutput(job);
-                yield CheckpointAttempt.isFor(job)
-                        ? new CheckpointAttempt(job, attempt, control).run(sources)
-                        : runStep(graphs());
+                if (job.description().getStep().getCopiesCount() > 0) {
+                    throw StorageException.permanent(
+                            "Checkpoints resume once all masters and workers run this release: finish the upgrade.");
+                }
+                yield runStep(graphs());
             }
             case PUBLISH -> publish();
             case CHECK -> new CheckAttempt(job, assignment.getKept(), control).run(graphs().get());
@@ -161,7 +163,7 @@ public final class AttemptRunner {
         BroadcastReader shared = new BroadcastReader(environment, job.writeOnceSuffix());
         try {
             if (attempt.getStage() == TaskStage.PLAN) {
-                CheckpointAttempt.prune(job);
+                OutputUpload.prune(job);
                 return new PlanAttempt(job, assignment, listener)
                         .run(graph, environment.with(new CachedListings(environment.storage())), shared);
             }

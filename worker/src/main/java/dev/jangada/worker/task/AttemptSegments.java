@@ -8,19 +8,14 @@ import dev.jangada.engine.task.TaskException;
 import dev.jangada.planner.PhysicalStep;
 import dev.jangada.protocol.v1.AttemptRef;
 import dev.jangada.protocol.v1.FetchErrorKind;
-import dev.jangada.protocol.v1.StoredResult;
 import dev.jangada.worker.attempt.AttemptControl;
 import dev.jangada.worker.attempt.AttemptListener;
-import dev.jangada.worker.attempt.CheckpointPart;
 import dev.jangada.worker.job.JobRuntime;
 import dev.jangada.worker.shuffle.FetchException;
 import dev.jangada.worker.shuffle.SegmentFetcher;
-import dev.jangada.worker.shuffle.SegmentLocator;
-import dev.jangada.worker.shuffle.SegmentSupplier;
 import java.io.IOException;
 import java.nio.file.NoSuchFileException;
 import java.util.List;
-import java.util.Optional;
 import java.util.OptionalInt;
 import org.jspecify.annotations.Nullable;
 
@@ -69,31 +64,14 @@ final class AttemptSegments implements StepResultParts {
         return ofMaps == null ? job.outputs().version() : ofMaps.consumedVersion();
     }
 
-    private SegmentSupplier fetcher(String step, int partition, int from, int parts) {
+    private SegmentFetcher fetcher(String step, int partition, int from, int parts) {
         SegmentFetcher.Request wanted = new SegmentFetcher.Request(attempt, partition, from, parts, 1);
-        return stored(step).isPresent()
-                ? new CheckpointSegments(job, step, wanted)
-                : new SegmentFetcher(wanted, job.result(step).segments(), control);
-    }
-
-    /** Returns the number of parts in a step's result, if that result is read from a checkpoint. */
-    private Optional<Integer> stored(String step) {
-        return job.description().getStep().getStoredList().stream()
-                .filter(result -> result.getStep().equals(step))
-                .map(StoredResult::getParts)
-                .findFirst();
-    }
-
-    /** Opens the whole run file of a part as one segment. */
-    CompositeSegments whole(CheckpointPart part) {
-        opened =
-                new CompositeSegments().add(fetcher(part.step(), SegmentLocator.WHOLE, part.part(), 1), part.part(), 1);
-        return opened;
+        return new SegmentFetcher(wanted, job.result(step).segments(), control);
     }
 
     @Override
     public int count(String step) {
-        return stored(step).orElseGet(() -> job.result(step).parts());
+        return job.result(step).parts();
     }
 
     @Override

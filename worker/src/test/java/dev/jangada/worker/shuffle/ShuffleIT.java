@@ -34,11 +34,13 @@ import dev.jangada.storage.routing.Storages;
 import dev.jangada.worker.TestJobs;
 import dev.jangada.worker.attempt.AttemptControl;
 import dev.jangada.worker.attempt.AttemptListener;
+import dev.jangada.worker.attempt.StoredNames;
 import dev.jangada.worker.job.ExecutorContext;
 import dev.jangada.worker.job.JobRuntime;
 import dev.jangada.worker.local.JobDirectory;
 import dev.jangada.worker.local.WorkerDirectory;
 import dev.jangada.worker.task.AttemptRunner;
+import dev.jangada.worker.task.OutputUpload;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.RandomAccessFile;
@@ -52,6 +54,8 @@ import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -162,7 +166,13 @@ class ShuffleIT {
         known.apply(outputs());
         return new SegmentFetcher(
                 new SegmentFetcher.Request(reduce(0), MAPS, MAPS),
-                new SegmentFetcher.Access("c1", known, new LocalSegments(machine, "c1"), ShuffleClientTls.NONE),
+                new SegmentFetcher.Access(
+                        "c1",
+                        known,
+                        new LocalSegments(machine, "c1"),
+                        ShuffleClientTls.NONE,
+                        known,
+                        name -> Optional.empty()),
                 new AttemptControl());
     }
 
@@ -307,6 +317,73 @@ class ShuffleIT {
         assertThat(losses.get(0).getTrouble()).isEqualTo(FetchErrorKind.FETCH_ERROR_KIND_CORRUPT);
         losses.clear();
         assertLost(reduceOn("elsewhere"), 2, "corrupt");
+    }
+
+    private Outcome upload(int map) {
+        return OutputUpload.run(runtime(HOLDER, "w1", "here"), map(map), new AttemptControl());
+    }
+
+    private void uploadAll() {
+        for (int map = 0; map < MAPS; map++) {
+            assertThat(upload(map).hasCommitted()).isTrue();
+        }
+    }
+
+    private Optional<Path> storedFile(int map) throws IOException {
+        try (Stream<Path> files = Files.walk(root)) {
+            return files.filter(file -> file.getFileName().toString().startsWith(StoredNames.of(map(map), 1)))
+                    .findAny();
+        }
+    }
+
+    private Outcome reduceAfterDeparture() {
+        JobRuntime reader = reader("elsewhere");
+        reader.outputs().apply(MapOutputs.newBuilder().addDeparted(HOLDER).build());
+        return reduceBy(reader);
+    }
+
+    @Test
+    void readerOfADeadHolderUsesTheStoredCopies() throws Exception {
+        Outcome before = reduceOn("elsewhere");
+        uploadAll();
+        closeServer();
+        assertThat(storedFile(0).orElseThrow()).hasSameBinaryContentAs(runFile(0));
+        assertThat(List.of(reduceOn("elsewhere"), reduceAfterDeparture()))
+                .allSatisfy(after -> assertThat(after.getCommitted().getReduced())
+                        .isEqualTo(before.getCommitted().getReduced()));
+        assertThat(losses).isEmpty();
+    }
+
+    @Test
+    void holderThatReturnedServesWhatIsNotStored() {
+        assertThat(upload(1).hasCommitted()).isTrue();
+        assertThat(reduceAfterDeparture().hasCommitted()).isTrue();
+    }
+
+    @Test
+    void damagedFileIsNotStored() throws Exception {
+        flipByteOfPartition0(2);
+        assertThat(upload(2).getFailed().getKind()).isEqualTo(FailureKind.FETCH);
+        assertThat(storedFile(2)).isEmpty();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"deleted", "truncated", "flipped"})
+    void badStoredFileIsReportedLost(String damage) throws Exception {
+        uploadAll();
+        closeServer();
+        Path file = storedFile(1).orElseThrow();
+        switch (damage) {
+            case "deleted" -> Files.delete(file);
+            case "truncated" -> truncate(file);
+            default -> {
+                flipByteOfPartition0(1);
+                Files.write(file, Files.readAllBytes(runFile(1)));
+            }
+        }
+        assertThat(reduceAfterDeparture().getFailed().getKind()).isEqualTo(FailureKind.FETCH);
+        assertThat(losses).extracting(LostOutput::getLost).containsExactly(map(1));
+        assertThat(losses.get(0).getTrouble()).isNotEqualTo(FetchErrorKind.FETCH_ERROR_KIND_UNREACHABLE);
     }
 
     private void assertLost(Outcome outcome, int map, String cause) {

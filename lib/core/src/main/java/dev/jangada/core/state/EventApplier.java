@@ -369,8 +369,8 @@ final class EventApplier implements Event.Visitor {
         Attempt attempt =
                 task.committed().orElseThrow(() -> new InvariantViolation(task + " has no committed output to lose"));
         listener.onTransition(Transitions.ATTEMPT.edge(attempt.state(), AttemptState.OUTPUT_LOST, attempt));
-        job.counterTable().subtract(attempt.counters());
         dropOutput(job, attempt);
+        job.counterTable().subtract(attempt.counters());
         attempt.uncommit(AttemptState.OUTPUT_LOST, cause);
         task.countLoss();
     }

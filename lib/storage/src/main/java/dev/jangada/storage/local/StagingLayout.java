@@ -38,9 +38,9 @@ record StagingLayout(Path directory) {
         return directory.resolve("notes");
     }
 
-    /** Returns the directory of the job's checkpoints. */
-    Path checkpoints() {
-        return directory.resolve("checkpoints");
+    /** Returns the directory of the job's stored outputs. */
+    Path storedFiles() {
+        return directory.resolve("stored");
     }
 
     /** Returns the directory in which the output is assembled. Publication renames it to the output path. */

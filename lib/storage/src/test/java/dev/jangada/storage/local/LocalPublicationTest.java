@@ -409,9 +409,9 @@ public class LocalPublicationTest {
     @Test
     void checkpointsEndWithTheJob() throws IOException {
         prepareJob(false);
-        CheckpointsContract.use(area());
+        StoredFilesContract.use(area());
         area().publish(manifest());
-        CheckpointsContract.assertOver(area());
+        StoredFilesContract.assertOver(area());
         assertPublished();
     }
 

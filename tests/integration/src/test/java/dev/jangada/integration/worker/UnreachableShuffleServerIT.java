@@ -74,7 +74,8 @@ class UnreachableShuffleServerIT {
                 Duration.ZERO,
                 "machine of " + id,
                 false,
-                0)));
+                0,
+                false)));
     }
 
     @Test

@@ -97,7 +97,7 @@ final class JobExecutor implements ChildProcess.Owner {
         /** Sends the description and all map outputs to a child. */
         void sendTo(ChildProcess child) {
             child.send(ExecutorCommand.newBuilder().setDescribe(description).build());
-            if (outputs.version() > 0) {
+            if (outputs.version() > 0 || outputs.departures() > 0) {
                 child.send(ExecutorCommand.newBuilder()
                         .setMapOutputs(outputs.snapshot())
                         .build());
@@ -180,7 +180,7 @@ final class JobExecutor implements ChildProcess.Owner {
         }
         idleTurn++;
         resources.idle().remove(this);
-        if (!isBuiltIn()) {
+        if (!isBuiltIn() && !assignment.getUpload()) {
             seen.add(assignment.getAttempt(), stepOf(assignment.getAttempt()).description());
         }
         if (child != null) {

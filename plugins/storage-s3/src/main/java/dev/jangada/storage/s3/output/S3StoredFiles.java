@@ -1,8 +1,8 @@
 package dev.jangada.storage.s3.output;
 
-import dev.jangada.storage.CheckpointFiles;
 import dev.jangada.storage.ReadableFile;
 import dev.jangada.storage.StorageException;
+import dev.jangada.storage.StoredFiles;
 import dev.jangada.storage.s3.client.S3Errors;
 import dev.jangada.storage.s3.client.S3Location;
 import dev.jangada.storage.s3.client.S3Objects;
@@ -17,19 +17,19 @@ import java.util.function.Predicate;
 import software.amazon.awssdk.core.exception.SdkException;
 import software.amazon.awssdk.services.s3.model.S3Object;
 
-/** Stores checkpoint files under the job's private key prefix. */
-final class S3CheckpointFiles implements CheckpointFiles {
+/** Keeps stored outputs under the job's private key prefix. */
+final class S3StoredFiles implements StoredFiles {
 
     private final S3OutputLayout layout;
     private final S3Objects objects;
     private final S3Uploads uploads;
     private final S3Location directory;
 
-    S3CheckpointFiles(S3OutputLayout layout, S3Objects objects) {
+    S3StoredFiles(S3OutputLayout layout, S3Objects objects) {
         this.layout = layout;
         this.objects = objects;
         this.uploads = new S3Uploads(objects);
-        this.directory = layout.privatePrefix().with(layout.privatePrefix().key() + "checkpoints/");
+        this.directory = layout.privatePrefix().with(layout.privatePrefix().key() + "stored/");
     }
 
     private S3Location location(String name) {
@@ -37,9 +37,9 @@ final class S3CheckpointFiles implements CheckpointFiles {
     }
 
     @Override
-    public CheckpointFiles.Writer create(String name) {
+    public StoredFiles.Writer create(String name) {
         UploadStream stream = new UploadStream(uploads, location(name), layout.mark());
-        return new CheckpointFiles.Writer() {
+        return new StoredFiles.Writer() {
             @Override
             public void write(byte[] bytes, int offset, int length) throws StorageException {
                 stream.write(bytes, offset, length);

@@ -1,7 +1,6 @@
 package dev.jangada.simulator.model;
 
 import dev.jangada.simulator.model.DataPlane.RunFile;
-import dev.jangada.worker.attempt.CheckpointPart;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
@@ -10,10 +9,10 @@ import java.util.TreeMap;
 import java.util.function.Predicate;
 
 /**
- * The checkpoint files in the simulated storage. A file that a fault destroyed keeps its name and has empty content,
+ * The stored outputs in the simulated storage. A file that a fault destroyed keeps its name and has empty content,
  * which distinguishes it from a file that a bug deleted.
  */
-public final class SimCheckpointFiles {
+public final class SimStoredFiles {
 
     private final Map<String, Map<String, Optional<RunFile>>> byJob = new HashMap<>();
 
@@ -21,12 +20,12 @@ public final class SimCheckpointFiles {
         return byJob.computeIfAbsent(job, first -> new TreeMap<>());
     }
 
-    public void write(String job, CheckpointPart part, Optional<RunFile> file) {
-        of(job).put(part.file(), file);
+    public void write(String job, String name, Optional<RunFile> file) {
+        of(job).put(name, file);
     }
 
-    public Optional<RunFile> read(String job, CheckpointPart part) {
-        return of(job).getOrDefault(part.file(), Optional.empty());
+    public Optional<RunFile> read(String job, String name) {
+        return of(job).getOrDefault(name, Optional.empty());
     }
 
     public void delete(String job, Predicate<String> isSuperseded) {

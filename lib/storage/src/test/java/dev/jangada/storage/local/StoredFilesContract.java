@@ -3,24 +3,24 @@ package dev.jangada.storage.local;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.jangada.storage.CheckpointFiles;
 import dev.jangada.storage.OutputArea;
 import dev.jangada.storage.ReadableFile;
+import dev.jangada.storage.StoredFiles;
 import java.io.IOException;
 import java.util.List;
 
-/** The contract for the {@link CheckpointFiles} of every storage. */
-public final class CheckpointsContract {
+/** The contract for the {@link StoredFiles} of every storage. */
+public final class StoredFilesContract {
 
     private static final byte[] CONTENT = {1, 2, 3};
 
-    private CheckpointsContract() {}
+    private StoredFilesContract() {}
 
-    /** Tests the checkpoint files of a prepared output area. Leaves one file, which the end of the job must remove. */
+    /** Tests the stored outputs of a prepared output area. Leaves one file, which the end of the job must remove. */
     public static void use(OutputArea area) throws IOException {
-        CheckpointFiles files = area.checkpoints();
+        StoredFiles files = area.storedFiles();
         files.delete(name -> true);
-        try (CheckpointFiles.Writer unfinished = files.create("job-2.0")) {
+        try (StoredFiles.Writer unfinished = files.create("job-2.0")) {
             unfinished.write(CONTENT, 0, 1);
         }
         assertThat(files.open("job-2.0")).isEmpty();
@@ -37,15 +37,15 @@ public final class CheckpointsContract {
         }
     }
 
-    /** Asserts that an ended job has no checkpoint files, and that a late attempt cannot create one. */
+    /** Asserts that an ended job has no stored outputs, and that a late attempt cannot create one. */
     public static void assertOver(OutputArea area) throws IOException {
-        assertThat(area.checkpoints().open("job-2.0")).isEmpty();
-        assertThatThrownBy(() -> write(area.checkpoints(), "job-2.0")).hasMessageContaining("has ended");
-        assertThat(area.checkpoints().open("job-2.0")).isEmpty();
+        assertThat(area.storedFiles().open("job-2.0")).isEmpty();
+        assertThatThrownBy(() -> write(area.storedFiles(), "job-2.0")).hasMessageContaining("has ended");
+        assertThat(area.storedFiles().open("job-2.0")).isEmpty();
     }
 
-    private static void write(CheckpointFiles files, String name) throws IOException {
-        try (CheckpointFiles.Writer writer = files.create(name)) {
+    private static void write(StoredFiles files, String name) throws IOException {
+        try (StoredFiles.Writer writer = files.create(name)) {
             writer.write(CONTENT, 0, CONTENT.length);
             writer.commit();
         }

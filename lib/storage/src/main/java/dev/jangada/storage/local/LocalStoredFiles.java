@@ -1,9 +1,9 @@
 package dev.jangada.storage.local;
 
-import dev.jangada.storage.CheckpointFiles;
 import dev.jangada.storage.PartNames;
 import dev.jangada.storage.ReadableFile;
 import dev.jangada.storage.StorageException;
+import dev.jangada.storage.StoredFiles;
 import dev.jangada.storage.fs.DurableFiles;
 import dev.jangada.storage.fs.LocalPaths;
 import java.io.IOException;
@@ -18,20 +18,20 @@ import java.util.UUID;
 import java.util.function.Predicate;
 
 /**
- * Stores checkpoint files in the staging directory. Each file is written under a temporary name, synced, and renamed.
+ * Keeps stored outputs in the staging directory. Each file is written under a temporary name, synced, and renamed.
  */
-final class LocalCheckpointFiles implements CheckpointFiles {
+final class LocalStoredFiles implements StoredFiles {
 
     private final OutputLayout layout;
     private final Path directory;
 
-    LocalCheckpointFiles(OutputLayout layout) {
+    LocalStoredFiles(OutputLayout layout) {
         this.layout = layout;
-        this.directory = layout.staging().checkpoints();
+        this.directory = layout.staging().storedFiles();
     }
 
     @Override
-    public CheckpointFiles.Writer create(String name) throws StorageException {
+    public StoredFiles.Writer create(String name) throws StorageException {
         Path file = directory.resolve(PartNames.check(name));
         try {
             if (!Files.isDirectory(directory)) {
@@ -68,9 +68,9 @@ final class LocalCheckpointFiles implements CheckpointFiles {
                 }
             }
         } catch (NoSuchFileException none) {
-            // No checkpoint was written, or the job has ended.
+            // Nothing was stored, or the job has ended.
         } catch (IOException e) {
-            throw failure("Cannot delete old checkpoints in " + directory, e);
+            throw failure("Cannot delete old stored outputs in " + directory, e);
         }
     }
 
@@ -78,7 +78,7 @@ final class LocalCheckpointFiles implements CheckpointFiles {
         return LocalPaths.failure(tried, e, "check the free space and the permissions of the worker's user");
     }
 
-    private final class Draft implements CheckpointFiles.Writer {
+    private final class Draft implements StoredFiles.Writer {
         private final Path file;
         private final Path draft;
         private final FileChannel channel;

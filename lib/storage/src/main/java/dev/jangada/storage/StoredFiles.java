@@ -5,10 +5,10 @@ import java.util.Optional;
 import java.util.function.Predicate;
 
 /**
- * The checkpoint files of a job. They are stored in its staging area and deleted when the job is published or aborted.
+ * The stored outputs of a job. They are kept in its staging area and deleted when the job is published or aborted.
  * All writers of a given name write the same bytes, so any of them may win. Thread-safe.
  */
-public interface CheckpointFiles {
+public interface StoredFiles {
 
     /**
      * Starts writing a file, which appears atomically on commit.
