@@ -45,6 +45,7 @@ nav:
       - tutorials/csv-to-parquet.md
       - tutorials/joins-and-iteration.md
       - tutorials/failover.md
+      - tutorials/replace-everything.md
       - tutorials/first-cluster.md
   - Guides:
       - Writing jobs:
