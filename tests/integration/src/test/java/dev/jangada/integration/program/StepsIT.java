@@ -3,6 +3,7 @@ package dev.jangada.integration.program;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import dev.jangada.chaos.check.HealthProbe;
 import dev.jangada.cli.TestTerminal;
 import dev.jangada.cli.cluster.LocalCluster;
 import dev.jangada.client.Jangada;
@@ -289,6 +290,7 @@ class StepsIT {
             for (int round = 2; round <= ROUNDS; round += 2) {
                 gate("stormy").number(round).close();
             }
+            HealthProbe health = new HealthProbe(masters, List.of("m1", "m2", "m3"), List.of());
             JobHandle stormy = jangada.submit(ranks("stormy"));
             int lost = 0;
             for (int round = 2; round <= ROUNDS; round += 2) {
@@ -300,6 +302,8 @@ class StepsIT {
                 int failovers = lost;
                 await().atMost(LONG).until(() -> stormy.status().failovers() == failovers);
                 cluster.launch(leader);
+                // Otherwise the next kill would leave no majority until this master has started.
+                assertThat(health.awaitHealthy(LONG)).isEmpty();
                 gate.open();
             }
 

@@ -62,31 +62,57 @@ class StragglerIT {
         return LocalCluster.open(Path.of(cluster()), line -> {}).pid(node).orElseThrow();
     }
 
-    /** Limits a process and its children to 5% of a CPU, in slices of one second, until it is closed. */
+    /**
+     * Limits a process and its children to about 5% of a CPU until it is closed. A slice is measured in CPU time, because
+     * on a busy machine a process may not be scheduled at all within 50 ms.
+     */
     private static final class Throttle implements AutoCloseable {
+        private static final long PAUSE_MILLIS = 950;
+        private static final long SLICE_CPU_MILLIS = 50;
+        private static final long MAX_SLICE_NANOS = TimeUnit.MILLISECONDS.toNanos(500);
+
         private final ScheduledExecutorService timer = Executors.newSingleThreadScheduledExecutor();
-        private final List<Future<?>> slices;
+        private final Future<?> slices;
         private final long pid;
 
         Throttle(long pid) {
             this.pid = pid;
-            Future<?> stops = timer.scheduleAtFixedRate(() -> signalAll("STOP"), 0, 1_000, TimeUnit.MILLISECONDS);
-            Future<?> goesOn = timer.scheduleAtFixedRate(() -> signalAll("CONT"), 950, 1_000, TimeUnit.MILLISECONDS);
-            slices = List.of(stops, goesOn);
+            slices = timer.scheduleWithFixedDelay(this::runSlice, 0, PAUSE_MILLIS, TimeUnit.MILLISECONDS);
         }
 
-        private void signalAll(String signal) {
+        private void runSlice() {
+            List<Long> pids = pids();
+            long limit = cpuMillis(pids) + SLICE_CPU_MILLIS;
+            signal("CONT", pids);
+            long start = System.nanoTime();
+            await().pollInSameThread()
+                    .pollInterval(Duration.ofMillis(10))
+                    .until(() -> cpuMillis(pids) >= limit || System.nanoTime() - start > MAX_SLICE_NANOS);
+            signal("STOP", pids());
+        }
+
+        private static long cpuMillis(List<Long> pids) {
+            return pids.stream()
+                    .flatMap(each ->
+                            ProcessHandle.of(each)
+                                    .flatMap(process -> process.info().totalCpuDuration())
+                                    .stream())
+                    .mapToLong(Duration::toMillis)
+                    .sum();
+        }
+
+        private List<Long> pids() {
             List<Long> pids = new ArrayList<>(executors(pid));
             pids.add(pid);
-            signal(signal, pids);
+            return pids;
         }
 
         @Override
         public void close() throws InterruptedException {
-            slices.forEach(slice -> slice.cancel(false));
+            slices.cancel(false);
             timer.shutdown();
             assertThat(timer.awaitTermination(10, TimeUnit.SECONDS)).isTrue();
-            signalAll("CONT");
+            signal("CONT", pids());
         }
     }
 
