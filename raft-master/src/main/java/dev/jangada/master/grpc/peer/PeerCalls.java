@@ -69,6 +69,7 @@ public final class PeerCalls implements AutoCloseable {
 
     /**
      * Returns each master's description of itself. A master that does not respond quickly is reported as UNREACHABLE.
+     * Hashing a large state is slow, so the digest is a second request. A master that is late with it is listed without one.
      */
     public CompletableFuture<List<MasterInfo>> describeAll() {
         return describeAll(DescribeRequest.newBuilder().setHeader(header()).build(), master -> DESCRIBE_TIMEOUT);
@@ -142,7 +143,11 @@ public final class PeerCalls implements AutoCloseable {
         Map<String, CompletableFuture<MasterInfo>> answers = new HashMap<>();
         for (MasterAddress master : here.masters()) {
             if (!master.id().equals(here.self())) {
-                answers.put(master.id(), probe(master, request, timeout.apply(master)));
+                answers.put(
+                        master.id(),
+                        request.getBrief()
+                                ? probe(master, request, timeout.apply(master))
+                                : probeWithDigest(master, timeout.apply(master)));
             }
         }
         // Continue off the network thread, because describing this master reads its disk and its state.
@@ -152,6 +157,14 @@ public final class PeerCalls implements AutoCloseable {
                                 .map(CompletableFuture::join)
                                 .orElseGet(() -> describeSelf(request)))
                         .toList());
+    }
+
+    private CompletableFuture<MasterInfo> probeWithDigest(MasterAddress master, Duration timeout) {
+        return probe(master, brief().build(), timeout)
+                .thenCompose(brief -> brief.getAlive()
+                        ? describe(master, PROBE_TIMEOUT)
+                                .handle((full, failure) -> failure == null && isFrom(master, full) ? full : brief)
+                        : CompletableFuture.completedFuture(brief));
     }
 
     /** Asks a member to describe itself, and records whether it was reachable. The future never fails. */
