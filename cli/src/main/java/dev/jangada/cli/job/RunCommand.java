@@ -28,6 +28,7 @@ import dev.jangada.embedded.EmbeddedStartException;
 import dev.jangada.planner.loader.ClassLoaderHandoff;
 import dev.jangada.protocol.v1.JobInfo;
 import dev.jangada.protocol.v1.JobPhase;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -133,6 +134,12 @@ public final class RunCommand implements Callable<Integer> {
     private @Nullable Duration holdFor;
 
     @Option(
+            names = "--state-dir",
+            paramLabel = "DIR",
+            description = "keep the state of an embedded run here, so that it can be resumed after a failure or Ctrl-C")
+    private @Nullable Path stateDirectory;
+
+    @Option(
             names = "--skip-records",
             paramLabel = "N",
             description = "skip up to N records on which the job's code fails")
@@ -208,9 +215,15 @@ public final class RunCommand implements Callable<Integer> {
             throw CommandException.usage("--detach requires a cluster: add --masters or set JANGADA_MASTERS");
         }
         Supplier<Warehouse> storage = () -> warehouse.find(terminal, masters);
-
+        if (stateDirectory != null) {
+            if (masters.isPresent()) {
+                throw CommandException.usage(
+                        "--state-dir is for a run in this process: on a cluster, the masters keep the state");
+            }
+            return runResumably(JobSubmission.of(ResumableRun.withDefaults(job), true, storage), stateDirectory);
+        }
         if (masters.isEmpty() && (holdAfter != null || (holdFor != null && !holdFor.isZero()))) {
-            throw CommandException.usage("a job that runs in this process cannot be held");
+            throw CommandException.usage("a job that runs in this process can be held only with --state-dir DIR");
         }
         JobSubmission submission;
         try {
@@ -275,6 +288,21 @@ public final class RunCommand implements Callable<Integer> {
             return showingResult(new JobWaiter(terminal, client, id, Optional.empty()), client, submission)
                     .requireConvergence(requireConvergence || formerRequireConvergence)
                     .await(Optional.ofNullable(timeout), form, cluster.verbose());
+        }
+    }
+
+    private int runResumably(JobSubmission submission, Path directory) {
+        if (!submission.request().hasOutput()) {
+            throw CommandException.usage(
+                    "--state-dir needs a job with an output, because finished work is stored next to it");
+        }
+        try (ResumableRun run = new ResumableRun(terminal, directory)) {
+            String id = submit(run.client(), submission);
+            JobWaiter waiter = run.attach(id).requireConvergence(requireConvergence || formerRequireConvergence);
+            announce(id);
+            return waiter.await(Optional.ofNullable(timeout), form, cluster.verbose());
+        } finally {
+            ClassLoaderHandoff.clear();
         }
     }
 

@@ -12,6 +12,7 @@ import dev.jangada.client.JobFailedException;
 import dev.jangada.client.JobHandle;
 import dev.jangada.client.JobState;
 import dev.jangada.client.ResumeOptions;
+import dev.jangada.integration.jobs.Gate;
 import dev.jangada.integration.jobs.ResumableJob;
 import dev.jangada.integration.support.Outputs;
 import java.io.IOException;
@@ -209,5 +210,24 @@ class ResumeIT {
 
         assertThat(jobs(0, "explain", id)).contains("failed and is held");
         assertThat(job.directory().resolve("outputs")).isEmptyDirectory();
+    }
+
+    @Test
+    void pausedJobSurvivesTheLossOfAllWorkers() throws IOException {
+        Gate gate = job.gate().close();
+        String id = jangada(0, job.run(identity(), "--detach", "--checkpoint-every=0s"))
+                .lines()
+                .findFirst()
+                .orElseThrow();
+        await().atMost(LONG).until(gate::isReached);
+
+        assertThat(jobs(0, "pause", id, "--wait")).contains("is paused", "removing all workers loses no work");
+        cluster().kill("w1");
+        gate.open();
+        cluster().start();
+        jobs(0, "resume", id);
+
+        assertEqualsFreshRun();
+        assertThat(job.log()).hasSize(200).doesNotHaveDuplicates();
     }
 }
