@@ -8,7 +8,7 @@ import dev.jangada.cli.terminal.Terminal;
 import dev.jangada.client.Jangada;
 import dev.jangada.client.JangadaException;
 import dev.jangada.client.Job;
-import dev.jangada.client.ResumeOptions;
+import dev.jangada.client.JobHandle.ResumeOptions;
 import dev.jangada.client.internal.rpc.JobWatch;
 import dev.jangada.client.internal.rpc.MasterClient;
 import dev.jangada.client.internal.rpc.StatusDecoder;

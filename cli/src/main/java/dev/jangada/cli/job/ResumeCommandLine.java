@@ -2,7 +2,7 @@ package dev.jangada.cli.job;
 
 import dev.jangada.cli.terminal.CommandException;
 import dev.jangada.cli.terminal.ExitCode;
-import dev.jangada.client.ResumeOptions;
+import dev.jangada.client.JobHandle.ResumeOptions;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;

@@ -7,7 +7,6 @@ import dev.jangada.client.JobHandle;
 import dev.jangada.client.JobListener;
 import dev.jangada.client.JobState;
 import dev.jangada.client.JobStatus;
-import dev.jangada.client.ResumeOptions;
 import dev.jangada.client.internal.rpc.JobWatch;
 import dev.jangada.client.internal.rpc.MasterClient;
 import dev.jangada.client.internal.rpc.StatusDecoder;

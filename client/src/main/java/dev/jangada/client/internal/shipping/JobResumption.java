@@ -1,8 +1,8 @@
 package dev.jangada.client.internal.shipping;
 
 import dev.jangada.client.InvalidJobException;
+import dev.jangada.client.JobHandle.ResumeOptions;
 import dev.jangada.client.RefusedException;
-import dev.jangada.client.ResumeOptions;
 import dev.jangada.client.internal.rpc.JobWatch;
 import dev.jangada.client.internal.rpc.MasterClient;
 import dev.jangada.protocol.v1.JobInfo;
