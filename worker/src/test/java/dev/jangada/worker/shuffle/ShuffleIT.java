@@ -10,6 +10,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.jangada.engine.run.Extent;
 import dev.jangada.engine.run.RunFile;
 import dev.jangada.engine.run.RunIndex;
+import dev.jangada.engine.run.RunWriter;
 import dev.jangada.engine.task.CorruptSegmentException;
 import dev.jangada.engine.task.Segment;
 import dev.jangada.engine.task.SegmentUnavailableException;
@@ -55,7 +56,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Random;
 import java.util.stream.Stream;
+import java.util.zip.CRC32C;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -352,6 +355,36 @@ class ShuffleIT {
                 .allSatisfy(after -> assertThat(after.getCommitted().getReduced())
                         .isEqualTo(before.getCommitted().getReduced()));
         assertThat(losses).isEmpty();
+    }
+
+    @Test
+    void segmentContinuesInTheStoredCopyWhenItsHolderDies() throws Exception {
+        byte[] value = new byte[1 << 20];
+        Random random = new Random(1);
+        Files.delete(runFile(0));
+        try (RunWriter writer = new RunWriter(runFile(0), 1)) {
+            for (int i = 0; i < 32; i++) { // More than the socket buffers hold.
+                random.nextBytes(value);
+                writer.append(value, 0, 1, value, 0, value.length);
+            }
+            writer.endPartition();
+            writer.finish();
+        }
+        uploadAll();
+        SegmentFetcher.Request wanted = new SegmentFetcher.Request(reduce(0), MAPS, MAPS);
+        try (SegmentFetcher segments =
+                new SegmentFetcher(wanted, reader("elsewhere").segments(), new AttemptControl())) {
+            CRC32C crc = new CRC32C();
+            try (InputStream stream = ((Segment.Streamed) segments.next()).stream()) {
+                crc.update(stream.readNBytes(1_001));
+                closeServer();
+                crc.update(stream.readAllBytes());
+            }
+            assertThat((int) crc.getValue())
+                    .isEqualTo(RunFile.open(runFile(0)).extent(0).crc32c());
+            assertThat(List.of(segments.next().mapIndex(), segments.next().mapIndex()))
+                    .containsExactlyInAnyOrder(1, 2);
+        }
     }
 
     @Test
