@@ -242,7 +242,7 @@ final class Checker {
         TaskKind kind = plan.reduces() == 0 ? TaskKind.MAP : TaskKind.REDUCE;
         JobId last = shadow.steps().last(id);
         int maps = last.equals(id) ? plan.maps() : shadow.steps().maps(last);
-        int count = plan.reduces() == 0 ? maps : plan.reduces();
+        int count = plan.reduces() == 0 ? maps : shadow.steps().reduces(last);
         ShadowState.ShadowJob made = shadow.job(last);
         ShadowState.require(winners.size() == count, SimCheck.PUBLISHED_ARE_WINNERS, job + " publishes " + winners);
         for (Winner winner : winners) {

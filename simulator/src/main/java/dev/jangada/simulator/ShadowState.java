@@ -369,7 +369,7 @@ final class ShadowState {
         }
 
         private void checkComplete(JobId id, ShadowJob job) {
-            for (int i = 0; i < job.plan.reduces(); i++) {
+            for (int i = 0; i < steps().reduces(id); i++) {
                 TaskId task = new TaskId(id, TaskKind.REDUCE, i);
                 require(
                         job.winners.containsKey(task),

@@ -16,6 +16,7 @@ import dev.jangada.protocol.v1.Plan;
 import dev.jangada.protocol.v1.PlanChunk;
 import dev.jangada.protocol.v1.PoisonRecord;
 import dev.jangada.protocol.v1.ReduceOutcome;
+import dev.jangada.protocol.v1.ReduceSlice;
 import dev.jangada.protocol.v1.StepDescription;
 import dev.jangada.protocol.v1.StepPlan;
 import dev.jangada.protocol.v1.TaskStage;
@@ -25,6 +26,7 @@ import dev.jangada.simulator.model.DataPlane.Pair;
 import dev.jangada.simulator.model.DataPlane.RunFile;
 import dev.jangada.simulator.schedule.RandomFault;
 import dev.jangada.simulator.schedule.SimJobPlan;
+import dev.jangada.simulator.schedule.SimSizing;
 import dev.jangada.worker.attempt.Outcomes;
 import dev.jangada.worker.attempt.StoredNames;
 import dev.jangada.worker.shuffle.MapOutputTable;
@@ -76,6 +78,10 @@ final class SimAttempt {
 
     SimExecutor.KnownJob job() {
         return job;
+    }
+
+    ReduceSlice slice() {
+        return SimSizing.slice(assignment);
     }
 
     long key() {
@@ -280,6 +286,9 @@ final class SimAttempt {
                 .setPublishes(plan.publishes())
                 .setInputFiles(1)
                 .setInputBytes(100);
+        SimSizing.plan(plan, step.merged(plan))
+                .filter(sizing -> assignment.getAdaptive())
+                .ifPresent(planned::setSizing);
         if (!job.hasNextStep()) {
             commit(AttemptOutcome.newBuilder().setPlanned(planned));
             return;
@@ -321,6 +330,7 @@ final class SimAttempt {
             return;
         }
         keep(DataPlane.runFile(plan, mapped));
+        outcome.setShuffled(SimSizing.size(plan, mapped.size()));
         commit(outcome.setMapped(MapOutcome.newBuilder().setOutputBytes(1 + mapped.size())));
     }
 
@@ -347,7 +357,9 @@ final class SimAttempt {
     }
 
     /** Continues the attempt after all of its input has been fetched. */
-    void fetched(List<Pair> records, long consumedVersion) {
+    void fetched(List<Pair> all, long consumedVersion) {
+        List<Pair> records = new ArrayList<>(all);
+        records.removeIf(record -> record.value() % slice().getPieces() != slice().getPiece());
         SimJobPlan plan = job.plan();
         AttemptOutcome.Builder outcome = AttemptOutcome.newBuilder();
         if (!isOfInput() && plan.hasMaps(job.step().position()) == (attempt.getStage() == TaskStage.MAP)) {
@@ -363,6 +375,7 @@ final class SimAttempt {
         outcome.putCounters("reduced", reduced.size());
         if (job.hasNextStep()) {
             keep(DataPlane.runFile(plan, reduced));
+            outcome.setShuffled(SimSizing.size(plan, reduced.size()));
             commit(outcome.setKept(
                     KeptOutcome.newBuilder().setOutputBytes(1 + reduced.size()).setConsumedVersion(consumedVersion)));
             return;

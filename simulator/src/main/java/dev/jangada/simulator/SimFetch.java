@@ -181,8 +181,10 @@ final class SimFetch {
             return;
         }
         boolean isReduce = attempt.attempt().getStage() == TaskStage.REDUCE;
-        int first = isReduce ? attempt.attempt().getIndex() : 0;
-        int end = isReduce ? first + 1 : file.segments().size();
+        int first = isReduce ? attempt.slice().getFirstPartition() : 0;
+        int end = isReduce
+                ? first + attempt.slice().getPartitions()
+                : file.segments().size();
         if (!IntStream.range(first, end).allMatch(file::isIntact)) {
             sim.cover(Coverage.CORRUPTION_FOUND);
             report(map, FetchErrorKind.FETCH_ERROR_KIND_CORRUPT, "its checksum is wrong");

@@ -83,4 +83,11 @@ record SimStep(
     String next() {
         return Integer.toString(position + 1);
     }
+
+    /** Returns the results that the step's reduces read directly. */
+    List<String> merged(SimJobPlan plan) {
+        return plan.hasMaps(position)
+                ? List.of()
+                : results.subList(position == plan.steps() ? 0 : Math.max(0, results.size() - 1), results.size());
+    }
 }

@@ -8,6 +8,8 @@ public final class Limits {
     public static final int TASKS_PER_JOB = 1_000_000;
     /** The maximum number of reduce tasks in a step. */
     public static final int REDUCES_PER_JOB = 100_000;
+    /** The maximum number of hot partitions that one attempt reports. */
+    public static final int HOT_PARTITIONS_PER_ATTEMPT = 16;
     /** The largest allowed failure budget or loss budget. */
     public static final int BUDGET_PER_TASK = 1_000;
     /**

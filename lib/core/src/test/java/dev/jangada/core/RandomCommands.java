@@ -15,7 +15,9 @@ import dev.jangada.core.command.NextStep;
 import dev.jangada.core.command.PartMetadata;
 import dev.jangada.core.command.PlanSummary;
 import dev.jangada.core.command.PoisonRecord;
+import dev.jangada.core.command.ReduceSizing;
 import dev.jangada.core.command.ResumeRequest;
+import dev.jangada.core.command.ShuffleSize;
 import dev.jangada.core.command.WorkerProfile;
 import dev.jangada.core.policy.Exclusion;
 import dev.jangada.core.policy.Placement;
@@ -297,29 +299,42 @@ final class RandomCommands {
                         .filter(plan -> plan.reduces() == 0 && plan.publishes())
                         .isPresent();
         return switch (id.task().kind()) {
-            case PLAN ->
-                new AttemptResult.Planned(
-                        new PlanSummary(
-                                job.splits().size(),
-                                random.nextInt(4),
-                                random.nextInt(3) > 0,
-                                job.spec().output().isPresent(),
-                                Blob.EMPTY,
-                                1,
-                                1),
-                        next(job));
+            case PLAN -> new AttemptResult.Planned(plan(job), next(job));
             case MAP ->
                 new AttemptResult.Mapped(
-                        counters(), 5, mapOnly ? Optional.of(part("part-m-%05d", index)) : Optional.empty());
+                        counters(), 5, mapOnly ? Optional.of(part("part-m-%05d", index)) : Optional.empty(), size());
             case REDUCE ->
-                goesOn
-                        ? new AttemptResult.Kept(counters(), 5, job.mapOutputsVersion())
+                goesOn || (job.plan().filter(PlanSummary::isTentative).isPresent() && random.nextBoolean())
+                        ? new AttemptResult.Kept(counters(), 5, job.mapOutputsVersion(), size())
                         : new AttemptResult.Reduced(counters(), part("part-r-%05d", index), job.mapOutputsVersion());
             case CHECK -> new AttemptResult.Checked(Blob.copyOf(new byte[] {5}));
             case PUBLISH -> new AttemptResult.Done();
             case ABORT ->
                 random.nextInt(4) == 0 ? new AttemptResult.Done() : new AttemptResult.Cleaned(random.nextBoolean());
         };
+    }
+
+    private PlanSummary plan(Job job) {
+        PlanSummary plan = new PlanSummary(
+                job.splits().size(),
+                random.nextInt(4),
+                random.nextInt(3) > 0,
+                job.spec().output().isPresent(),
+                Blob.EMPTY,
+                1,
+                1);
+        if (plan.reduces() == 0 || random.nextBoolean()) {
+            return plan;
+        }
+        List<JobId> merged = job.steps().step().map(Step::reads).orElse(List.of());
+        return plan.reduces() == 1 && plan.maps() == 0 && !job.steps().isLaterStep()
+                ? plan.adapting(Optional.empty(), true)
+                : plan.adapting(Optional.of(new ReduceSizing(3, merged, random.nextInt(3))), false);
+    }
+
+    private ShuffleSize size() {
+        long bytes = random.nextInt(12 << 20);
+        return new ShuffleSize(bytes, new TreeMap<>(Map.of(random.nextInt(4), bytes)));
     }
 
     /** Two plans in five have a next step and keep some of the results that they may read. */

@@ -16,7 +16,9 @@ import dev.jangada.core.command.NextStep;
 import dev.jangada.core.command.PartMetadata;
 import dev.jangada.core.command.PlanSummary;
 import dev.jangada.core.command.PoisonRecord;
+import dev.jangada.core.command.ReduceSizing;
 import dev.jangada.core.command.ResumeRequest;
+import dev.jangada.core.command.ShuffleSize;
 import dev.jangada.core.command.UploadResult;
 import dev.jangada.core.command.WorkerProfile;
 import java.nio.charset.StandardCharsets;
@@ -24,6 +26,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Stream;
@@ -101,7 +104,9 @@ final class TranscriptCommands {
             case "reduce" -> new Command.CommitAttempt(attempt, worker, reduced(attempt, rest), statistics(rest));
             case "keep" ->
                 new Command.CommitAttempt(
-                        attempt, worker, new AttemptResult.Kept(counters(rest), 10, number(rest, "version", 0)));
+                        attempt,
+                        worker,
+                        new AttemptResult.Kept(counters(rest), 10, number(rest, "version", 0), size(rest)));
             case "checked" -> new Command.CommitAttempt(attempt, worker, new AttemptResult.Checked(Blob.EMPTY));
             case "done" -> new Command.CommitAttempt(attempt, worker, new AttemptResult.Done());
             case "cleaned" ->
@@ -210,13 +215,32 @@ final class TranscriptCommands {
 
     private static PlanSummary plan(List<String> words) {
         return new PlanSummary(
-                number(words, "maps", 0),
-                number(words, "reduces", 0),
-                !words.contains("random"),
-                !words.contains("unpublished") && !words.contains("output=-"),
-                Blob.EMPTY,
-                1,
-                100);
+                        number(words, "maps", 0),
+                        number(words, "reduces", 0),
+                        !words.contains("random"),
+                        !words.contains("unpublished") && !words.contains("output=-"),
+                        Blob.EMPTY,
+                        1,
+                        100)
+                .adapting(sizing(words), words.contains("tentative"));
+    }
+
+    private static Optional<ReduceSizing> sizing(List<String> words) {
+        List<JobId> merged = Stream.of(value(words, "merges", ""))
+                .filter(id -> !id.isEmpty())
+                .map(JobId::new)
+                .toList();
+        int parallelism = number(words, "parallelism", -1);
+        return parallelism < 0
+                ? Optional.empty()
+                : Optional.of(new ReduceSizing(parallelism, merged, number(words, "probe", 0)));
+    }
+
+    /** With {@code all-in=N}, all measured bytes are in that partition. */
+    private static ShuffleSize size(List<String> words) {
+        long bytes = (long) number(words, "mib", 0) << 20;
+        int hot = number(words, "all-in", -1);
+        return new ShuffleSize(bytes, new TreeMap<>(hot < 0 ? Map.of() : Map.of(hot, bytes)));
     }
 
     private static Optional<NextStep> next(List<String> words) {
@@ -233,7 +257,10 @@ final class TranscriptCommands {
     private static AttemptResult mapped(AttemptId attempt, List<String> words) {
         boolean part = words.contains("part");
         return new AttemptResult.Mapped(
-                counters(words), part ? 0 : 10, part ? Optional.of(part("part-m", attempt)) : Optional.empty());
+                counters(words),
+                part ? 0 : 10,
+                part ? Optional.of(part("part-m", attempt)) : Optional.empty(),
+                size(words));
     }
 
     private static AttemptResult reduced(AttemptId attempt, List<String> words) {

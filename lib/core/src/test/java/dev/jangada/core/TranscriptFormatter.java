@@ -12,6 +12,7 @@ import dev.jangada.core.command.PlanSummary;
 import dev.jangada.core.command.PoisonRecord;
 import dev.jangada.core.command.Reply;
 import dev.jangada.core.command.ResumeRequest;
+import dev.jangada.core.command.ShuffleSize;
 import dev.jangada.core.command.WorkerProfile;
 import dev.jangada.core.event.HistoryEntry;
 import dev.jangada.core.state.Attempt;
@@ -21,6 +22,7 @@ import dev.jangada.core.state.Stage;
 import dev.jangada.core.state.Worker;
 import dev.jangada.core.value.Checkpoint;
 import dev.jangada.core.value.FailureCause;
+import dev.jangada.core.value.ReduceLayout;
 import dev.jangada.core.value.RetryRestrictions;
 import dev.jangada.core.value.Step;
 import java.lang.reflect.RecordComponent;
@@ -111,7 +113,14 @@ final class TranscriptFormatter {
     private static String valueOfWork(Object value) {
         if (value instanceof PlanSummary plan) {
             return "maps=" + plan.maps() + " reduces=" + plan.reduces()
-                    + (plan.deterministic() ? "" : " not deterministic") + (plan.publishes() ? "" : " not published");
+                    + (plan.deterministic() ? "" : " not deterministic") + (plan.publishes() ? "" : " not published")
+                    + (plan.sizing().isPresent() ? " adaptive" : "") + (plan.isTentative() ? " tentative" : "");
+        }
+        if (value instanceof ShuffleSize size) {
+            return size.equals(ShuffleSize.NONE) ? "" : "measured " + (size.bytes() >> 20) + " MiB";
+        }
+        if (value instanceof ReduceLayout layout) {
+            return layout.tasks() + " tasks for " + layout.ranges() + " ranges, split " + layout.splits();
         }
         if (value instanceof NextStep next) {
             return "then from " + next.from() + (next.keeps().isEmpty() ? "" : " keeping " + value(next.keeps()));

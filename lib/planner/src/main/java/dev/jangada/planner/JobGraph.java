@@ -443,6 +443,7 @@ public final class JobGraph {
                 compiled.branches(),
                 shuffle(cursor),
                 compiled.mergedSteps(),
+                compiled.probeSide(),
                 compiled.reduceTransforms(),
                 compiled.sink(),
                 isLast ? Optional.empty() : Optional.of(next(cursor, step)),

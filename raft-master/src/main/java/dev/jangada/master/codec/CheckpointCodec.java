@@ -33,7 +33,7 @@ public final class CheckpointCodec {
         return SavedCheckpoint.newBuilder()
                 .setFrom(BlobCodec.encode(checkpoint.from()))
                 .addAllResults(checkpoint.results().stream()
-                        .map(CheckpointCodec::encode)
+                        .map(CheckpointCodec::encodeWithSize)
                         .toList())
                 .putAllLastCounters(checkpoint.lastCounters().values())
                 .putAllCounters(checkpoint.counters().values())
@@ -41,6 +41,12 @@ public final class CheckpointCodec {
                 .setSteps(checkpoint.steps())
                 .setRound(checkpoint.round())
                 .build();
+    }
+
+    private static StoredResult encodeWithSize(Checkpoint.Result result) {
+        StoredResult.Builder saved = encode(result).toBuilder();
+        SizingCodec.encode(result.size()).ifPresent(saved::setSize);
+        return saved.build();
     }
 
     public static StoredResult encode(Checkpoint.Result result) {
@@ -67,7 +73,11 @@ public final class CheckpointCodec {
     private static Checkpoint decode(SavedCheckpoint saved) throws MalformedMessageException {
         List<Checkpoint.Result> results = new ArrayList<>();
         for (StoredResult result : saved.getResultsList()) {
-            results.add(new Checkpoint.Result(IdCodec.job(result.getStep()), result.getParts(), files(result)));
+            results.add(new Checkpoint.Result(
+                    IdCodec.job(result.getStep()),
+                    result.getParts(),
+                    files(result),
+                    SizingCodec.decode(result.getSize())));
         }
         return new Checkpoint(
                 BlobCodec.decode(saved.getFrom()),

@@ -7,6 +7,7 @@ import dev.jangada.protocol.v1.SavedCheckpointWritten;
 import dev.jangada.protocol.v1.SavedCleanupSkipped;
 import dev.jangada.protocol.v1.SavedHistoryEntry;
 import dev.jangada.protocol.v1.SavedJobMoved;
+import dev.jangada.protocol.v1.SavedJoinSplit;
 import dev.jangada.protocol.v1.SavedLeaderChanged;
 import dev.jangada.protocol.v1.SavedOutputsLost;
 import dev.jangada.protocol.v1.SavedRecordSkipped;
@@ -134,6 +135,14 @@ final class HistoryCodec {
         }
 
         @Override
+        public SavedHistoryEntry.Builder joinSplit(JobHistoryEvent.JoinSplit event) {
+            return saved.setJoinSplit(SavedJoinSplit.newBuilder()
+                    .setStep(event.step().value())
+                    .setRanges(event.ranges())
+                    .setTasks(event.tasks()));
+        }
+
+        @Override
         public SavedHistoryEntry.Builder checkpointAbandoned(JobHistoryEvent.CheckpointAbandoned event) {
             return saved.setCheckpointAbandoned(event.reason());
         }
@@ -174,10 +183,15 @@ final class HistoryCodec {
                         entry.getStepsUndone(),
                         entry.hasRollback() ? Optional.of(decode(entry.getRollback())) : Optional.empty());
             case UPLOAD_FAILED -> decode(entry.getUploadFailed());
+            case JOIN_SPLIT -> decode(entry.getJoinSplit());
             case CHECKPOINT_WRITTEN -> decode(entry.getCheckpointWritten());
             case CHECKPOINT_ABANDONED -> new JobHistoryEvent.CheckpointAbandoned(entry.getCheckpointAbandoned());
             case WHAT_NOT_SET -> throw new MalformedMessageException("a history entry says nothing");
         };
+    }
+
+    private static JobHistoryEvent decode(SavedJoinSplit split) throws MalformedMessageException {
+        return new JobHistoryEvent.JoinSplit(IdCodec.job(split.getStep()), split.getRanges(), split.getTasks());
     }
 
     private static JobHistoryEvent decode(SavedOutputsLost lost) throws MalformedMessageException {

@@ -150,6 +150,7 @@ public final class StateCodec {
                     .setReader(IdCodec.encode(failure.reader()))
                     .setHolder(IdCodec.encode(failure.holder())));
         }
+        SizingCodec.encode(job.shuffle()).ifPresent(saved::setShuffle);
         StepCodec.encode(job.steps(), saved);
         if (!job.resume().equals(ResumeState.NONE)) {
             saved.setResume(ResumeCodec.encode(job.resume()));
@@ -329,6 +330,7 @@ public final class StateCodec {
                 failures,
                 history,
                 job.getHistoryDropped(),
+                SizingCodec.decode(job.getShuffle()),
                 unreached,
                 StepCodec.decode(job),
                 ResumeCodec.decode(job.getResume()));

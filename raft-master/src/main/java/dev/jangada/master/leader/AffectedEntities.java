@@ -135,6 +135,11 @@ final class AffectedEntities implements Event.Visitor {
     }
 
     @Override
+    public void reducesSized(Event.ReducesSized event) {
+        jobs.add(event.job());
+    }
+
+    @Override
     public void stageReady(Event.StageReady event) {
         jobs.add(event.job());
     }

@@ -65,9 +65,17 @@ final class CommandSize {
         if (result instanceof AttemptResult.Checked checked) {
             return checked.inputs().size();
         }
-        int counters = 50 * result.counters().values().size();
+
+        int counters = 50
+                * (result.counters().values().size()
+                        + result.shuffled().hotPartitions().size());
         return result instanceof AttemptResult.Planned planned
-                ? planned.plan().shared().size() + of(planned.next())
+                ? planned.plan().shared().size()
+                        + of(planned.next())
+                        + planned.plan()
+                                .sizing()
+                                .map(sizing -> SMALL * sizing.merged().size())
+                                .orElse(0)
                 : counters;
     }
 

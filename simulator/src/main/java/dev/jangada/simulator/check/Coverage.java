@@ -89,6 +89,8 @@ public enum Coverage {
     FORMAT_RAISED,
     /** A job started a later step. */
     STEP_BEGAN,
+    /** A reduce task got several partitions. */
+    PARTITIONS_COALESCED,
     /** A job was rolled back because a result was lost. */
     STEPS_UNDONE,
     /** A reader used the stored copy of an output. */

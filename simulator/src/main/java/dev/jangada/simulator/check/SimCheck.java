@@ -130,6 +130,8 @@ public enum SimCheck {
     CUT_IS_AVOIDED,
     /** A worker id never gets an epoch twice, even if the worker was forgotten in between. */
     EPOCHS_ARE_NEW,
+    /** A step of a deterministic job gets the same reduce tasks whatever fails. */
+    REDUCES_IGNORE_FAULTS,
     /** A job that is stopped while publishing succeeds if its output is published, and warns if that is unknown. */
     OUTCOME_IS_TRUE,
     /** A forced cancellation ends every job. */

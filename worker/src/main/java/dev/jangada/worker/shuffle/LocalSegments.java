@@ -51,7 +51,7 @@ public final class LocalSegments {
      * Returns a segment as a range of a local file. Returns empty if the output is on another host or unreadable here,
      * so that it must be fetched.
      */
-    public Optional<Segment> find(Location place, int partition) {
+    public Optional<Segment> find(Location place, int partition, int partitions) {
         WorkerLocation holder = place.holder();
         if (!isHere(holder)) {
             return Optional.empty();
@@ -60,7 +60,7 @@ public final class LocalSegments {
             Path directory = sandbox.getOrDefault(holder.getWorker(), Path.of(holder.getDirectory()));
             Path file = JobDirectory.mapOutput(directory, holder.getWorker(), place.attempt());
             try (FileChannel channel = FileChannel.open(file)) {
-                Extent extent = SegmentLocator.locate(channel, file, partition);
+                Extent extent = SegmentLocator.locate(channel, file, partition, partitions);
                 return Optional.of(
                         new Segment.InFile(place.attempt().getIndex(), file, extent.offset(), extent.length()));
             }

@@ -76,16 +76,17 @@ public final class SegmentFetcher implements SegmentSource, Closeable {
      * The segments to fetch.
      *
      * @param reader the attempt that reads them
-     * @param partition the partition to read from each output
+     * @param partition the first partition to read from each output
+     * @param partitions the number of partitions to read
      * @param from the index of the first map task
      * @param maps the number of map tasks
      * @param requiredVersion the version of the map output table to wait for
      */
-    public record Request(AttemptRef reader, int partition, int from, int maps, long requiredVersion) {
+    public record Request(AttemptRef reader, int partition, int partitions, int from, int maps, long requiredVersion) {
 
         /** Creates the request of a reduce attempt for its partition of all map outputs. */
         public Request(AttemptRef reader, int maps, long requiredVersion) {
-            this(reader, reader.getIndex(), 0, maps, requiredVersion);
+            this(reader, reader.getIndex(), 1, 0, maps, requiredVersion);
         }
     }
 
@@ -112,7 +113,7 @@ public final class SegmentFetcher implements SegmentSource, Closeable {
         this.request = request;
         this.access = access;
         this.cancellation = cancellation;
-        this.stored = new StoredSegments(access.stored(), request.partition(), 1);
+        this.stored = new StoredSegments(access.stored(), request.partition(), request.partitions());
     }
 
     @Override
@@ -136,7 +137,7 @@ public final class SegmentFetcher implements SegmentSource, Closeable {
                 }
                 continue;
             }
-            Optional<Segment> local = access.local().find(place, request.partition());
+            Optional<Segment> local = access.local().find(place, request.partition(), request.partitions());
             if (local.isPresent()) {
                 consumed.put(place.attempt().getIndex(), place);
                 localFiles.put(place.attempt().getIndex(), ((Segment.InFile) local.get()).file());
@@ -162,7 +163,7 @@ public final class SegmentFetcher implements SegmentSource, Closeable {
             return;
         }
         // Reduce tasks start at different map tasks, so that they do not all contact the same worker first.
-        int first = request.partition() % request.maps();
+        int first = request.partition() / request.partitions() % request.maps();
         for (int i = 0; i < request.maps(); i++) {
             int map = request.from() + (int) ((first + (long) i) % request.maps());
             if (!consumed.containsKey(map)) {
@@ -232,6 +233,7 @@ public final class SegmentFetcher implements SegmentSource, Closeable {
                     .setHolder(holder.getWorker())
                     .setMap(place.attempt())
                     .setPartition(request.partition())
+                    .setMorePartitions(request.partitions() - 1)
                     .build());
         }
         if (places.isEmpty()) {

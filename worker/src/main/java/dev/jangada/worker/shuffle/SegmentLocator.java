@@ -13,17 +13,22 @@ public final class SegmentLocator {
     private SegmentLocator() {}
 
     /**
-     * Returns the position of a partition in a file.
+     * Returns the position of consecutive partitions in a file, without a checksum.
      *
      * @throws FetchException if the file is corrupt or has no such partition
      * @throws IOException if it cannot be read
      */
-    static Extent locate(FileChannel file, Path path, int partition) throws IOException {
+    static Extent locate(FileChannel file, Path path, int partition, int partitions) throws IOException {
         RunIndex.Source source = RunIndex.source(file);
         String name = path.toString();
         try {
-
-            Extent extent = readEntry(source, name, partition);
+            Extent first = readEntry(source, name, partition);
+            Extent last = partitions == 1 ? first : readEntry(source, name, partition + partitions - 1);
+            if (partitions < 1 || last.end() < first.end()) {
+                throw FetchException.gone(
+                        name + " has no range of " + partitions + " partitions at " + partition, null);
+            }
+            Extent extent = new Extent(first.offset(), last.end() - first.offset(), 0);
             if (file.size() < extent.end()) {
                 throw new CorruptSegmentException(-1, name, "it is shorter than its index says");
             }

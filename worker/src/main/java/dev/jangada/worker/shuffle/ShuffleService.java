@@ -73,7 +73,7 @@ public final class ShuffleService {
         Path path = locate(request);
         FileChannel file = open(path);
         try {
-            Extent extent = SegmentLocator.locate(file, path, request.getPartition());
+            Extent extent = SegmentLocator.locate(file, path, request.getPartition(), request.getMorePartitions() + 1);
             long offset = request.getOffset();
             if (offset < 0 || offset > extent.length()) {
                 throw FetchException.gone("the segment has " + extent.length() + " bytes, and no byte " + offset, null);

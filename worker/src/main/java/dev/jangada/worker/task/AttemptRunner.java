@@ -172,13 +172,18 @@ public final class AttemptRunner {
                 job.paths().checkInputs(job, graph, attempt.getStage());
                 JobInputs inputs = JobInputs.of(job.request(), graph.inputNames(), position, environment.storage());
                 int number = job.privateNumber(attempt.getNumber());
-                return SingleTaskJob.run(
+                AttemptOutcome outcome = SingleTaskJob.run(
                         graphs,
                         inputs,
                         position,
                         environment,
                         number,
-                        job.outputs().version());
+                        job.outputs().version(),
+                        job.planned().getTentative());
+                if (outcome.hasKept()) {
+                    PlanAttempt.agreed(job, position, graph, environment);
+                }
+                return outcome;
             }
 
             graph.bind(position, shared);

@@ -44,6 +44,8 @@ final class MapAttempt {
             mapped.setOutputBytes(run.bytes());
         }
         result.part().ifPresent(part -> mapped.setPart(ResultMessages.part(part)));
-        return ResultMessages.counted(result.counters()).setMapped(mapped).build();
+        return ResultMessages.measured(result.counters(), result.shuffled())
+                .setMapped(mapped)
+                .build();
     }
 }

@@ -23,6 +23,7 @@ import dev.jangada.protocol.v1.FollowingStep;
 import dev.jangada.protocol.v1.JobRequest;
 import dev.jangada.protocol.v1.Plan;
 import dev.jangada.protocol.v1.PlanChunk;
+import dev.jangada.protocol.v1.SizingPlan;
 import dev.jangada.protocol.v1.StepDescription;
 import dev.jangada.protocol.v1.StepLabel;
 import dev.jangada.protocol.v1.TaskStage;
@@ -50,6 +51,7 @@ final class PlanAttempt {
     /** The number of slots in the whole cluster. The input is split so that all of them get work. */
     private final int slots;
 
+    private final boolean isAdaptive;
     private final AttemptListener listener;
 
     /** The fingerprints that the planner of the job's first step recorded; empty for a job without paths. */
@@ -59,6 +61,7 @@ final class PlanAttempt {
         this.job = job;
         this.attempt = assignment.getAttempt();
         this.slots = Math.max(job.context().slots(), assignment.getClusterSlots());
+        this.isAdaptive = assignment.getAdaptive() && job.request().getOptions().getReducers() == 0;
         this.listener = listener;
         this.view = PathFingerprints.in(job.description());
     }
@@ -74,16 +77,21 @@ final class PlanAttempt {
             JobInputs.Listing listing = begin(graph, environment.storage());
             wholeInput = listing.distinct();
             long bytes = listing.bytes();
+            PlanCursor start =
+                    listing.start(reduces(job.request(), bytes, slots), graph).adaptive(isAdaptive ? slots : 0);
             if (step.getRestarts() == 0 && SingleTaskJob.appliesTo(graph, job.request(), bytes)) {
                 view = view.map(seen -> seen.afterPlanning(graph, List.of()));
                 return AttemptOutcome.newBuilder()
-                        .setPlanned(planned(graph, 0, 1, StepPlan.whole(listing.start(1, graph)))
+                        .setPlanned(planned(graph, 0, 1, StepPlan.whole(start))
+                                .setTentative(isAdaptive
+                                        && !job.description().hasStep()
+                                        && SingleTaskJob.canStartAgain(job.request()))
                                 .setInputFiles(wholeInput.count())
                                 .setInputBytes(wholeInput.bytes())
                                 .setLabel(StepLabel.newBuilder().setCall("all").setLeft(0)))
                         .build();
             }
-            position = agreed(listing.start(reduces(job.request(), bytes, slots), graph), graph, environment);
+            position = agreed(job, start, graph, environment);
         }
         JobInputs inputs = JobInputs.of(job.request(), graph.inputNames(), position, environment.storage());
         environment.cancellation().check();
@@ -96,20 +104,7 @@ final class PlanAttempt {
             inputs.checkUnchanged(withCheckedInputs(position));
         }
         view = view.map(seen -> seen.afterPlanning(graph, plan.branches()));
-        int reduces = plan.reduces(position.partitions());
-        SplitPlan result = SplitPlanner.plan(
-                plan,
-                new SplitRequest(
-                        inputs.patterns(), reduces, job.request().getOptions().getSplitBytes(), slots),
-                environment);
-        if (result.ranges().partitions() > 1) {
-            job.classes().sampled(job.job());
-        }
-        sendSplits(result.splits());
-        PlanCursor sent = graph.isOneStep() ? PlanCursor.START : position;
-        Plan.Builder planned = planned(graph, result.splits().size(), reduces, new StepPlan(result.ranges(), sent))
-                .setInputFiles(result.files())
-                .setInputBytes(result.inputBytes());
+        Plan.Builder planned = divide(plan, position, inputs, environment);
         if (!graph.isOneStep()) {
             planned.setLabel(label(graph, plan, position));
             if (wholeInput != null) { // Masters report the numbers of the first step as those of the job.
@@ -118,6 +113,32 @@ final class PlanAttempt {
         }
         Counters counters = Counters.of(Counter.LOOPS_UNCONVERGED, graph.unconvergedLoops());
         return outcome(ResultMessages.counted(counters), planned.build(), plan.next());
+    }
+
+    /** Divides a step into splits and partitions, and sends the splits. */
+    private Plan.Builder divide(PhysicalStep plan, PlanCursor position, JobInputs inputs, TaskEnvironment environment)
+            throws TaskException, IOException {
+        int reduces = AdaptivePlan.partitions(plan, position, environment.steps());
+        // The measured size depends on the splits, so they must be the same after a rollback.
+        int plannedSlots = position.isAdaptive() ? position.slots() : slots;
+        SplitPlan result = SplitPlanner.plan(
+                plan,
+                new SplitRequest(
+                        inputs.patterns(), reduces, job.request().getOptions().getSplitBytes(), plannedSlots),
+                environment);
+        if (result.ranges().partitions() > 1) {
+            job.classes().sampled(job.job());
+        }
+        sendSplits(result.splits());
+        Optional<SizingPlan> sizing =
+                AdaptivePlan.sizing(plan, position, job.request(), result.splits(), environment.steps());
+        PlanCursor sent = plan.graph().isOneStep() && sizing.isEmpty() ? PlanCursor.START : position;
+        Plan.Builder planned = planned(
+                        plan.graph(), result.splits().size(), reduces, new StepPlan(result.ranges(), sent))
+                .setInputFiles(result.files())
+                .setInputBytes(result.inputBytes());
+        sizing.ifPresent(planned::setSizing);
+        return planned;
     }
 
     private Plan.Builder planned(JobGraph graph, int maps, int reduces, StepPlan sent) {
@@ -187,7 +208,8 @@ final class PlanAttempt {
      * Stores the initial state once and returns the stored one. A job that restarts after data loss must read the same
      * inputs as before.
      */
-    private PlanCursor agreed(PlanCursor start, JobGraph graph, TaskEnvironment environment) throws IOException {
+    static PlanCursor agreed(JobRuntime job, PlanCursor start, JobGraph graph, TaskEnvironment environment)
+            throws IOException {
         return graph.isOneStep() || !graph.writes()
                 ? start
                 : PlanCursor.decode(

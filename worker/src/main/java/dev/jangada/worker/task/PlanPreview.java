@@ -46,10 +46,18 @@ public record PlanPreview(int files, long bytes, boolean isSmall, List<Step> ste
      *
      * @param plan the step's plan, which refers to earlier steps by number, from 1
      * @param held the step whose result is broadcast to each task of this one, if any
-     * @param reduces the number of reduce tasks
+     * @param reduces the number of reduce tasks, estimated from the input if {@code isAdaptive}
+     * @param isAdaptive whether the number of reduce tasks will follow the measured size of the shuffle
+     * @param splitsHotKeys whether several reduce tasks can share a key
      * @param forecast the estimates for its map tasks
      */
-    public record Step(PhysicalStep plan, Optional<String> held, int reduces, StepEstimate forecast) {
+    public record Step(
+            PhysicalStep plan,
+            Optional<String> held,
+            int reduces,
+            boolean isAdaptive,
+            boolean splitsHotKeys,
+            StepEstimate forecast) {
 
         /** Returns the earlier steps whose results this step reads. */
         public List<String> reads() {
@@ -83,7 +91,9 @@ public record PlanPreview(int files, long bytes, boolean isSmall, List<Step> ste
         JobInputs.Listing listing = inputs.list();
         long bytes = listing.bytes();
         int defaultReduces = PlanAttempt.reduces(request, bytes, slots);
-        Optional<PlanCursor> next = Optional.of(PlanCursor.START.started(defaultReduces, 0, graph.fingerprint()));
+        Optional<PlanCursor> next = Optional.of(PlanCursor.START
+                .started(defaultReduces, 0, graph.fingerprint())
+                .adaptive(request.getOptions().getReducers() == 0 ? Math.max(1, slots) : 0));
         while (next.isPresent()) {
             PlanCursor at = graph.resolveForPreview(next.get(), results);
             PhysicalStep plan = graph.step(at, String.valueOf(steps.size() + 1));
@@ -96,7 +106,13 @@ public record PlanPreview(int files, long bytes, boolean isSmall, List<Step> ste
             if (graph.preparesBroadcastJoin(at) && forecast.inputBytes() > JobGraph.MAX_BROADCAST_JOIN_BYTES) {
                 next = Optional.of(graph.skip(at));
             } else {
-                steps.add(new Step(plan, graph.broadcastStep(at), reduces, forecast));
+                steps.add(new Step(
+                        plan,
+                        graph.broadcastStep(at),
+                        reduces,
+                        AdaptivePlan.isMeasured(plan, at),
+                        AdaptivePlan.splitsHotKeys(plan, at, request),
+                        forecast));
                 next = plan.next().map(NextStep::cursor);
             }
         }
@@ -126,8 +142,8 @@ public record PlanPreview(int files, long bytes, boolean isSmall, List<Step> ste
         }
 
         @Override
-        public Opened open(List<String> numbers, int part) {
-            throw new IllegalStateException("steps " + numbers + " have not run");
+        public Opened open(List<Part> parts) {
+            throw new IllegalStateException("the steps of " + parts + " have not run");
         }
 
         @Override

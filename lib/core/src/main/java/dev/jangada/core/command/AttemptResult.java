@@ -11,6 +11,11 @@ public sealed interface AttemptResult {
         return CounterSet.EMPTY;
     }
 
+    /** Returns the size of the pairs that the attempt wrote for a shuffle. */
+    default ShuffleSize shuffled() {
+        return ShuffleSize.NONE;
+    }
+
     /** Calls the visitor method for this result type. */
     <R> R accept(Visitor<R> visitor);
 
@@ -41,7 +46,13 @@ public sealed interface AttemptResult {
      *
      * @param outputBytes the length of the run file; 0 if the task wrote a part
      */
-    record Mapped(CounterSet counters, long outputBytes, Optional<PartMetadata> part) implements AttemptResult {
+    record Mapped(CounterSet counters, long outputBytes, Optional<PartMetadata> part, ShuffleSize shuffled)
+            implements AttemptResult {
+        /** Creates a result without a measured size. */
+        public Mapped(CounterSet counters, long outputBytes, Optional<PartMetadata> part) {
+            this(counters, outputBytes, part, ShuffleSize.NONE);
+        }
+
         @Override
         public <R> R accept(Visitor<R> visitor) {
             return visitor.mapped(this);
@@ -61,12 +72,18 @@ public sealed interface AttemptResult {
     }
 
     /**
-     * The result of a REDUCE task in an intermediate step. The worker keeps it as a run file for later steps.
+     * The result of a REDUCE task in an intermediate step. The worker keeps it as a run file for later steps. The task of a tentative plan commits this result, without a file, to ask for ordinary steps.
      *
      * @param outputBytes the length of the run file
      * @param consumedVersion the version of the map outputs that the attempt read
      */
-    record Kept(CounterSet counters, long outputBytes, long consumedVersion) implements AttemptResult {
+    record Kept(CounterSet counters, long outputBytes, long consumedVersion, ShuffleSize shuffled)
+            implements AttemptResult {
+        /** Creates a result without a measured size. */
+        public Kept(CounterSet counters, long outputBytes, long consumedVersion) {
+            this(counters, outputBytes, consumedVersion, ShuffleSize.NONE);
+        }
+
         @Override
         public <R> R accept(Visitor<R> visitor) {
             return visitor.kept(this);

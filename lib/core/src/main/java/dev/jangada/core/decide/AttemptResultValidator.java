@@ -62,11 +62,11 @@ final class AttemptResultValidator implements AttemptResult.Visitor<Optional<Str
             return Optional.of(
                     "the plan has " + plan.maps() + " maps, but " + job.splits().size() + " splits were added");
         }
-        if (plan.reduces() < 0 || plan.reduces() > Limits.REDUCES_PER_JOB) {
-            return Optional.of("the plan has " + plan.reduces() + " reduces: the number must be 0 to "
+        if (plan.reduces() < 0 || plan.maxReduces() > Limits.REDUCES_PER_JOB) {
+            return Optional.of("the plan has " + plan.maxReduces() + " reduces: the number must be 0 to "
                     + Limits.REDUCES_PER_JOB + "; set --reducers");
         }
-        if (plan.maps() + (long) plan.reduces() > Limits.TASKS_PER_JOB) {
+        if (plan.maps() + plan.maxReduces() > Limits.TASKS_PER_JOB) {
             return Optional.of("the plan has more than " + Limits.TASKS_PER_JOB
                     + " tasks: raise --split-size, lower --reducers, or generate fewer tasks");
         }
@@ -119,7 +119,8 @@ final class AttemptResultValidator implements AttemptResult.Visitor<Optional<Str
 
     @Override
     public Optional<String> kept(AttemptResult.Kept result) {
-        if (kind != TaskKind.REDUCE || !hasNextStep()) {
+        if (kind != TaskKind.REDUCE
+                || !(hasNextStep() || job.plan().orElseThrow().isTentative())) {
             return wrongKind("a result for the next step");
         }
         return result.outputBytes() < 0

@@ -92,7 +92,7 @@ final class CheckpointDecisions {
         }
         Optional<StepLabel> label =
                 label(done).map(its -> new StepLabel("checkpoint", its.left(), its.round(), its.maxRounds()));
-        PlanSummary plan = new PlanSummary(copies, 0, true, false, Blob.EMPTY, 0, 0, label);
+        PlanSummary plan = new PlanSummary(copies, 0, true, false, Blob.EMPTY, 0, 0).withLabel(label);
         context.emit(new Event.StepBegan(stepInfo));
         context.emit(new Event.JobStateChanged(stepInfo.id(), JobState.PLANNING, Optional.empty()));
         context.emit(new Event.JobPlanned(stepInfo.id(), plan, Optional.empty()));

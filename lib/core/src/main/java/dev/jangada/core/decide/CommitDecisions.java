@@ -36,8 +36,13 @@ final class CommitDecisions {
                 return AttemptDecisions.notLive(context, attempt);
             }
             Job job = context.state().job(command.attempt().task().job()).orElseThrow();
-            AttemptResult result = normalize(context, command.result());
-            Optional<String> problem = AttemptResultValidator.validate(job, command.attempt(), result);
+            AttemptResult result = normalize(
+                    context,
+                    context.format() < LogFormat.V9
+                            ? SizingDecisions.withoutSizes(command.result())
+                            : command.result());
+            Optional<String> problem = AttemptResultValidator.validate(job, command.attempt(), result)
+                    .or(() -> SizingDecisions.validate(context, job, result));
             if (problem.isPresent()) {
                 return CommandContext.refused(Refusal.INVALID, problem.get());
             }
@@ -115,7 +120,14 @@ final class CommitDecisions {
                 context.emit(new Event.JobStateChanged(job.id(), JobState.RUNNING, Optional.empty()));
                 afterTask(context, job);
             }
-            case MAP, REDUCE -> afterTask(context, job);
+            case MAP, REDUCE -> {
+                if (result instanceof AttemptResult.Kept
+                        && job.plan().orElseThrow().isTentative()) {
+                    SizingDecisions.distribute(context, job);
+                } else {
+                    afterTask(context, job);
+                }
+            }
             case PUBLISH -> context.emit(new Event.JobStateChanged(job.id(), JobState.SUCCEEDED, Optional.empty()));
             case CHECK -> ResumeDecisions.checked(context, job, (AttemptResult.Checked) result);
             case ABORT -> JobTermination.cleanedUp(context, job, result);
@@ -133,6 +145,7 @@ final class CommitDecisions {
         if (!job.isCommitted(TaskKind.MAP)) {
             return;
         }
+        SizingDecisions.sizeReduces(context, job);
         Stage reduces = job.stage(TaskKind.REDUCE).orElseThrow();
         if (!reduces.isCommitted()) {
             if (reduces.count(TaskState.BLOCKED) > 0) {

@@ -49,7 +49,11 @@ final class StepDecisions {
         }
         return planned.next()
                 .flatMap(next -> checkPlan(
-                        context, job, planned.plan().maps(), planned.plan().reduces(), next));
+                        context,
+                        job,
+                        planned.plan().maps(),
+                        (int) planned.plan().maxReduces(),
+                        next));
     }
 
     private static Optional<Reply> checkPlan(CommandContext context, Job job, int maps, int reduces, NextStep next) {
@@ -108,7 +112,11 @@ final class StepDecisions {
                 new ArrayList<>(first.steps().checkpoints().resultsOf(stored));
         for (JobId id : reads) {
             Job result = context.state().job(id).orElseThrow();
-            results.add(new Checkpoint.Result(id, parts(context, id), StoredOutputs.filesOf(result)));
+            results.add(new Checkpoint.Result(
+                    id,
+                    parts(context, id),
+                    StoredOutputs.filesOf(result),
+                    result.shuffle().result()));
         }
         return results;
     }

@@ -16,12 +16,14 @@ import dev.jangada.core.command.NextStep;
 import dev.jangada.core.command.PlanSummary;
 import dev.jangada.core.command.PoisonRecord;
 import dev.jangada.core.command.ResumeRequest;
+import dev.jangada.core.command.ShuffleSize;
 import dev.jangada.core.command.WorkerProfile;
 import dev.jangada.core.lifecycle.JobState;
 import dev.jangada.core.lifecycle.TaskState;
 import dev.jangada.core.value.Checkpoint;
 import dev.jangada.core.value.FailureCause;
 import dev.jangada.core.value.Incarnation;
+import dev.jangada.core.value.ReduceLayout;
 import dev.jangada.core.value.Step;
 import java.util.List;
 import java.util.Optional;
@@ -144,6 +146,14 @@ public sealed interface Event {
         @Override
         public void accept(Visitor visitor) {
             visitor.stageReady(this);
+        }
+    }
+
+    /** All maps of a step are committed for the first time, and their measured size determines the reduce tasks. */
+    record ReducesSized(JobId job, ShuffleSize input, ReduceLayout layout) implements Event {
+        @Override
+        public void accept(Visitor visitor) {
+            visitor.reducesSized(this);
         }
     }
 
@@ -480,6 +490,8 @@ public sealed interface Event {
         void jobPlanned(JobPlanned event);
 
         void stageReady(StageReady event);
+
+        void reducesSized(ReducesSized event);
 
         void stageBlocked(StageBlocked event);
 

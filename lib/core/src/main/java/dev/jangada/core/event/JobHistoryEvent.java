@@ -136,6 +136,14 @@ public sealed interface JobHistoryEvent {
         }
     }
 
+    /** The hot keys of a join overloaded {@code ranges} reduce tasks, which were replaced by {@code tasks} tasks. */
+    record JoinSplit(JobId step, int ranges, int tasks) implements JobHistoryEvent {
+        @Override
+        public <R> R accept(Visitor<R> visitor) {
+            return visitor.joinSplit(this);
+        }
+    }
+
     /** A checkpoint could not be written, and the job continued without it. */
     record CheckpointAbandoned(String reason) implements JobHistoryEvent {
         @Override
@@ -198,6 +206,8 @@ public sealed interface JobHistoryEvent {
         R stepsUndone(StepsUndone event);
 
         R uploadFailed(UploadFailed event);
+
+        R joinSplit(JoinSplit event);
 
         R checkpointWritten(CheckpointWritten event);
 

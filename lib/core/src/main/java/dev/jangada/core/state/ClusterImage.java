@@ -26,6 +26,7 @@ import dev.jangada.core.value.JobCounts;
 import dev.jangada.core.value.ResumeState;
 import dev.jangada.core.value.RetryRestrictions;
 import dev.jangada.core.value.Revocation;
+import dev.jangada.core.value.ShuffleState;
 import dev.jangada.core.value.Step;
 import dev.jangada.core.value.StepsTaken;
 import dev.jangada.core.value.TermRecord;
@@ -105,6 +106,7 @@ public record ClusterImage(
             List<FailedAttempt> recentFailures,
             List<HistoryEntry> history,
             long historyDropped,
+            ShuffleState shuffle,
             List<FetchFailure> fetchFailures,
             StepsImage steps,
             ResumeState resume) {

@@ -29,6 +29,7 @@ import dev.jangada.core.value.FailedAttempt;
 import dev.jangada.core.value.FailureCause;
 import dev.jangada.core.value.FetchFailure;
 import dev.jangada.core.value.Incarnation;
+import dev.jangada.core.value.ReduceLayout;
 import dev.jangada.core.value.StateBytes;
 import dev.jangada.core.value.Step;
 import dev.jangada.core.value.StepsTaken;
@@ -143,6 +144,19 @@ final class EventApplier implements Event.Visitor {
     }
 
     @Override
+    public void reducesSized(Event.ReducesSized event) {
+        Job job = job(event.job());
+        require(job.shuffle().layout().isEmpty(), job, "gets its reduce tasks twice");
+        ReduceLayout layout = event.layout();
+        job.sizeReduces(layout);
+        if (!layout.splits().isEmpty()) {
+            addHistory(
+                    historyOwner(job),
+                    new JobHistoryEvent.JoinSplit(job.id(), layout.splits().size(), layout.splitTasks()));
+        }
+    }
+
+    @Override
     public void stageReady(Event.StageReady event) {
         moveAll(stage(event.job(), event.stage()), TaskState.BLOCKED, TaskState.READY);
     }
@@ -216,6 +230,7 @@ final class EventApplier implements Event.Visitor {
         Job job = job(event.attempt().task().job());
         Worker worker = worker(attempt.worker());
         require(task.committed().isEmpty(), task, "is committed twice");
+        job.measure(task, event.result().shuffled());
         boolean needed = job.needsMapOutputs();
         listener.onTransition(Transitions.ATTEMPT.edge(attempt.state(), AttemptState.COMMITTED, attempt));
         worker.removeLive(attempt);

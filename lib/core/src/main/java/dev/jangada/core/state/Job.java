@@ -10,6 +10,7 @@ import dev.jangada.core.TaskId;
 import dev.jangada.core.TaskKind;
 import dev.jangada.core.command.JobSpec;
 import dev.jangada.core.command.PlanSummary;
+import dev.jangada.core.command.ShuffleSize;
 import dev.jangada.core.event.HistoryEntry;
 import dev.jangada.core.event.JobHistoryEvent;
 import dev.jangada.core.lifecycle.AttemptState;
@@ -21,7 +22,9 @@ import dev.jangada.core.value.FailureCause;
 import dev.jangada.core.value.FetchFailure;
 import dev.jangada.core.value.JobCounts;
 import dev.jangada.core.value.MapOutputChange;
+import dev.jangada.core.value.ReduceLayout;
 import dev.jangada.core.value.ResumeState;
+import dev.jangada.core.value.ShuffleState;
 import dev.jangada.core.value.SpecHash;
 import dev.jangada.core.value.StableHash;
 import dev.jangada.core.value.StateBytes;
@@ -63,6 +66,7 @@ public final class Job {
     private long startedMillis;
     private long endedMillis;
     private long mapOutputsVersion;
+    private ShuffleState shuffle = ShuffleState.NONE;
     private int failovers;
     private int skips;
     private JobCounts counts = JobCounts.NONE;
@@ -113,6 +117,7 @@ public final class Job {
         job.plan = image.plan().orElse(null);
         job.startedMillis = image.startedMillis();
         job.endedMillis = image.endedMillis();
+        job.shuffle = image.shuffle();
         job.failovers = image.failovers();
         job.counts = image.counts();
         job.steps = JobSteps.of(image.steps());
@@ -166,6 +171,7 @@ public final class Job {
                 List.copyOf(failures),
                 history.entries(),
                 history.dropped(),
+                shuffle,
                 List.copyOf(fetchFailureLog.all()),
                 steps.image(),
                 resume);
@@ -194,6 +200,7 @@ public final class Job {
         }
         history.addTo(hash);
         fetchFailureLog.addTo(hash);
+        shuffle.addTo(hash);
         if (!incarnation.isEmpty()) {
             hash.add(incarnation);
         }
@@ -205,6 +212,13 @@ public final class Job {
         hash.add(plan.maps()).add(plan.reduces()).add(plan.deterministic()).add(plan.publishes());
         hash.add(plan.shared()).add(plan.inputFiles()).add(plan.inputBytes());
         plan.label().ifPresent(hash::add);
+        plan.sizing().ifPresent(sizing -> {
+            hash.add("sizing").add(sizing.parallelism()).add(sizing.probeOutputs());
+            sizing.merged().forEach(step -> hash.add(step.value()));
+        });
+        if (plan.isTentative()) {
+            hash.add("tentative");
+        }
     }
 
     public JobId id() {
@@ -259,7 +273,7 @@ public final class Job {
     public long stateBytes() {
         int shared = plan == null ? 0 : plan.shared().size();
         long own = steps.isLaterStep() ? 0 : specBytes; // A later step shares the spec of the first.
-        return own + splitBytes + shared + failureBytes + steps.bytes() + resume.bytes();
+        return own + splitBytes + shared + failureBytes + steps.bytes() + resume.bytes() + shuffle.bytes();
     }
 
     public long submittedMillis() {
@@ -529,6 +543,32 @@ public final class Job {
         addStage(TaskKind.MAP, found.maps(), TaskState.READY);
         addStage(TaskKind.REDUCE, found.reduces(), TaskState.BLOCKED);
         addStage(TaskKind.PUBLISH, found.publishes() && !steps.isLaterStep() ? 1 : 0, TaskState.BLOCKED);
+    }
+
+    /** Returns whether the single task of a tentative plan has asked for ordinary steps. */
+    public boolean hasOutgrownOneTask() {
+        return plan != null
+                && plan.isTentative()
+                && isCommitted(TaskKind.REDUCE)
+                && steps.taken().isPresent();
+    }
+
+    /** Returns the measured sizes of the step and the layout of its reduce tasks. */
+    public ShuffleState shuffle() {
+        return shuffle;
+    }
+
+    /** Counts the output of a task that is about to commit, unless it has committed before. */
+    void measure(Task task, ShuffleSize size) {
+        if (!size.equals(ShuffleSize.NONE) && task.lastCommitted().isEmpty()) {
+            shuffle = shuffle.plus(size, task.kind() == StepResult.producerKind(this));
+        }
+    }
+
+    /** Replaces the planned reduce tasks, none of which has been assigned. */
+    void sizeReduces(ReduceLayout layout) {
+        shuffle = shuffle.with(layout);
+        addStage(TaskKind.REDUCE, layout.tasks(), TaskState.BLOCKED);
     }
 
     void addStage(TaskKind kind, int size, TaskState initial) {

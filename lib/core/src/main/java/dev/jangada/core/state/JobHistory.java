@@ -153,6 +153,11 @@ final class JobHistory {
         }
 
         @Override
+        public StableHash joinSplit(JobHistoryEvent.JoinSplit event) {
+            return hash.add(70).add(event.step().value()).add(event.ranges()).add(event.tasks());
+        }
+
+        @Override
         public StableHash checkpointAbandoned(JobHistoryEvent.CheckpointAbandoned event) {
             return hash.add(11).add(event.reason());
         }

@@ -5,6 +5,7 @@ import dev.jangada.core.Blob;
 import dev.jangada.core.CounterSet;
 import dev.jangada.core.Limits;
 import dev.jangada.core.TaskKind;
+import dev.jangada.core.command.ShuffleSize;
 import java.util.List;
 
 /**
@@ -41,8 +42,9 @@ public record Checkpoint(
      *
      * @param parts the number of parts
      * @param files the stored output of each part; empty if a copy step wrote the result
+     * @param size its measured size, if it was written for a shuffle
      */
-    public record Result(JobId step, int parts, List<StoredPart> files) {
+    public record Result(JobId step, int parts, List<StoredPart> files, ShuffleSize size) {
         public Result {
             files = List.copyOf(files);
         }
@@ -59,16 +61,17 @@ public record Checkpoint(
     /** Returns the size that counts against {@link Limits#STATE_BYTES}. */
     public long bytes() {
         return from.size()
-                + RESULT_BYTES * results.size()
-                + PART_BYTES
-                        * results.stream()
-                                .mapToLong(result -> result.files().size())
-                                .sum();
+                + results.stream()
+                        .mapToLong(result -> RESULT_BYTES
+                                + PART_BYTES * result.files().size()
+                                + result.size().stateBytes())
+                        .sum();
     }
 
     void addTo(StableHash hash) {
         hash.add(from).add(skips).add(steps).add(round).add(results.size());
-        results.forEach(result -> hash.add(result.step().value()).add(result.parts()));
+        results.forEach(
+                result -> hash.add(result.step().value()).add(result.parts()).add("size", result.size()));
         results.forEach(result -> result.files()
                 .forEach(file -> hash.add(file.kind()).add(file.attempt()).add(file.epoch())));
         for (CounterSet set : List.of(lastCounters, counters)) {

@@ -60,30 +60,46 @@ public final class ShuffledSegments implements Closeable {
         boolean isEmpty();
 
         SegmentReader open() throws IOException, TaskException;
+
+        FetchedSegment slice(long from, long count);
     }
 
     private static final class InMemory implements FetchedSegment {
         private final int mapIndex;
         private final byte[] content;
+        private final int offset;
+        private final int length;
 
-        InMemory(int mapIndex, byte[] content) {
+        InMemory(int mapIndex, byte[] content, int offset, int length) {
             this.mapIndex = mapIndex;
             this.content = content;
+            this.offset = offset;
+            this.length = length;
         }
 
         @Override
         public boolean isEmpty() {
-            return content.length == 0;
+            return length == 0;
         }
 
         @Override
         public SegmentReader open() {
-            return SegmentReader.inMemory(content, mapIndex);
+            return SegmentReader.inMemory(content, offset, length, mapIndex);
+        }
+
+        @Override
+        public FetchedSegment slice(long from, long count) {
+            return new InMemory(mapIndex, content, offset + (int) from, (int) count);
         }
     }
 
     /** A segment in a file. A map index of -1 marks an intermediate merge of this attempt. */
     private record OnDisk(int mapIndex, Path file, long offset, long length) implements FetchedSegment {
+        @Override
+        public FetchedSegment slice(long from, long count) {
+            return new OnDisk(mapIndex, file, offset + from, count);
+        }
+
         @Override
         public boolean isEmpty() {
             return length == 0;
@@ -142,7 +158,7 @@ public final class ShuffledSegments implements Closeable {
         Segment.Streamed streamed = (Segment.Streamed) segment;
         try (InputStream stream = streamed.stream()) {
             if (streamed.length() <= MAX_ARRAY_BYTES && memory + streamed.length() <= environment.memoryBytes() / 2) {
-                return new InMemory(streamed.mapIndex(), readIntoMemory(streamed, stream));
+                return new InMemory(streamed.mapIndex(), readIntoMemory(streamed, stream), 0, (int) streamed.length());
             }
             return copyToFile(streamed, stream);
         }
@@ -200,7 +216,7 @@ public final class ShuffledSegments implements Closeable {
         List<FetchedSegment> runs = new ArrayList<>();
         for (FetchedSegment segment : segments) {
             if (segment != null && !segment.isEmpty()) {
-                runs.add(segment);
+                runs.addAll(task.isCoalesced() ? partitions(segment) : List.of(segment));
             }
         }
         Arrays.fill(segments, null); // Lets each pass free the memory of the segments that it merged.
@@ -208,6 +224,22 @@ public final class ShuffledSegments implements Closeable {
             runs = mergeOnce(runs, pass);
         }
         return cursor(runs);
+    }
+
+    /** Cuts a segment into its partitions, because each is sorted separately. */
+    private List<FetchedSegment> partitions(FetchedSegment segment) throws IOException, TaskException {
+        List<FetchedSegment> partitions = new ArrayList<>();
+        try (SegmentReader reader = segment.open()) {
+            long from = 0;
+            for (long length = reader.skipPartition(); length > 0; length = reader.skipPartition()) {
+                partitions.add(segment.slice(from, length));
+                from += length;
+            }
+        }
+        if (segment instanceof OnDisk run) {
+            files.computeIfPresent(run.file(), (file, unmerged) -> unmerged + partitions.size() - 1);
+        }
+        return partitions;
     }
 
     /** Returns a separate cursor for each segment. Call this after {@link #fetchAll}. */
@@ -248,7 +280,7 @@ public final class ShuffledSegments implements Closeable {
         if (tiny != null) {
             memory += tiny.length;
             tally.add(Counter.SPILLED_BYTES, tiny.length);
-            return new InMemory(-1, tiny);
+            return new InMemory(-1, tiny, 0, tiny.length);
         }
         out.endPartition();
         RunFile run = out.finish();

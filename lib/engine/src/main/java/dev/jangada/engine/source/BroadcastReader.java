@@ -117,7 +117,7 @@ public final class BroadcastReader implements StepResults {
     }
 
     private long length(String step, int part) throws IOException, TaskException {
-        try (StepResultParts.Opened source = environment.steps().open(List.of(step), part)) {
+        try (StepResultParts.Opened source = environment.steps().open(List.of(new StepResultParts.Part(step, part)))) {
             Segment segment = source.next();
             if (segment instanceof Segment.Streamed streamed) {
                 streamed.stream().close();

@@ -18,16 +18,11 @@ record NumberedSplits(int source, IntSupplier count) implements SourceInput {
     /** The budget of a sample, unless {@link Probe#MIN_PLACES} splits are larger. */
     private static final long SAMPLE_BYTES_PER_PARTITION = 8 << 20;
 
-    /** Returns an input with one split for each part. All the steps must have the same number of parts. */
+    /** Returns an input with one split for each part of the step that has the most parts. */
     static NumberedSplits ofParts(int source, List<String> steps, TaskEnvironment environment) {
-        return new NumberedSplits(source, () -> {
-            List<Integer> counts =
-                    steps.stream().map(environment.steps()::count).distinct().toList();
-            if (counts.size() > 1) {
-                throw new IllegalStateException("results that are read together have " + counts + " parts");
-            }
-            return counts.get(0);
-        });
+        return new NumberedSplits(
+                source,
+                () -> steps.stream().mapToInt(environment.steps()::count).max().orElseThrow());
     }
 
     @Override

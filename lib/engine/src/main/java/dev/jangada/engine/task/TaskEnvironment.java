@@ -69,4 +69,10 @@ public record TaskEnvironment(
         return new TaskEnvironment(
                 workDirectory, memoryBytes, storage, output, progress, cancellation, skipMode, earlier, cache);
     }
+
+    /** Returns a copy with another cancellation check. */
+    public TaskEnvironment cancelledBy(CancellationCheck other) {
+        return new TaskEnvironment(
+                workDirectory, memoryBytes, storage, output, progress, other, skipMode, steps, cache);
+    }
 }

@@ -1,6 +1,7 @@
 package dev.jangada.master.leader.message;
 
 import dev.jangada.core.Blob;
+import dev.jangada.core.LogFormat;
 import dev.jangada.core.TaskKind;
 import dev.jangada.core.command.JobSpec;
 import dev.jangada.core.command.PlanSummary;
@@ -20,6 +21,7 @@ import dev.jangada.core.value.Step;
 import dev.jangada.master.codec.AttemptCodec;
 import dev.jangada.master.codec.BlobCodec;
 import dev.jangada.master.codec.IdCodec;
+import dev.jangada.master.codec.SizingCodec;
 import dev.jangada.master.codec.SpecCodec;
 import dev.jangada.protocol.v1.Assignment;
 import dev.jangada.protocol.v1.JobDescription;
@@ -30,6 +32,9 @@ import java.util.Optional;
 
 /** Builds the job descriptions and task assignments that the leader sends to workers. All methods are pure. */
 public final class JobMessages {
+    /** A pool of preemptible workers may have just begun to grow, so jobs are planned for at least this number of slots. */
+    private static final int MIN_POOL_SLOTS = 64;
+
     private JobMessages() {}
 
     public static JobDescription describe(Job job, ClusterState state, String clusterId) {
@@ -56,9 +61,16 @@ public final class JobMessages {
         switch (kind) {
             case MAP ->
                 assignment.setSplit(BlobCodec.encode(split(job, attempt.task().index())));
-            case REDUCE -> assignment.setRequiredVersion(job.mapOutputsVersion());
+            case REDUCE -> {
+                assignment.setRequiredVersion(job.mapOutputsVersion());
+                job.shuffle()
+                        .layout()
+                        .map(layout ->
+                                SizingCodec.encode(layout.slice(attempt.task().index())))
+                        .ifPresent(assignment::setSlice);
+            }
             case PUBLISH -> addWinners(job, state.lastStep(job), assignment);
-            case PLAN -> assignment.setClusterSlots(slots(state));
+            case PLAN -> assignment.setClusterSlots(slots(state)).setAdaptive(canAdapt(state));
             case CHECK -> assignment.setKept(keptWork(job, state));
             case ABORT -> {
                 // An abort task needs only the job description.
@@ -70,12 +82,22 @@ public final class JobMessages {
         return assignment.build();
     }
 
+    /** Stored outputs and adaptive reduce tasks came with the same release. */
+    private static boolean canAdapt(ClusterState state) {
+        return state.format() >= LogFormat.V9
+                && state.workers().stream()
+                        .filter(Worker::isTrusted)
+                        .allMatch(worker -> worker.profile().canStore());
+    }
+
     private static int slots(ClusterState state) {
         int slots = 0;
         for (Worker worker : state.workers()) {
             slots += worker.state() == WorkerState.ACTIVE ? worker.profile().slots() : 0;
         }
-        return slots;
+        boolean hasPool =
+                state.workers().stream().anyMatch(worker -> worker.profile().isPreemptible());
+        return hasPool ? Math.max(MIN_POOL_SLOTS, slots) : slots;
     }
 
     private static KeptWork keptWork(Job job, ClusterState state) {

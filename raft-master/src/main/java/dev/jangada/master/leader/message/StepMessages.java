@@ -45,7 +45,9 @@ final class StepMessages {
         }
         state.job(step.first()).ifPresent(first -> {
             addCheckpoint(step, state, first.steps().checkpoints(), description);
-            first.steps().taken().ifPresent(taken -> description.setRestarts(taken.undone()));
+            // The task of a tentative plan has already passed records to user code.
+            int abandoned = first.hasOutgrownOneTask() ? 1 : 0;
+            first.steps().taken().ifPresent(taken -> description.setRestarts(taken.undone() + abandoned));
         });
         return description.build();
     }

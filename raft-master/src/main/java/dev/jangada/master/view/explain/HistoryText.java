@@ -127,6 +127,15 @@ public final class HistoryText implements JobHistoryEvent.Visitor<HistoryText.Li
     }
 
     @Override
+    public Line joinSplit(JobHistoryEvent.JoinSplit event) {
+        return new Line(
+                "JOIN_SPLIT",
+                "The join in " + event.step() + " has hot keys, so the input of "
+                        + (event.ranges() == 1 ? "one reduce task" : event.ranges() + " reduce tasks")
+                        + " was split across " + event.tasks() + " tasks.");
+    }
+
+    @Override
     public Line checkpointAbandoned(JobHistoryEvent.CheckpointAbandoned event) {
         return new Line(
                 "CHECKPOINT_ABANDONED",
