@@ -79,7 +79,7 @@ final class PlanAttempt {
             long bytes = listing.bytes();
             PlanCursor start =
                     listing.start(reduces(job.request(), bytes, slots), graph).adaptive(isAdaptive ? slots : 0);
-            if (startsLikeNewJob() && SingleTaskJob.appliesTo(graph, job.request(), bytes)) {
+            if (step.getRestarts() == 0 && SingleTaskJob.appliesTo(graph, job.request(), bytes)) {
                 view = view.map(seen -> seen.afterPlanning(graph, List.of()));
                 return AttemptOutcome.newBuilder()
                         .setPlanned(planned(graph, 0, 1, StepPlan.whole(start))
@@ -113,13 +113,6 @@ final class PlanAttempt {
         }
         Counters counters = Counters.of(Counter.LOOPS_UNCONVERGED, graph.unconvergedLoops());
         return outcome(ResultMessages.counted(counters), planned.build(), plan.next());
-    }
-
-    /** Returns whether this is the first step, or a resume has discarded all work. It is false after a rollback. */
-    private boolean startsLikeNewJob() {
-        return !job.description().hasStep()
-                || (job.checkedInputs().getGeneration() > 0
-                        && job.description().getStep().getRestarts() == 0);
     }
 
     /** Divides a step into splits and partitions, and sends the splits. */
