@@ -11,7 +11,5 @@ public enum Stage {
     /** Makes the output visible. */
     PUBLISH,
     /** Deletes the temporary files of a failed or cancelled job. */
-    ABORT,
-    /** Checks that the finished work of a job is still valid, before the job resumes. */
-    CHECK
+    ABORT
 }

@@ -289,12 +289,11 @@ class SessionIT {
                 directory,
                 0,
                 new DataPortSettings("0.0.0.0", 70_000, "", Security.NONE),
-                new ExecutorSettings(ExecutorKind.IN_PROCESS, 1, List.of(), -1, Set.of(), Sandbox.NONE, List.of()),
+                new ExecutorSettings(ExecutorKind.IN_PROCESS, 1, List.of(), -1, Set.of(), Sandbox.NONE),
                 Duration.ZERO,
                 "",
                 false,
-                0,
-                false);
+                0);
 
         assertThatThrownBy(() -> Worker.start(wrong))
                 .isInstanceOf(WorkerStartException.class)

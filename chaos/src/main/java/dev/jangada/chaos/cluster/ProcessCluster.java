@@ -1,7 +1,6 @@
 package dev.jangada.chaos.cluster;
 
 import dev.jangada.chaos.check.HealthProbe;
-import dev.jangada.chaos.fault.Preemption;
 import dev.jangada.chaos.hook.HookAgentJar;
 import dev.jangada.chaos.hook.HookFile;
 import dev.jangada.chaos.proxy.LinkRule;
@@ -22,7 +21,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
@@ -48,7 +46,6 @@ public final class ProcessCluster implements AutoCloseable {
     private final Path hookDirectory;
     private final boolean isProxied;
     private final Proxies proxies;
-    private final Set<String> preemptible = ConcurrentHashMap.newKeySet();
     private final Map<String, Integer> shufflePorts = new ConcurrentHashMap<>();
     private final Map<String, UnaryOperator<NodeOptions>> overrides = new ConcurrentHashMap<>();
     private final UnaryOperator<NodeOptions> defaultOptions;
@@ -116,9 +113,6 @@ public final class ProcessCluster implements AutoCloseable {
         for (String option : HookAgentJar.options(agentJar(), hooks(node))) {
             options = options.withJvm(option);
         }
-        if (isPreemptible(node)) {
-            options = options.withVariable(Preemption.VARIABLE, "true");
-        }
         Integer port = shufflePorts.get(node);
         if (port != null) {
             options = options.withArguments("--listen-host", BIND_HOST, "--listen-port", port.toString())
@@ -127,16 +121,6 @@ public final class ProcessCluster implements AutoCloseable {
             options = options.withArguments("--bind-host", BIND_HOST);
         }
         return overrides.getOrDefault(node, UnaryOperator.identity()).apply(options);
-    }
-
-    /** Makes a worker store each of its outputs. Call it before the worker starts. */
-    public void makePreemptible(String worker) {
-        preemptible.add(worker);
-    }
-
-    /** Returns whether {@link #makePreemptible} was called for a node. */
-    public boolean isPreemptible(String node) {
-        return preemptible.contains(node);
     }
 
     /** Changes a node's launch options, from its next start on. */

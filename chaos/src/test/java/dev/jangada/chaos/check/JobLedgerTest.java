@@ -39,8 +39,7 @@ class JobLedgerTest {
                 0,
                 1,
                 1,
-                "",
-                Optional.empty());
+                "");
     }
 
     private void acknowledged(String token, Expectation expectation) {
@@ -108,8 +107,7 @@ class JobLedgerTest {
                 job.failovers(),
                 job.inputFiles(),
                 job.inputBytes(),
-                job.failureLogTail(),
-                Optional.empty());
+                job.failureLogTail());
     }
 
     @Test

@@ -45,8 +45,7 @@ class VariantsTest {
             ContainerCluster cluster =
                     new ContainerCluster(engine, "none", Path.of("none"), new ContainerCluster.Config("none", 3, 3, 1));
             assertThat(ContainerTarget.variants(cluster))
-                    .containsOnlyKeys(
-                            FaultKind.KILL, FaultKind.PAUSE, FaultKind.PARTITION, FaultKind.SLOW, FaultKind.PREEMPT);
+                    .containsOnlyKeys(FaultKind.KILL, FaultKind.PAUSE, FaultKind.PARTITION, FaultKind.SLOW);
         }
     }
 }

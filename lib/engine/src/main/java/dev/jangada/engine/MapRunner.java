@@ -6,7 +6,6 @@ import dev.jangada.api.function.TaskContext;
 import dev.jangada.api.function.TextSearch;
 import dev.jangada.engine.collect.PairCollector;
 import dev.jangada.engine.collect.PairCollectors;
-import dev.jangada.engine.collect.ShuffleMeasure;
 import dev.jangada.engine.input.FormatReader;
 import dev.jangada.engine.input.RecordReader;
 import dev.jangada.engine.run.RunFile;
@@ -90,7 +89,7 @@ public final class MapRunner {
             tally.add(Counter.MAP_OUTPUT_RECORDS, last.count());
             tally.add(Counter.MAP_OUTPUT_BYTES, last.bytes());
             environment.progress().progress(1);
-            return new MapResult(Optional.empty(), output.commit(tally), tally.snapshot(), ShuffleMeasure.NONE);
+            return new MapResult(Optional.empty(), output.commit(tally), tally.snapshot());
         }
     }
 
@@ -102,7 +101,7 @@ public final class MapRunner {
             process(reader, output.stage(location, new LocatedTaskContext(location, tally, latch), latch));
             RunFile run = output.finish();
             environment.progress().progress(1);
-            return new MapResult(Optional.of(run), Optional.empty(), tally.snapshot(), output.measure(run));
+            return new MapResult(Optional.of(run), Optional.empty(), tally.snapshot());
         }
     }
 
@@ -121,11 +120,7 @@ public final class MapRunner {
             tally.add(Counter.MAP_OUTPUT_BYTES, emitter.bytes());
             RunFile run = collector.finish(environment.workDirectory().resolve("map-output.run"));
             environment.progress().progress(1);
-            return new MapResult(
-                    Optional.of(run),
-                    Optional.empty(),
-                    tally.snapshot(),
-                    ShuffleMeasure.of(shuffle, function, emitter, collector, run));
+            return new MapResult(Optional.of(run), Optional.empty(), tally.snapshot());
         }
     }
 
@@ -134,7 +129,11 @@ public final class MapRunner {
         if (search.isPresent()
                 && task.split().data().isEmpty()
                 && !environment.skipMode().isOn()) {
-            return FormatReader.ofTask(TextFormat.containing(search.get()), task.split(), environment, latch);
+            return new FormatReader(
+                    TextFormat.containing(search.get()),
+                    task.split(),
+                    environment.storage(),
+                    environment.cancellation());
         }
         return RecordSource.of(branch.source()).open(task.split(), environment, latch);
     }

@@ -172,9 +172,7 @@ final class RecordDataSet<T> implements DataSet<T> {
 
     @Override
     public DataSet<T> orderBy(UnaryOperator<Order<T>> order) {
-        Node input = use();
-        SortOrder<T> keys = SortOrder.of(order);
-        Node tagged = job.nodes().withSortKey(input, keys::tag, keys.signature());
+        Node tagged = job.nodes().tagged(use(), SortOrder.of(order)::tag);
         return job.register(new RecordDataSet<>(job, new PendingSort(job, tagged, type), type));
     }
 

@@ -109,9 +109,9 @@ public interface OutputArea {
     boolean abort() throws StorageException;
 
     /**
-     * Returns the job's stored outputs, which exist until the job is published or aborted.
+     * Returns the job's checkpoint files, which exist until the job is published or aborted.
      *
-     * @throws StorageException if the storage does not support stored outputs
+     * @throws StorageException if the storage does not support checkpoints
      */
-    StoredFiles storedFiles() throws StorageException;
+    CheckpointFiles checkpoints() throws StorageException;
 }

@@ -66,9 +66,6 @@ public final class ArtifactCollector implements AutoCloseable {
             Set<String> digests = new HashSet<>();
             for (Job job : state.liveJobs()) {
                 digests.addAll(job.spec().artifacts());
-                job.resume()
-                        .pending()
-                        .ifPresent(pending -> digests.addAll(pending.request().artifacts()));
             }
             return digests;
         });

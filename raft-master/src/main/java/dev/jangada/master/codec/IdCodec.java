@@ -21,7 +21,6 @@ public final class IdCodec {
             case REDUCE -> TaskStage.REDUCE;
             case PUBLISH -> TaskStage.PUBLISH;
             case ABORT -> TaskStage.ABORT;
-            case CHECK -> TaskStage.CHECK;
         };
     }
 
@@ -32,7 +31,6 @@ public final class IdCodec {
             case REDUCE -> TaskKind.REDUCE;
             case PUBLISH -> TaskKind.PUBLISH;
             case ABORT -> TaskKind.ABORT;
-            case CHECK -> TaskKind.CHECK;
             case TASK_STAGE_UNSPECIFIED, UNRECOGNIZED -> throw new MalformedMessageException("a task names no stage");
         };
     }

@@ -14,8 +14,6 @@ public final class WorkerCodec {
                 .setDirectory(profile.directory())
                 .setSlots(profile.slots())
                 .setVersion(profile.version())
-                .setCanStore(profile.canStore())
-                .setPreemptible(profile.isPreemptible())
                 .build();
     }
 
@@ -27,8 +25,6 @@ public final class WorkerCodec {
                         details.getMachine(),
                         details.getDirectory(),
                         details.getSlots(),
-                        details.getVersion(),
-                        details.getCanStore(),
-                        details.getPreemptible()));
+                        details.getVersion()));
     }
 }

@@ -54,15 +54,7 @@ public final class Authorization implements ServerInterceptor {
 
     private static final Logger AUDIT = LoggerFactory.getLogger("dev.jangada.Audit");
     private static final Set<String> AUDITED = Set.of(
-            "SubmitJob",
-            "CancelJob",
-            "PauseJob",
-            "ResumeJob",
-            "DrainWorker",
-            "ResumeWorker",
-            "TransferLeadership",
-            "ChangeMasters",
-            "Revoke");
+            "SubmitJob", "CancelJob", "DrainWorker", "ResumeWorker", "TransferLeadership", "ChangeMasters", "Revoke");
     private static final Context.Key<Identity> CALLER = Context.key("caller");
 
     private final Security security;
@@ -166,16 +158,10 @@ public final class Authorization implements ServerInterceptor {
         }
     }
 
-    private static JobInfo redacted(JobInfo job) {
-        JobInfo.Builder shown = job.toBuilder().clearArguments().clearFailureLogTail();
-        if (job.hasSuspension()) {
-            shown.getSuspensionBuilder().clearArtifacts();
-        }
-        return shown.build();
-    }
-
     private static Object redactFor(Identity caller, Object answer) {
-        UnaryOperator<JobInfo> shown = job -> caller.owns(job.getSubmitter()) ? job : redacted(job);
+        UnaryOperator<JobInfo> shown = job -> caller.owns(job.getSubmitter())
+                ? job
+                : job.toBuilder().clearArguments().clearFailureLogTail().build();
         if (answer instanceof JobResponse one) {
             return one.toBuilder().setJob(shown.apply(one.getJob())).build();
         } else if (answer instanceof ExplainJobResponse explained) {

@@ -1,6 +1,5 @@
 package dev.jangada.simulator.schedule;
 
-import dev.jangada.core.command.HoldPolicy;
 import dev.jangada.core.command.JobOrigin;
 import dev.jangada.core.command.JobSpec;
 import java.util.List;
@@ -102,7 +101,6 @@ public record SimJobPlan(
                 publishes ? Optional.of("/out/" + number) : Optional.empty(),
                 new JobSpec.Options(
                         reduces,
-                        0,
                         false,
                         limits.failureBudget,
                         limits.lossBudget,
@@ -110,8 +108,7 @@ public record SimJobPlan(
                         limits.attemptTimeoutMillis,
                         limits.deadlineMillis,
                         limits.skippableRecords,
-                        checkpointMillis,
-                        HoldPolicy.DEFAULT),
+                        checkpointMillis),
                 new JobOrigin("user" + (number + maps) % 3, new TreeMap<>()));
     }
 

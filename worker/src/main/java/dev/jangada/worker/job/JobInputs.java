@@ -46,9 +46,8 @@ public record JobInputs(List<InputPattern> patterns, Storage storage) {
      *
      * @param files the input files
      * @param dataSets the version of each input data set, by name
-     * @param byName the files of each named input; the unnamed inputs have an empty name
      */
-    public record Listing(List<InputFile> files, Map<String, Version> dataSets, Map<String, List<InputFile>> byName) {
+    public record Listing(List<InputFile> files, Map<String, Version> dataSets) {
         /** Returns the number of files, including the parts of data sets. */
         public int count() {
             return files.size()
@@ -64,7 +63,7 @@ public record JobInputs(List<InputPattern> patterns, Storage storage) {
         public Listing distinct() {
             Map<String, InputFile> once = new TreeMap<>();
             files.forEach(file -> once.putIfAbsent(file.identity(), file));
-            return new Listing(List.copyOf(once.values()), dataSets, byName);
+            return new Listing(List.copyOf(once.values()), dataSets);
         }
 
         /** Returns the initial plan cursor of a job with these inputs. */
@@ -78,8 +77,7 @@ public record JobInputs(List<InputPattern> patterns, Storage storage) {
     }
 
     public Listing list() throws StorageException {
-        Map<String, List<InputFile>> byName = new TreeMap<>();
-        return new Listing(files(byName), dataSets(), byName);
+        return new Listing(files(), dataSets());
     }
 
     /** Returns the inputs that name files rather than data sets. */
@@ -87,12 +85,10 @@ public record JobInputs(List<InputPattern> patterns, Storage storage) {
         return patterns.stream().filter(input -> input.dataSet().isEmpty()).toList();
     }
 
-    private List<InputFile> files(Map<String, List<InputFile>> byName) throws StorageException {
+    private List<InputFile> files() throws StorageException {
         List<InputFile> files = new ArrayList<>();
         for (InputPattern input : ofFiles()) {
-            List<InputFile> listed = storage.list(input.pattern(), input.displayName());
-            files.addAll(listed);
-            byName.computeIfAbsent(input.name(), name -> new ArrayList<>()).addAll(listed);
+            files.addAll(storage.list(input.pattern(), input.displayName()));
         }
         return files;
     }
@@ -110,7 +106,7 @@ public record JobInputs(List<InputPattern> patterns, Storage storage) {
 
     /** Throws if the input files have changed since the job started. */
     public void checkUnchanged(PlanCursor at) throws StorageException {
-        if (!InputFile.isSameState(at.inputFingerprint(), InputFile.state(files(new TreeMap<>())))) {
+        if (!InputFile.isSameState(at.inputFingerprint(), InputFile.state(files()))) {
             throw StorageException.permanent(
                     "The inputs have changed since the job began, and a step of it reads them again: run it again when no other program is writing there.");
         }

@@ -2,7 +2,6 @@ package dev.jangada.worker.job;
 
 import dev.jangada.planner.JobGraph;
 import dev.jangada.planner.physical.PlanCursor;
-import dev.jangada.protocol.v1.CheckedInputs;
 import dev.jangada.protocol.v1.JobRequest;
 import dev.jangada.protocol.v1.TaskStage;
 import dev.jangada.storage.Storage;
@@ -72,9 +71,6 @@ public final class JobPaths {
     }
 
     private static Optional<PathFingerprints> elsewhere(JobRuntime job) {
-        CheckedInputs checked = job.checkedInputs();
-        return PathFingerprints.in(job.description())
-                .map(planned -> checked.hasPaths() ? new PathFingerprints(checked.getPaths()) : planned)
-                .filter(view -> !view.isOfMachine(job.context()));
+        return PathFingerprints.in(job.description()).filter(view -> !view.isOfMachine(job.context()));
     }
 }

@@ -63,9 +63,7 @@ final class InboxReporter implements AttemptListener {
     @Override
     public void finished(Outcome outcome) {
         inbox.add(() -> {
-            if (!core.isUploading(outcome.getAttempt())) {
-                observer.accept(outcome);
-            }
+            observer.accept(outcome);
             core.finished(outcome).forEach(starter);
         });
     }

@@ -42,7 +42,7 @@ public sealed interface Instruction {
         }
     }
 
-    /** Start an attempt or an upload. */
+    /** Start an attempt. */
     record Start(Assignment assignment) implements Instruction {
         @Override
         public void accept(Visitor visitor) {
@@ -50,7 +50,7 @@ public sealed interface Instruction {
         }
     }
 
-    /** Stop an attempt, whose outcome will not be reported, or an upload. */
+    /** Stop an attempt. Its outcome will not be reported. */
     record Stop(AttemptRef attempt) implements Instruction {
         @Override
         public void accept(Visitor visitor) {

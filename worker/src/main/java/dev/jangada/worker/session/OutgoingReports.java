@@ -29,7 +29,6 @@ final class OutgoingReports {
 
     private final Map<AttemptRef, HeldAttempt> changed = new LinkedHashMap<>();
     private final Set<AttemptRef> losses = new LinkedHashSet<>();
-    private final Map<AttemptRef, Outcome> uploads = new LinkedHashMap<>();
     private boolean isSlotFreed;
     private boolean isUrgent;
 
@@ -62,15 +61,6 @@ final class OutgoingReports {
         losses.add(loss.getLost());
     }
 
-    void addUpload(Outcome upload) {
-        uploads.put(upload.getAttempt(), upload);
-    }
-
-    /** Returns a view of the outputs whose finished upload is not reported yet. They are kept for the next stream. */
-    Set<AttemptRef> uploads() {
-        return uploads.keySet();
-    }
-
     void drop(AttemptRef attempt) {
         changed.remove(attempt);
     }
@@ -80,7 +70,7 @@ final class OutgoingReports {
     }
 
     boolean hasUpdates() {
-        return isSlotFreed || isUrgent || !losses.isEmpty() || !uploads.isEmpty();
+        return isSlotFreed || isUrgent || !losses.isEmpty();
     }
 
     /** Returns the number of attempts with unreported updates. */
@@ -94,8 +84,7 @@ final class OutgoingReports {
 
     /** Returns the next report, with as many updates as fit. */
     Report.Builder next(Map<AttemptRef, LostOutput> lost) {
-        Report.Builder report = Report.newBuilder().addAllUploads(uploads.values());
-        uploads.clear();
+        Report.Builder report = Report.newBuilder();
         isSlotFreed = false;
         int bytes = 0;
         for (AttemptRef loss : losses) {

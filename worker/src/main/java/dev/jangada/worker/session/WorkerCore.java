@@ -53,10 +53,6 @@ public final class WorkerCore {
     private final Map<AttemptRef, Assignment> waiting = new LinkedHashMap<>();
 
     private final Map<AttemptRef, LostOutput> losses = new LinkedHashMap<>();
-
-    /** The outputs that are being uploaded. The leader asks for only a few at a time. */
-    private final Set<AttemptRef> uploading = new LinkedHashSet<>();
-
     /** The version of the map output table for each known job. */
     private final Map<String, Long> jobs = new LinkedHashMap<>();
 
@@ -134,8 +130,6 @@ public final class WorkerCore {
                 .setEpoch(epoch)
                 .setDetails(self.details())
                 .addAllHeld(held.keySet())
-                .addAllUploading(uploading)
-                .addAllUploading(reports.uploads())
                 .setLastTerm(term)
                 .setSeenIndex(seenIndex)
                 .setSeenTerm(seenTerm);
@@ -233,8 +227,6 @@ public final class WorkerCore {
         stopping.clear();
         waiting.clear();
         losses.clear();
-        uploading.clear();
-        reports.uploads().clear();
         jobs.clear();
         locations.clear();
         reports.clear();
@@ -263,10 +255,6 @@ public final class WorkerCore {
         directive.getStopList().forEach(attempt -> stop(attempt, out));
         directive.getSettledList().forEach(attempt -> settle(attempt, out));
         directive.getSettledLossesList().forEach(losses::remove);
-        directive.getStopList().stream()
-                .filter(uploading::contains)
-                .forEach(output -> out.add(new Instruction.Stop(output)));
-        directive.getUploadList().forEach(output -> upload(output, out));
         directive.getForgetJobsList().forEach(job -> forget(job, out));
     }
 
@@ -289,9 +277,6 @@ public final class WorkerCore {
             }
         }
         Long known = jobs.get(changes.getJob());
-        if (known != null && changes.getToVersion() == 0 && changes.getDepartedCount() > 0) {
-            out.add(new Instruction.UpdateMapOutputs(changes));
-        }
         if (known == null || changes.getToVersion() <= known) {
             return true;
         }
@@ -334,18 +319,6 @@ public final class WorkerCore {
         } else {
             out.add(new Instruction.Start(assignment));
         }
-    }
-
-    private void upload(AttemptRef output, List<Instruction> out) {
-        if (uploading.add(AttemptNames.check(output))) {
-            out.add(new Instruction.Start(
-                    Assignment.newBuilder().setAttempt(output).setUpload(true).build()));
-        }
-    }
-
-    /** Returns whether the output of a finished attempt is being uploaded. */
-    boolean isUploading(AttemptRef output) {
-        return uploading.contains(output);
     }
 
     private boolean isPlanning(String job) {
@@ -435,15 +408,11 @@ public final class WorkerCore {
     }
 
     /**
-     * Records the outcome of an attempt or an upload.
+     * Records an attempt's outcome.
      *
      * @return the assignments that were waiting for this attempt and must now be started
      */
     public List<Assignment> finished(Outcome outcome) {
-        if (uploading.remove(outcome.getAttempt())) {
-            reports.addUpload(outcome);
-            return List.of();
-        }
         HeldAttempt known = held.get(outcome.getAttempt());
         if (known == null) {
             if (stopping.remove(outcome.getAttempt())) {

@@ -2,10 +2,8 @@ package dev.jangada.worker.shuffle;
 
 import dev.jangada.engine.task.CancellationCheck;
 import dev.jangada.engine.task.Segment;
-import dev.jangada.engine.task.SegmentSource;
 import dev.jangada.engine.task.SegmentUnavailableException;
 import dev.jangada.engine.task.TaskException;
-import dev.jangada.protocol.HeldOutputsCodec;
 import dev.jangada.protocol.v1.AttemptRef;
 import dev.jangada.protocol.v1.FetchErrorKind;
 import dev.jangada.protocol.v1.FetchRequest;
@@ -15,30 +13,23 @@ import dev.jangada.protocol.v1.WorkerToken;
 import dev.jangada.worker.attempt.AttemptNames;
 import dev.jangada.worker.attempt.Outcomes;
 import dev.jangada.worker.shuffle.MapOutputTable.Location;
-import java.io.Closeable;
 import java.io.IOException;
-import java.io.InputStream;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
-import java.util.Set;
 import java.util.stream.IntStream;
 
 /**
  * Supplies one attempt with its shuffle segments. Reads local files directly, and fetches the others from a few workers
- * in turn. If a worker has left or fails, reads the stored copies of its outputs. Used by the attempt's thread.
+ * in turn. Used by the attempt's thread.
  */
-public final class SegmentFetcher implements SegmentSource, Closeable {
+public final class SegmentFetcher implements SegmentSupplier {
 
     /** The number of workers read round-robin. While one is read, the others fill their socket buffers. */
     private static final int HOLDERS_AT_ONCE = 4;
@@ -58,16 +49,6 @@ public final class SegmentFetcher implements SegmentSource, Closeable {
 
     private final Map<WorkerLocation, Deque<Location>> remoteSegments = new LinkedHashMap<>();
     private long known = -1;
-    private int knownDepartures;
-
-    private final StoredSegments stored;
-    private final Deque<Location> storedSegments = new ArrayDeque<>();
-    private final Map<Integer, Path> localFiles = new HashMap<>();
-
-    /** The workers that have failed this attempt, and the outputs that were not found in the storage. */
-    private final Set<WorkerToken> failedHolders = new HashSet<>();
-
-    private final Set<AttemptRef> notStored = new HashSet<>();
 
     /** The clients with outstanding requests, in round-robin order. */
     private final Map<WorkerLocation, ShuffleClient> readers = new LinkedHashMap<>();
@@ -76,17 +57,16 @@ public final class SegmentFetcher implements SegmentSource, Closeable {
      * The segments to fetch.
      *
      * @param reader the attempt that reads them
-     * @param partition the first partition to read from each output
-     * @param partitions the number of partitions to read
+     * @param partition the partition to read from each output
      * @param from the index of the first map task
      * @param maps the number of map tasks
      * @param requiredVersion the version of the map output table to wait for
      */
-    public record Request(AttemptRef reader, int partition, int partitions, int from, int maps, long requiredVersion) {
+    public record Request(AttemptRef reader, int partition, int from, int maps, long requiredVersion) {
 
         /** Creates the request of a reduce attempt for its partition of all map outputs. */
         public Request(AttemptRef reader, int maps, long requiredVersion) {
-            this(reader, reader.getIndex(), 1, 0, maps, requiredVersion);
+            this(reader, reader.getIndex(), 0, maps, requiredVersion);
         }
     }
 
@@ -97,23 +77,14 @@ public final class SegmentFetcher implements SegmentSource, Closeable {
      * @param outputs the locations of the job's outputs
      * @param local the outputs on this host
      * @param tls the TLS setup for connections to other workers
-     * @param step the tracker of the reader's own step, which learns of workers that have left
-     * @param stored the job's stored outputs
      */
-    public record Access(
-            String clusterId,
-            MapOutputTracker outputs,
-            LocalSegments local,
-            ShuffleClientTls tls,
-            MapOutputTracker step,
-            StoredSegments.Source stored) {}
+    public record Access(String clusterId, MapOutputTracker outputs, LocalSegments local, ShuffleClientTls tls) {}
 
     /** Creates a fetcher for one attempt. */
     public SegmentFetcher(Request request, Access access, CancellationCheck cancellation) {
         this.request = request;
         this.access = access;
         this.cancellation = cancellation;
-        this.stored = new StoredSegments(access.stored(), request.partition(), request.partitions());
     }
 
     @Override
@@ -127,20 +98,12 @@ public final class SegmentFetcher implements SegmentSource, Closeable {
                 if (!readers.isEmpty()) {
                     return nextInTurn();
                 }
-                if (stored.asked() == 0) {
-                    awaitOutputs();
-                    continue;
-                }
-                Optional<Segment.Streamed> copy = nextStored();
-                if (copy.isPresent()) {
-                    return copy.get();
-                }
+                awaitOutputs();
                 continue;
             }
-            Optional<Segment> local = access.local().find(place, request.partition(), request.partitions());
+            Optional<Segment> local = access.local().find(place, request.partition());
             if (local.isPresent()) {
                 consumed.put(place.attempt().getIndex(), place);
-                localFiles.put(place.attempt().getIndex(), ((Segment.InFile) local.get()).file());
                 return local.get();
             }
             leaveToHolder(place);
@@ -150,12 +113,9 @@ public final class SegmentFetcher implements SegmentSource, Closeable {
     /** Looks up the locations of the remaining segments, if the table has changed. */
     private void locate() {
         long version = access.outputs().version();
-        int departures = access.step().departures();
-        if (version == known && departures == knownDepartures) {
+        if (version == known) {
             return;
         }
-        knownDepartures = departures;
-        storedSegments.clear();
         known = version;
         localSegments.clear();
         remoteSegments.clear();
@@ -163,7 +123,7 @@ public final class SegmentFetcher implements SegmentSource, Closeable {
             return;
         }
         // Reduce tasks start at different map tasks, so that they do not all contact the same worker first.
-        int first = request.partition() / request.partitions() % request.maps();
+        int first = request.partition() % request.maps();
         for (int i = 0; i < request.maps(); i++) {
             int map = request.from() + (int) ((first + (long) i) % request.maps());
             if (!consumed.containsKey(map)) {
@@ -172,15 +132,8 @@ public final class SegmentFetcher implements SegmentSource, Closeable {
         }
     }
 
-    private boolean prefersStorage(WorkerLocation holder, AttemptRef output) {
-        return (access.step().hasDeparted(holder.getWorker()) || failedHolders.contains(holder.getWorker()))
-                && !notStored.contains(output);
-    }
-
     private void sort(Location place) {
-        if (prefersStorage(place.holder(), place.attempt())) {
-            storedSegments.add(place);
-        } else if (access.local().isHere(place.holder())) {
+        if (access.local().isHere(place.holder())) {
             localSegments.add(place);
         } else {
             leaveToHolder(place);
@@ -195,11 +148,6 @@ public final class SegmentFetcher implements SegmentSource, Closeable {
 
     /** Keeps requests outstanding with a few workers, and disconnects from the workers that have sent everything. */
     private void prefetch() {
-        while (!storedSegments.isEmpty() && stored.asked() < StoredSegments.REQUESTS_AHEAD) {
-            Location place = storedSegments.remove();
-            consumed.put(place.attempt().getIndex(), place);
-            stored.ask(place);
-        }
         readers.forEach(this::askMore);
         readers.values().stream().filter(reader -> reader.asked() == 0).forEach(ShuffleClient::close);
         readers.values().removeIf(reader -> reader.asked() == 0);
@@ -210,10 +158,7 @@ public final class SegmentFetcher implements SegmentSource, Closeable {
             if (next.isEmpty()) {
                 return;
             }
-            ShuffleClient reader = new ShuffleClient(
-                    next.get().getAddress(),
-                    access.tls(),
-                    output -> access.outputs().isLost(output) || prefersStorage(next.get(), output));
+            ShuffleClient reader = new ShuffleClient(next.get().getAddress(), access.tls(), access.outputs()::isLost);
             readers.put(next.get(), reader);
             askMore(next.get(), reader);
         }
@@ -233,7 +178,6 @@ public final class SegmentFetcher implements SegmentSource, Closeable {
                     .setHolder(holder.getWorker())
                     .setMap(place.attempt())
                     .setPartition(request.partition())
-                    .setMorePartitions(request.partitions() - 1)
                     .build());
         }
         if (places.isEmpty()) {
@@ -248,58 +192,7 @@ public final class SegmentFetcher implements SegmentSource, Closeable {
         Map.Entry<WorkerLocation, ShuffleClient> first = inTurn.next();
         inTurn.remove();
         readers.put(first.getKey(), first.getValue());
-        WorkerLocation holder = first.getKey();
-        try {
-            Segment.Streamed segment = first.getValue().next();
-            return new Segment.Streamed(
-                    segment.mapIndex(), segment.length(), new FailoverStream(holder, segment.stream()));
-        } catch (SegmentUnavailableException e) {
-            if (!(e.getCause() instanceof FetchException failure)) {
-                throw e;
-            }
-            try {
-                return failOver(holder, 0, failure);
-            } catch (FetchException last) {
-                throw new SegmentUnavailableException(e.mapIndex(), last);
-            }
-        }
-    }
-
-    /** Returns the rest of a failed worker's current segment from the storage, and looks there for its other segments too. */
-    private Segment.Streamed failOver(WorkerLocation holder, long delivered, FetchException failure)
-            throws FetchException {
-        ShuffleClient reader = Objects.requireNonNull(readers.get(holder));
-        List<Integer> maps = reader.outstanding();
-        Location place = Objects.requireNonNull(consumed.get(maps.get(0)));
-        Segment.Streamed rest = stored.read(place, delivered)
-                .orElseThrow(() -> access.step().hasDeparted(holder.getWorker()) ? missing(place) : failure);
-        reader.close();
-        readers.remove(holder);
-        maps.subList(1, maps.size()).forEach(consumed::remove);
-        failedHolders.add(holder.getWorker());
-        known = -1;
-        return rest;
-    }
-
-    /** Returns the next segment from the storage. If it is not there, returns empty and leaves it to a worker. */
-    private Optional<Segment.Streamed> nextStored() throws SegmentUnavailableException, InterruptedException {
-        Location place = stored.oldest();
-        Optional<Segment.Streamed> segment = stored.next();
-        if (segment.isEmpty()) {
-            int map = place.attempt().getIndex();
-            if (place.holder().getAddress().equals(HeldOutputsCodec.NO_ADDRESS)) {
-                throw new SegmentUnavailableException(map, missing(place));
-            }
-            notStored.add(place.attempt());
-            consumed.remove(map);
-            access.outputs().location(map).ifPresent(this::sort);
-        }
-        return segment;
-    }
-
-    private static FetchException missing(Location place) {
-        return FetchException.gone(
-                "its worker has left, and there is no stored file " + StoredSegments.name(place), null);
+        return first.getValue().next();
     }
 
     private void awaitOutputs() throws InterruptedException, OutputMissingException {
@@ -319,21 +212,17 @@ public final class SegmentFetcher implements SegmentSource, Closeable {
                         consumed.values().stream().map(Location::attempt).toList());
     }
 
-    /** Returns the report for an unreadable segment. It is empty if the segment was never requested, or if a retry will find a stored copy. */
+    @Override
     public Optional<LostOutput> lost(int map, FetchErrorKind problem, String cause) {
         Location place = consumed.get(map);
-        Path file = localFiles.get(map);
-        // A drained worker on this host deletes its files, even if they are being read.
-        if (place == null || (file != null && Files.notExists(file) && stored.has(place))) {
-            return Optional.empty();
-        }
-        return Optional.of(lost(place, problem, cause));
+        return place == null ? Optional.empty() : Optional.of(lost(place, problem, cause));
     }
 
     /**
      * Probes workers other than the holder of a map output, and returns one lost output for each that is unreachable.
      * Probes at most {@link #HOLDERS_TRIED} workers, each for at most {@link DataPortProbe#TIMEOUT_MILLIS}.
      */
+    @Override
     public List<LostOutput> unreachableOthers(int map) {
         Map<WorkerLocation, Location> others = new LinkedHashMap<>();
         for (int other = request.from(); other < request.from() + request.maps(); other++) {
@@ -343,14 +232,11 @@ public final class SegmentFetcher implements SegmentSource, Closeable {
         if (asked != null) {
             others.remove(asked.holder());
         }
-        others.values()
-                .removeIf(place ->
-                        access.local().isHere(place.holder()) || prefersStorage(place.holder(), place.attempt()));
+        others.values().removeIf(place -> access.local().isHere(place.holder()));
         List<LostOutput> unreachable = new ArrayList<>();
         others.values().stream()
                 .limit(HOLDERS_TRIED)
                 .forEach(place -> DataPortProbe.failure(place.holder().getAddress())
-                        .filter(reason -> !stored.has(place))
                         .ifPresent(reason ->
                                 unreachable.add(lost(place, FetchErrorKind.FETCH_ERROR_KIND_UNREACHABLE, reason))));
         return unreachable;
@@ -358,10 +244,8 @@ public final class SegmentFetcher implements SegmentSource, Closeable {
 
     private LostOutput lost(Location place, FetchErrorKind problem, String cause) {
         WorkerToken holder = place.holder().getWorker();
-        String from = prefersStorage(place.holder(), place.attempt())
-                ? "the storage"
-                : "worker " + holder.getWorker() + " (epoch " + holder.getEpoch() + ")";
-        String message = AttemptNames.text(request.reader()) + " could not read it from " + from + ": " + cause;
+        String message = AttemptNames.text(request.reader()) + " could not read it from worker " + holder.getWorker()
+                + " (epoch " + holder.getEpoch() + "): " + cause;
         return LostOutput.newBuilder()
                 .setReader(request.reader())
                 .setLost(place.attempt())
@@ -374,46 +258,5 @@ public final class SegmentFetcher implements SegmentSource, Closeable {
     public void close() {
         readers.values().forEach(ShuffleClient::close);
         readers.clear();
-        stored.close();
-    }
-
-    /** A segment from a worker. It continues in the stored copy if that worker fails. */
-    private final class FailoverStream extends InputStream {
-        private final WorkerLocation holder;
-        private InputStream in;
-        private long delivered;
-        private boolean isStored;
-
-        FailoverStream(WorkerLocation holder, InputStream in) {
-            this.holder = holder;
-            this.in = in;
-        }
-
-        @Override
-        public int read() throws IOException {
-            byte[] one = new byte[1];
-            return read(one, 0, 1) < 0 ? -1 : Byte.toUnsignedInt(one[0]);
-        }
-
-        @Override
-        public int read(byte[] bytes, int offset, int length) throws IOException {
-            try {
-                int count = in.read(bytes, offset, length);
-                delivered += Math.max(0, count);
-                return count;
-            } catch (FetchException e) {
-                if (isStored) {
-                    throw e;
-                }
-                in = failOver(holder, delivered, e).stream();
-                isStored = true;
-                return in.read(bytes, offset, length);
-            }
-        }
-
-        @Override
-        public void close() throws IOException {
-            in.close();
-        }
     }
 }

@@ -18,7 +18,6 @@ import dev.jangada.worker.local.WorkerDirectory;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
@@ -42,7 +41,7 @@ class SandboxLinksTest {
     private Path directory;
 
     private SandboxDirectory sandbox(String job) throws IOException {
-        SandboxDirectory sandbox = SandboxDirectory.create(directory, MapOutputMemory.NONE, List.of());
+        SandboxDirectory sandbox = SandboxDirectory.create(directory, MapOutputMemory.NONE);
         sandbox.assign(job);
         return sandbox;
     }
@@ -73,6 +72,7 @@ class SandboxLinksTest {
 
             ShuffleService service = new ShuffleService(
                     directory,
+                    new RunFileCache(),
                     () -> new ShuffleService.Identity("c1", SELF),
                     new DataPortAuthorizer(Security.NONE, new RefusalCounter()));
             FetchRequest fetch = FetchRequest.newBuilder()

@@ -8,6 +8,7 @@ import dev.jangada.core.TaskKind;
 import dev.jangada.core.command.AttemptResult;
 import dev.jangada.core.command.AttemptStatistics;
 import dev.jangada.core.command.Command;
+import dev.jangada.core.command.NextStep;
 import dev.jangada.core.command.Refusal;
 import dev.jangada.core.command.Reply;
 import dev.jangada.core.command.StepLabel;
@@ -36,25 +37,13 @@ final class CommitDecisions {
                 return AttemptDecisions.notLive(context, attempt);
             }
             Job job = context.state().job(command.attempt().task().job()).orElseThrow();
-            AttemptResult result = normalize(
-                    context,
-                    context.format() < LogFormat.V9
-                            ? SizingDecisions.withoutSizes(command.result())
-                            : command.result());
-            Optional<String> problem = AttemptResultValidator.validate(job, command.attempt(), result)
-                    .or(() -> SizingDecisions.validate(context, job, result));
+            AttemptResult result = normalize(context, command.result());
+            Optional<String> problem = AttemptResultValidator.validate(job, command.attempt(), result);
             if (problem.isPresent()) {
                 return CommandContext.refused(Refusal.INVALID, problem.get());
             }
             if (result instanceof AttemptResult.Planned planned) {
                 Optional<Reply> refusal = checkPlan(context, job, planned);
-                if (refusal.isPresent()) {
-                    return refusal.get();
-                }
-            }
-            if (result instanceof AttemptResult.Checked checked) {
-                Optional<Reply> refusal = StateQuota.checkBytes(
-                        context, job.spec(), "resuming " + job, checked.inputs().size(), "use --from-step 1");
                 if (refusal.isPresent()) {
                     return refusal.get();
                 }
@@ -94,8 +83,7 @@ final class CommitDecisions {
                         context,
                         job.spec(),
                         "the plan of " + job,
-                        planned.plan().shared().size() + from,
-                        "lower --reducers");
+                        planned.plan().shared().size() + from);
     }
 
     private static void commitWinner(
@@ -120,16 +108,8 @@ final class CommitDecisions {
                 context.emit(new Event.JobStateChanged(job.id(), JobState.RUNNING, Optional.empty()));
                 afterTask(context, job);
             }
-            case MAP, REDUCE -> {
-                if (result instanceof AttemptResult.Kept
-                        && job.plan().orElseThrow().isTentative()) {
-                    SizingDecisions.distribute(context, job);
-                } else {
-                    afterTask(context, job);
-                }
-            }
+            case MAP, REDUCE -> afterTask(context, job);
             case PUBLISH -> context.emit(new Event.JobStateChanged(job.id(), JobState.SUCCEEDED, Optional.empty()));
-            case CHECK -> ResumeDecisions.checked(context, job, (AttemptResult.Checked) result);
             case ABORT -> JobTermination.cleanedUp(context, job, result);
         }
     }
@@ -145,7 +125,6 @@ final class CommitDecisions {
         if (!job.isCommitted(TaskKind.MAP)) {
             return;
         }
-        SizingDecisions.sizeReduces(context, job);
         Stage reduces = job.stage(TaskKind.REDUCE).orElseThrow();
         if (!reduces.isCommitted()) {
             if (reduces.count(TaskState.BLOCKED) > 0) {
@@ -153,8 +132,9 @@ final class CommitDecisions {
             }
             return;
         }
-        if (job.steps().next().isPresent()) {
-            UploadDecisions.endOrWait(context, job);
+        Optional<NextStep> next = job.steps().next();
+        if (next.isPresent()) {
+            StepDecisions.advance(context, job, next.get());
         } else if (job.steps().writesCheckpoint()) {
             CheckpointDecisions.complete(context, job);
         } else {
@@ -216,15 +196,11 @@ final class CommitDecisions {
         if (known.size() + (long) added.size() > Limits.TASKS_PER_JOB || bytes > Limits.SPLIT_BYTES_PER_JOB) {
             return CommandContext.refused(
                     Refusal.LIMIT,
-                    "a step may have at most " + Limits.TASKS_PER_JOB + " splits with a total of "
-                            + Limits.SPLIT_BYTES_PER_JOB + " bytes: raise --split-size");
+                    "a job may have at most " + Limits.TASKS_PER_JOB + " splits with a total of "
+                            + Limits.SPLIT_BYTES_PER_JOB + " bytes: use larger splits");
         }
-        Optional<Reply> tooLarge = StateQuota.checkBytes(
-                context,
-                job.spec(),
-                "the plan of " + job,
-                bytes - job.splitBytes(),
-                "raise --split-size or read fewer files");
+        Optional<Reply> tooLarge =
+                StateQuota.checkBytes(context, job.spec(), "the plan of " + job, bytes - job.splitBytes());
         if (tooLarge.isPresent()) {
             return tooLarge.get();
         }

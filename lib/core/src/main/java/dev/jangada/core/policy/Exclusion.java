@@ -275,8 +275,4 @@ public final class Exclusion {
         });
         return reasons;
     }
-
-    DiskSpace diskSpace() {
-        return availability.diskSpace();
-    }
 }

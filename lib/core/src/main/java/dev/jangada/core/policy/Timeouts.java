@@ -53,9 +53,7 @@ public final class Timeouts {
             long deadline = job.spec().options().deadlineMillis();
             boolean isOpen = job.state().canBeStopped(state.format());
             boolean mayExpire = isOpen && !job.steps().isLaterStep(); // The deadline covers all steps.
-            boolean isHoldOver =
-                    job.heldUntilMillis().filter(end -> nowMillis >= end).isPresent();
-            if (isHoldOver || (mayExpire && deadline > 0 && nowMillis - job.submittedMillis() >= deadline)) {
+            if (mayExpire && deadline > 0 && nowMillis - job.submittedMillis() >= deadline) {
                 late.add(new Command.ExpireJob(job.id()));
             }
         }

@@ -88,7 +88,7 @@ final class JournalApplier {
                 .orElse(null);
     }
 
-    static ClusterEvent of(Job job, EventKind kind, String what) {
+    private static ClusterEvent of(Job job, EventKind kind, String what) {
         return new ClusterEvent(kind, "job/" + job, job + " (" + job.spec().title() + ") " + what + ".", false);
     }
 

@@ -35,13 +35,11 @@ public final class StepResult {
      * Returns whether the step is complete and no step may read its result any more. Workers may then delete its files.
      */
     public static boolean isReleased(Job step) {
-        return step.state() == JobState.STEPPING
-                && !step.steps().isResultNeeded()
-                && step.resume().pending().isEmpty();
+        return step.state() == JobState.STEPPING && !step.steps().isResultNeeded();
     }
 
     /** Returns whether the run files of the committed tasks of {@code kind} may still be read. */
-    public static boolean isOutputNeeded(Job job, TaskKind kind) {
+    static boolean isOutputNeeded(Job job, TaskKind kind) {
         boolean isLeaving =
                 job.state() == JobState.RUNNING && job.steps().next().isPresent();
         boolean isPart = (isLeaving || job.steps().isResultNeeded()) && kind == producerKind(job);

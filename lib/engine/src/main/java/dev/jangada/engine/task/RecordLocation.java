@@ -41,11 +41,6 @@ public interface RecordLocation {
     /** Returns the byte offset of the record, or its number in a generated source. */
     long offset();
 
-    /** Returns whether {@link #offset()} can answer without reading the file from its start. */
-    default boolean isOffsetKnown() {
-        return true;
-    }
-
     /** Describes {@link #offset()} in messages. */
     default String position() {
         return "byte offset " + offset();

@@ -332,7 +332,7 @@ public final class PhysicalPlan {
                         && compute.chain().target().isPresent());
     }
 
-    public boolean isMaterialized(Node node) {
+    boolean isMaterialized(Node node) {
         return materialized.contains(node);
     }
 

@@ -7,7 +7,6 @@ import dev.jangada.client.JobHandle;
 import dev.jangada.client.JobStatus;
 import dev.jangada.client.MastersStatus;
 import dev.jangada.client.NoLeaderException;
-import dev.jangada.security.Security;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Path;
@@ -56,8 +55,7 @@ public final class LoadBenchmark {
                                 "-XX:-DisableAttachMechanism "
                                         + System.getenv().getOrDefault("JANGADA_JAVA_OPTS", "")));
                 Jangada jangada = Jangada.connect(cluster.masters());
-                Fleet fleet = new Fleet(cluster.masters(), SimulatedWork::plan)) {
-            fleet.add(size.workers(), SLOTS, id -> Security.NONE);
+                Fleet fleet = new Fleet(List.of(cluster.masters().split(",")), size.workers(), SLOTS)) {
             await("all workers", () -> fleet.attached() == size.workers());
             JvmProbe idle = new JvmProbe(cluster.process(leader(jangada).id()));
             idle.coreShare(IDLE); // Warms up the JIT compiler.
@@ -70,11 +68,11 @@ public final class LoadBenchmark {
             JvmProbe busy = new JvmProbe(cluster.process(leader.id()));
             out.printf("heartbeats with the job: the leader uses %.1f%% of a core%n", 100 * busy.coreShare(IDLE));
             failOver(jangada, fleet, leader, busy.process());
-            finish(job, fleet, out);
+            finish(job, fleet);
         }
     }
 
-    static MastersStatus.Master leader(Jangada jangada) throws InterruptedException {
+    private static MastersStatus.Master leader(Jangada jangada) throws InterruptedException {
         return poll("a leader", () -> jangada.masters().leader());
     }
 
@@ -115,7 +113,7 @@ public final class LoadBenchmark {
                 Duration.between(killedAt, Instant.now()).toMillis() / 1e3);
     }
 
-    static void finish(JobHandle job, Fleet fleet, PrintWriter out) {
+    private void finish(JobHandle job, Fleet fleet) {
         long begin = System.nanoTime();
         fleet.finishReduces();
         JobStatus end = job.await();
@@ -128,7 +126,7 @@ public final class LoadBenchmark {
                 end.attempts().lost());
     }
 
-    static void await(String what, Supplier<Boolean> condition) throws InterruptedException {
+    private static void await(String what, Supplier<Boolean> condition) throws InterruptedException {
         poll(what, () -> condition.get() ? Optional.of(true) : Optional.empty());
     }
 

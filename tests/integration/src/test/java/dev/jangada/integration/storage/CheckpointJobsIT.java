@@ -40,20 +40,20 @@ class CheckpointJobsIT {
     private Path directory;
 
     @Test
-    void jobContinuesFromStoredResultsInS3() throws Exception {
+    void jobGoesBackToItsCheckpointInS3() throws Exception {
         try (S3Server server = S3Server.start(directory.resolve("s3"))) {
-            loseWorker(server.environment(), "s3://bucket/ranks");
+            goBack(server.environment(), "s3://bucket/ranks");
         }
     }
 
     @Test
-    void jobContinuesFromStoredResultsInHdfs() throws Exception {
+    void jobGoesBackToItsCheckpointInHdfs() throws Exception {
         try (HdfsServer server = HdfsServer.start(directory.resolve("hdfs"))) {
-            loseWorker(Map.of(), server.root() + "/results/ranks");
+            goBack(Map.of(), server.root() + "/results/ranks");
         }
     }
 
-    private void loseWorker(Map<String, String> ofStorage, String output) throws Exception {
+    private void goBack(Map<String, String> ofStorage, String output) throws Exception {
         Map<String, String> environment = new HashMap<>(ofStorage);
         Commands commands = new Commands(directory, environment);
         String cluster = directory.resolve("cluster").toString();
@@ -79,7 +79,7 @@ class CheckpointJobsIT {
             LocalCluster.open(Path.of(cluster), line -> {}).kill(holder.id());
             JobStatus end = job.await(Duration.ofMinutes(4));
 
-            assertThat(end.steps().orElseThrow().restarts()).isZero();
+            assertThat(end.steps().orElseThrow().restartIteration()).isPositive();
             assertThat(job.explain().history()).noneMatch(event -> event.kind().equals("CHECKPOINT_ABANDONED"));
             assertThat(end.parts())
                     .isNotEmpty()

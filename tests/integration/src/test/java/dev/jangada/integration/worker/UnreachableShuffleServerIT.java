@@ -70,12 +70,11 @@ class UnreachableShuffleServerIT {
                 directory.resolve(id),
                 2,
                 new DataPortSettings("127.0.0.1", 0, advertisedHost, Security.NONE),
-                new ExecutorSettings(ExecutorKind.CHILD_JVM, MEMORY, List.of(), 0, Set.of(), Sandbox.NONE, List.of()),
+                new ExecutorSettings(ExecutorKind.CHILD_JVM, MEMORY, List.of(), 0, Set.of(), Sandbox.NONE),
                 Duration.ZERO,
                 "machine of " + id,
                 false,
-                0,
-                false)));
+                0)));
     }
 
     @Test

@@ -58,15 +58,12 @@ final class JobExecutor implements ChildProcess.Owner {
     private final Map<AttemptRef, Assignment> running = new LinkedHashMap<>();
     private final CompletableFuture<Void> closed = new CompletableFuture<>();
     private final JobLauncher launcher;
-    /** The most recently described step. It has the current request of the job. */
+    /** The most recently described step. All steps have the same request. */
     private JobDescription description;
 
     private @Nullable ChildProcess child;
     private @Nullable ExecutorLastWords exitReport;
     private @Nullable AttemptRef killedFor;
-    /** The version of the job when the child was launched. A child cannot load the jars of a later version. */
-    private int childVersion;
-
     private boolean launching;
     private boolean closing;
     /** The number of former children that have not yet exited or returned to the pool. */
@@ -97,7 +94,7 @@ final class JobExecutor implements ChildProcess.Owner {
         /** Sends the description and all map outputs to a child. */
         void sendTo(ChildProcess child) {
             child.send(ExecutorCommand.newBuilder().setDescribe(description).build());
-            if (outputs.version() > 0 || outputs.departures() > 0) {
+            if (outputs.version() > 0) {
                 child.send(ExecutorCommand.newBuilder()
                         .setMapOutputs(outputs.snapshot())
                         .build());
@@ -149,9 +146,9 @@ final class JobExecutor implements ChildProcess.Owner {
         }
     }
 
-    /** Returns whether the job is still on its first step. The check of a resumed job hides its later steps. */
+    /** Returns whether the job is still on its first step. */
     synchronized boolean isOneStep() {
-        return !description.hasStep() && description.getVersion() == 0;
+        return !description.hasStep();
     }
 
     /** Returns whether no step is open, as happens between two steps. */
@@ -180,14 +177,13 @@ final class JobExecutor implements ChildProcess.Owner {
         }
         idleTurn++;
         resources.idle().remove(this);
-        if (!isBuiltIn() && !assignment.getUpload()) {
+        if (!isBuiltIn()) {
             seen.add(assignment.getAttempt(), stepOf(assignment.getAttempt()).description());
         }
         if (child != null) {
             child.send(ExecutorCommand.newBuilder().setStart(assignment).build());
         } else if (!launching) {
             launching = true;
-            childVersion = description.getVersion();
             resources.threads().execute(this::launch);
         }
     }
@@ -201,8 +197,7 @@ final class JobExecutor implements ChildProcess.Owner {
      * seen them, so that a new child is started.
      */
     synchronized boolean isNewTo(AttemptRef attempt) {
-        JobDescription step = stepOf(attempt).description();
-        if ((isBuiltIn() || childVersion >= step.getVersion()) && !seen.hasSeen(attempt, step)) {
+        if (!seen.hasSeen(attempt, stepOf(attempt).description())) {
             return true;
         }
         retireIfIdle();

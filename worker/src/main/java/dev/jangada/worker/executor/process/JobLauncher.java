@@ -119,8 +119,6 @@ final class JobLauncher {
                 .setAttemptMemoryBytes(context.attemptMemoryBytes())
                 .setOutputMemory(memory)
                 .setOutputMemoryForAll(context.memory().isForAll())
-                .addAllDisks((own == null ? context.disks() : own.writableDisks())
-                        .stream().map(Path::toString).toList())
                 .setCacheBytes(context.cacheBytes())
                 .addAllArtifacts(jars.stream().map(Path::toString).toList())
                 .build();
@@ -162,7 +160,7 @@ final class JobLauncher {
         if (own == null) {
             return true;
         }
-        if (!users.equals(Set.of(user)) || !own.hasAllOf(context.disks())) {
+        if (!users.equals(Set.of(user))) {
             return false;
         }
         try {
