@@ -45,6 +45,7 @@ nav:
       - tutorials/csv-to-parquet.md
       - tutorials/joins-and-iteration.md
       - tutorials/failover.md
+      - tutorials/replace-everything.md
       - tutorials/first-cluster.md
   - Guides:
       - Writing jobs:
@@ -58,6 +59,7 @@ nav:
           - guides/slow-jobs.md
           - guides/skew.md
           - guides/bad-records.md
+          - guides/resume.md
           - guides/chaos-testing.md
       - Storage:
           - guides/s3.md
@@ -130,7 +132,7 @@ nav:
           - internals/formats/artifacts.md
           - internals/formats/run-file.md
           - internals/formats/data-port.md
-          - internals/formats/checkpoint.md
+          - internals/formats/stored-outputs.md
           - internals/formats/output.md
           - internals/formats/output-s3.md
           - internals/formats/data-set.md

@@ -12,7 +12,8 @@ tests:
   - name: JangadaNoWorkers
     interval: 1m
     input_series:
-      - {series: 'jangada_workers_active{job="jangada",instance="m1"}', values: 2+0x10 0+0x10}
+      - {series: 'jangada_workers_active{job="jangada",instance="m1"}', values: 0+0x21}
+      - {series: 'jangada_tasks_runnable{job="jangada",instance="m1"}', values: 0+0x10 4+0x10}
       - {series: 'jangada_raft_is_leader{job="jangada",instance="m1"}', values: 1+0x10 1+0x10}
     promql_expr_test:
       - {eval_time: 10m, expr: &NoWorkers 'count(ALERTS{alertname="JangadaNoWorkers",alertstate="firing"})', exp_samples: []}

@@ -9,10 +9,10 @@ groups:
         labels: {severity: critical}
         annotations: {summary: "The cluster has no leader. Jobs cannot make progress."}
       - alert: JangadaNoWorkers
-        expr: jangada_workers_active == 0 and jangada_raft_is_leader == 1
-        for: 1m
+        expr: jangada_workers_active == 0 and jangada_raft_is_leader == 1 and jangada_tasks_runnable > 0
+        for: 5m # long enough for a pool to scale up from zero
         labels: {severity: critical}
-        annotations: {summary: "The cluster has no active workers."}
+        annotations: {summary: "Tasks are waiting, and the cluster has no active workers."}
       - alert: JangadaMasterDown
         expr: up{job="jangada"} == 0
         for: 30s

@@ -6,9 +6,9 @@ import { bytes, time, words } from './format.js';
 
 const TONES = {
   WELL: ['SUCCEEDED', 'COMMITTED', 'ACTIVE', 'LEADER'],
-  NOTICE: ['PLANNING', 'RUNNING', 'PUBLISHING'],
-  DEGRADED: ['CANCELLING', 'CANCELLED', 'DRAINING', 'DRAINED', 'CANDIDATE', 'OUTPUT_LOST', 'VOIDED'],
-  DOWN: ['FAILING', 'FAILED', 'LOST', 'FENCED', 'UNREACHABLE'],
+  NOTICE: ['PLANNING', 'RUNNING', 'RESUMING', 'PUBLISHING'],
+  DEGRADED: ['PAUSED', 'CANCELLING', 'CANCELLED', 'DRAINING', 'DRAINED', 'CANDIDATE', 'OUTPUT_LOST', 'VOIDED'],
+  DOWN: ['FAILING', 'FAILED', 'HELD', 'LOST', 'FENCED', 'UNREACHABLE'],
 };
 const SPANS = { '1h': 'last hour', '12h': '12 hours', '24h': '24 hours', '7d': '7 days', '30d': '30 days' };
 export const HOUR = 3600000;

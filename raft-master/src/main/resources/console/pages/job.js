@@ -63,6 +63,9 @@ const Definition = ({ job }) => html`
       ['labels', Object.keys(job.labels).length && html`<${Labels} of=${job.labels} />`],
       ['submitted', time(job.submittedAtMillis)],
       ['first task assigned', job.startedAtMillis && `after ${duration(job.startedAtMillis - job.submittedAtMillis)}`],
+      ['keeps', job.suspension?.kept],
+      ['held until', job.suspension?.heldUntilMillis && time(job.suspension.heldUntilMillis)],
+      ['workers', job.suspension && (job.suspension.unstoredOutputs ? `needed for ${count(job.suspension.unstoredOutputs, 'task output')}` : 'not needed')],
       ['trace', job.traceId],
     ]} />
   <//>`;
@@ -77,7 +80,7 @@ export function Job({ job: id, filters }) {
     <${Verdict} of=${data.verdict}>
       <div class="row">
         <${State} of=${job.state} /><span>${took(job)}</span><a href=${to(`jobs/${id}/logs`)}>All logs</a>
-        ${['SUBMITTED', 'PLANNING', 'RUNNING'].includes(job.state) && html`
+        ${['SUBMITTED', 'PLANNING', 'RUNNING', 'PAUSED', 'HELD', 'RESUMING'].includes(job.state) && html`
           <${Action} label="Cancel" question="Cancel ${id} (${job.name})? Its work will be lost." act=${() => post(`jobs/${id}/cancel`, { reason: 'in the console' })} />`}
       </div>
     <//>

@@ -30,7 +30,7 @@ export function Jobs({ filters: { state, search, before } }) {
     <${Card} title="Jobs">
       <div class="row">
         <${Field} label="Id, name, submitter or key=value" type="search" value=${search} change=${(text) => filter({ search: text, before: '' })} />
-        <${Choice} label="State" name="state" options=${{ '': 'all', LIVE: 'live', SUCCEEDED: 'succeeded', FAILED: 'failed', CANCELLED: 'cancelled' }} />
+        <${Choice} label="State" name="state" options=${{ '': 'all', LIVE: 'live', PAUSED: 'paused', HELD: 'held', SUCCEEDED: 'succeeded', FAILED: 'failed', CANCELLED: 'cancelled' }} />
       </div>
       <${JobTable} jobs=${data?.jobs ?? (error && [])} none="No matching jobs." />
       ${data?.next && html`<p><a href=${withFilters({ before: data.next })}>Older jobs</a></p>`}

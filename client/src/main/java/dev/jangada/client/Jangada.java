@@ -99,7 +99,7 @@ public interface Jangada extends AutoCloseable {
      * }</pre>
      *
      * <p>The arguments are a subset of those of {@code jangada run}: {@code INPUT... --output DIR}, and optionally
-     * {@code --overwrite}, {@code --append}, {@code --warehouse LOCATION}, {@code --reducers N},
+     * {@code --overwrite}, {@code --append}, {@code --warehouse LOCATION}, {@code --reducers N}, {@code --split-size SIZE},
      * {@code --arg KEY=VALUE}, {@code --library FILE} and {@code --masters PROFILE}. Without {@code --masters}, the
      * cluster is chosen as in {@link #connect()}. The libraries on the class path are uploaded with the job.
      *

@@ -42,6 +42,7 @@ public final class Job {
     private SortedMap<String, String> arguments = new TreeMap<>();
     private Map<String, String> labels = Map.of();
     private int reducers;
+    private long splitSize;
     private boolean overwrite;
     private boolean append;
     private boolean uploadsInputs;
@@ -51,6 +52,8 @@ public final class Job {
     private boolean speculates = true;
     private @Nullable Duration attemptTimeout;
     private @Nullable Duration checkpointEvery;
+    private @Nullable Duration holdAfter;
+    private @Nullable Duration holdFor;
     private Duration deadline = Duration.ZERO;
     private int skippableRecords;
     private @Nullable String token;
@@ -72,6 +75,7 @@ public final class Job {
         arguments = from.arguments;
         labels = from.labels;
         reducers = from.reducers;
+        splitSize = from.splitSize;
         overwrite = from.overwrite;
         append = from.append;
         uploadsInputs = from.uploadsInputs;
@@ -81,6 +85,8 @@ public final class Job {
         speculates = from.speculates;
         attemptTimeout = from.attemptTimeout;
         checkpointEvery = from.checkpointEvery;
+        holdAfter = from.holdAfter;
+        holdFor = from.holdFor;
         deadline = from.deadline;
         skippableRecords = from.skippableRecords;
         token = from.token;
@@ -301,6 +307,21 @@ public final class Job {
     }
 
     /**
+     * Sets how many bytes of the input files each map task reads. By default, the size grows with the input. A file that
+     * cannot be split is still read by one task.
+     *
+     * @param bytes the size of a split, before decompression
+     * @return the modified copy
+     * @throws IllegalArgumentException if {@code bytes} is less than 1
+     */
+    public Job splitSize(long bytes) {
+        if (bytes < 1) {
+            throw new IllegalArgumentException("the split size must be at least 1 byte, not " + bytes);
+        }
+        return with(job -> job.splitSize = bytes);
+    }
+
+    /**
      * Sets an argument that the job's definition can read. It replaces any earlier value for the key.
      *
      * @param key the name of the argument
@@ -399,6 +420,29 @@ public final class Job {
      */
     public Job checkpointEvery(Duration interval) {
         return with(job -> job.checkpointEvery = notNegative("the checkpoint interval", interval));
+    }
+
+    /**
+     * Sets how long the job must have run for a failure to {@linkplain JobState#HELD hold} it. The default is one minute.
+     * An embedded cluster holds no jobs by default.
+     *
+     * @param time the time since the job's start, or zero to hold it after any failure of a planned job's task
+     * @return the modified copy
+     * @throws IllegalArgumentException if the time is negative
+     */
+    public Job holdAfter(Duration time) {
+        return with(job -> job.holdAfter = notNegative("the time after which a job is held", time));
+    }
+
+    /**
+     * Sets how long a held job can be resumed. Its files are then removed. The default is 24 hours.
+     *
+     * @param time at most a year, or zero to never hold the job
+     * @return the modified copy
+     * @throws IllegalArgumentException if the time is negative
+     */
+    public Job holdFor(Duration time) {
+        return with(job -> job.holdFor = notNegative("the time for which a job is held", time));
     }
 
     /**
@@ -552,6 +596,15 @@ public final class Job {
     }
 
     /**
+     * Returns the size of a split.
+     *
+     * @return the size in bytes, or 0 if the planner chooses
+     */
+    public long splitSize() {
+        return splitSize;
+    }
+
+    /**
      * Tells whether the job replaces an existing output.
      *
      * @return true if {@link #overwrite()} was called
@@ -630,6 +683,24 @@ public final class Job {
      */
     public Optional<Duration> checkpointEvery() {
         return Optional.ofNullable(checkpointEvery);
+    }
+
+    /**
+     * Returns how long the job must have run for a failure to hold it.
+     *
+     * @return the time, or empty for the default
+     */
+    public Optional<Duration> holdAfter() {
+        return Optional.ofNullable(holdAfter);
+    }
+
+    /**
+     * Returns how long the job is held after a failure.
+     *
+     * @return the time, or empty for the default
+     */
+    public Optional<Duration> holdFor() {
+        return Optional.ofNullable(holdFor);
     }
 
     /**

@@ -13,7 +13,13 @@ public final class JobFailedException extends JangadaException {
      * @param status the final status of the job
      */
     public JobFailedException(JobStatus status) {
-        super(status.id() + " (" + status.name() + ") failed: " + status.reason(), null);
+        super(
+                status.id() + " (" + status.name() + ") failed: " + status.reason()
+                        + (status.state() == JobState.HELD
+                                ? " (its finished work is kept: call JobHandle.resume, or run jangada jobs resume "
+                                        + status.id() + ")"
+                                : ""),
+                null);
         this.status = status;
     }
 

@@ -1,7 +1,12 @@
 package dev.jangada.client;
 
+import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.SortedMap;
+import java.util.stream.Stream;
 
 /**
  * Monitors and controls a submitted job. The job runs independently of this handle and of this process.
@@ -50,6 +55,27 @@ public interface JobHandle {
     JobStatus cancel(String reason);
 
     /**
+     * Stops the job's running attempts and assigns no new ones. Workers then copy its finished work to its storage, and
+     * {@link JobStatus.Suspension#needsWorkers} tells when they are done. A held job stays held.
+     *
+     * @return the status after the request
+     * @throws RefusedException if the job is publishing, stopping or has ended
+     */
+    JobStatus pause();
+
+    /**
+     * Lets a paused or held job continue. If the job is held or the options change it, this method waits until a worker has
+     * checked that the finished work is still valid. It does not wait for the job to end.
+     *
+     * @param options the changes, or {@link ResumeOptions#NONE}
+     * @return a description of the results that are kept, such as {@code the results of steps 1 to 3}
+     * @throws RefusedException if the job is neither paused nor held, or a change would make its results invalid; the job
+     *     is then unchanged
+     * @throws InvalidJobException if a jar cannot be read, or the job has no jar to replace
+     */
+    String resume(ResumeOptions options);
+
+    /**
      * Fetches the job's history and an analysis of its retries and delays.
      *
      * @return the information that {@code jangada jobs explain} prints
@@ -60,7 +86,7 @@ public interface JobHandle {
      * Waits until the job succeeds.
      *
      * @return the final status
-     * @throws JobFailedException if the job fails
+     * @throws JobFailedException if the job fails, even if it is then held
      * @throws JobCancelledException if the job is cancelled
      * @throws PathMismatchException if this handle submitted the job, and its output exists on a worker but not on
      *     this host
@@ -78,7 +104,7 @@ public interface JobHandle {
     JobStatus await(Duration timeout);
 
     /**
-     * Waits until the job ends and reports each change to a listener. Unlike {@link #await()}, this method does not
+     * Waits until the job ends or is held, and reports each change to a listener. Unlike {@link #await()}, this method does not
      * throw if the job fails or is cancelled.
      *
      * @param listener receives the changes on the calling thread
@@ -98,4 +124,76 @@ public interface JobHandle {
      * @throws WaitTimedOutException if the timeout expires; the job keeps running
      */
     JobStatus watch(JobListener listener, Duration timeout);
+
+    /**
+     * The changes with which a job is {@linkplain JobHandle#resume resumed}. Immutable.
+     *
+     * <pre>{@code
+     * handle.resume(ResumeOptions.NONE.jar(Path.of("fixed.jar")));
+     * }</pre>
+     *
+     * @param jar replaces the jar that contains the job's class
+     * @param libraries replace all other jars of the job; empty to keep them
+     * @param skippableRecords replaces the number of records that the whole job may skip
+     * @param fromStep the first step whose results are discarded, starting at 1
+     */
+    record ResumeOptions(Optional<Path> jar, List<Path> libraries, OptionalInt skippableRecords, OptionalInt fromStep) {
+        /** Changes nothing and keeps all finished work. */
+        public static final ResumeOptions NONE =
+                new ResumeOptions(Optional.empty(), List.of(), OptionalInt.empty(), OptionalInt.empty());
+
+        /** Copies the list, and throws {@link IllegalArgumentException} if a number is out of range. */
+        public ResumeOptions {
+            libraries = List.copyOf(libraries);
+            if (skippableRecords.orElse(0) < 0) {
+                throw new IllegalArgumentException(
+                        "the number of records to skip must be at least 0, not " + skippableRecords.getAsInt());
+            }
+            if (fromStep.orElse(1) < 1) {
+                throw new IllegalArgumentException(
+                        "the step to resume from must be at least 1, not " + fromStep.getAsInt());
+            }
+        }
+
+        /**
+         * Replaces the job's code. Finished tasks keep the results of the old code.
+         *
+         * @param fixed a jar whose job has the same class name, operators, types and partitioning
+         * @return the modified copy
+         */
+        public ResumeOptions jar(Path fixed) {
+            return new ResumeOptions(Optional.of(fixed), libraries, skippableRecords, fromStep);
+        }
+
+        /**
+         * Adds a library. If any is added, the job loses the libraries that it had.
+         *
+         * @param library a jar that the job needs
+         * @return the modified copy
+         */
+        public ResumeOptions library(Path library) {
+            return new ResumeOptions(
+                    jar, Stream.concat(libraries.stream(), Stream.of(library)).toList(), skippableRecords, fromStep);
+        }
+
+        /**
+         * Lets the job skip records on which its code fails.
+         *
+         * @param records the limit for the whole job, including the records that finished tasks have skipped
+         * @return the modified copy
+         */
+        public ResumeOptions skippableRecords(int records) {
+            return new ResumeOptions(jar, libraries, OptionalInt.of(records), fromStep);
+        }
+
+        /**
+         * Discards the results of a step and of all later steps.
+         *
+         * @param step 1, the current step, or the step after the last checkpoint
+         * @return the modified copy
+         */
+        public ResumeOptions fromStep(int step) {
+            return new ResumeOptions(jar, libraries, skippableRecords, OptionalInt.of(step));
+        }
+    }
 }

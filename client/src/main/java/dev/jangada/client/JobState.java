@@ -19,7 +19,13 @@ public enum JobState {
     /** The job can no longer succeed, and attempts are being stopped. */
     FAILING,
     /** The job failed. It has no output, unless the reason says that the output may have been published. */
-    FAILED;
+    FAILED,
+    /** The job runs no tasks until it is {@linkplain JobHandle#resume resumed}. */
+    PAUSED,
+    /** The job failed and has no output. Its finished work is kept for a limited time, so that it can be resumed. */
+    HELD,
+    /** A worker is checking a request to resume the job. */
+    RESUMING;
 
     /**
      * Tells whether this state is final.

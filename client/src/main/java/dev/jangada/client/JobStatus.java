@@ -31,6 +31,7 @@ import java.util.TreeMap;
  * @param inputFiles the number of input files; 0 until the job is planned
  * @param inputBytes the size of the input; 0 until the job is planned
  * @param failureLogTail the last log lines of the attempt that failed the job; otherwise empty
+ * @param suspension the finished work of a job that is paused, held or resuming; otherwise empty
  */
 public record JobStatus(
         String id,
@@ -51,7 +52,8 @@ public record JobStatus(
         int failovers,
         int inputFiles,
         long inputBytes,
-        String failureLogTail) {
+        String failureLogTail,
+        Optional<Suspension> suspension) {
 
     /** Copies the collections. */
     public JobStatus {
@@ -70,6 +72,25 @@ public record JobStatus(
      * @param finished when it ended, if it has
      */
     public record Times(Instant submitted, Optional<Instant> started, Optional<Instant> finished) {}
+
+    /**
+     * The finished work of a job that is paused or held.
+     *
+     * @param since when the job was paused or failed
+     * @param heldUntil when a held job will be cleaned up; empty for a paused job
+     * @param kept a description of the finished work, such as {@code the results of steps 1 to 3}
+     * @param unstoredOutputs the number of needed task outputs that exist only on workers
+     */
+    public record Suspension(Instant since, Optional<Instant> heldUntil, String kept, int unstoredOutputs) {
+        /**
+         * Tells whether removing workers would lose finished work of the job.
+         *
+         * @return false once all needed outputs are in the job's storage
+         */
+        public boolean needsWorkers() {
+            return unstoredOutputs > 0;
+        }
+    }
 
     /**
      * The position of a multi-step job among its steps.

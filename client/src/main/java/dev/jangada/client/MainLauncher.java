@@ -1,6 +1,7 @@
 package dev.jangada.client;
 
 import dev.jangada.api.JobDefinition;
+import dev.jangada.api.internal.text.ByteSizes;
 import dev.jangada.data.Warehouse;
 import dev.jangada.planner.graph.OutputOptions;
 import java.nio.file.Path;
@@ -10,7 +11,7 @@ import java.util.List;
 /** Parses the arguments of {@link Jangada#launch} and runs the job. */
 final class MainLauncher {
     private static final String USAGE = "the arguments are INPUT... --output DIR, and optionally --overwrite, --append,"
-            + " --warehouse LOCATION, --compress gzip|zstd, --reducers N, --arg KEY=VALUE, --library FILE and --masters HOST:PORT,...";
+            + " --warehouse LOCATION, --compress gzip|zstd, --reducers N, --split-size SIZE, --arg KEY=VALUE, --library FILE and --masters HOST:PORT,...";
 
     private final Iterator<String> arguments;
     private Job job;
@@ -71,6 +72,7 @@ final class MainLauncher {
         switch (name) {
             case "--output" -> job = job.output(value);
             case "--reducers" -> job = job.reducers(number(value));
+            case "--split-size" -> job = job.splitSize(ByteSizes.parse(name, value));
             case "--warehouse", "--home" -> job = job.warehouse(Warehouse.at(value));
             case "--compress" -> job = job.arg(OutputOptions.COMPRESS, value);
             case "--library" -> job = job.library(Path.of(value));

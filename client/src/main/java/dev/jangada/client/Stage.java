@@ -11,5 +11,7 @@ public enum Stage {
     /** Makes the output visible. */
     PUBLISH,
     /** Deletes the temporary files of a failed or cancelled job. */
-    ABORT
+    ABORT,
+    /** Checks that the finished work of a job is still valid, before the job resumes. */
+    CHECK
 }

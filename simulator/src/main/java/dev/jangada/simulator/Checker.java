@@ -196,7 +196,9 @@ final class Checker {
             }
             case CANCELLED -> {
                 ShadowState.require(
-                        plan.cancelAt() > 0, SimCheck.OUTCOME_IS_POSSIBLE, id + " was cancelled without a request");
+                        plan.cancelAt() > 0 || shadow.resumes().wasHeld(id),
+                        SimCheck.OUTCOME_IS_POSSIBLE,
+                        id + " was cancelled without a request");
                 unpublished(id, account);
             }
             default -> unpublished(id, account);
@@ -240,7 +242,7 @@ final class Checker {
         TaskKind kind = plan.reduces() == 0 ? TaskKind.MAP : TaskKind.REDUCE;
         JobId last = shadow.steps().last(id);
         int maps = last.equals(id) ? plan.maps() : shadow.steps().maps(last);
-        int count = plan.reduces() == 0 ? maps : plan.reduces();
+        int count = plan.reduces() == 0 ? maps : shadow.steps().reduces(last);
         ShadowState.ShadowJob made = shadow.job(last);
         ShadowState.require(winners.size() == count, SimCheck.PUBLISHED_ARE_WINNERS, job + " publishes " + winners);
         for (Winner winner : winners) {
@@ -258,7 +260,10 @@ final class Checker {
         ShadowState.require(before == null, SimCheck.PUBLISHED_IS_FINAL, output + " was published twice");
     }
 
-    private static boolean isComplete(JobId id, ShadowState.ShadowJob account) {
+    private boolean isComplete(JobId id, ShadowState.ShadowJob account) {
+        if (shadow.resumes().wasRestarted(id)) {
+            return true; // Only the later steps count, and their parts are compared with the winners.
+        }
         for (int i = 0; i < account.plan().maps(); i++) {
             if (account.winner(new TaskId(id, TaskKind.MAP, i)) == null) {
                 return false;

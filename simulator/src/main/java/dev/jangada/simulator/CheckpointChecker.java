@@ -1,16 +1,24 @@
 package dev.jangada.simulator;
 
 import dev.jangada.api.internal.JobId;
+import dev.jangada.core.AttemptId;
 import dev.jangada.core.LogFormat;
+import dev.jangada.core.TaskId;
+import dev.jangada.core.TaskKind;
+import dev.jangada.core.WorkerId;
+import dev.jangada.core.WorkerRef;
+import dev.jangada.core.command.Command;
 import dev.jangada.core.command.PlanSummary;
+import dev.jangada.core.command.WorkerProfile;
 import dev.jangada.core.event.Event;
 import dev.jangada.core.lifecycle.JobState;
 import dev.jangada.core.value.FailureCause;
 import dev.jangada.core.value.Step;
+import dev.jangada.master.codec.IdCodec;
 import dev.jangada.simulator.check.Coverage;
 import dev.jangada.simulator.check.SimCheck;
 import dev.jangada.simulator.check.Violation;
-import dev.jangada.worker.attempt.CheckpointPart;
+import dev.jangada.worker.attempt.StoredNames;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -23,7 +31,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Checks that jobs write checkpoints on time, that the files stay complete, and that rollbacks return to the latest
+ * Checks that stored outputs exist while they are needed, that jobs write checkpoints on time, that the files stay complete, and that rollbacks return to the latest
  * checkpoint. The {@link ShadowState} passes it every event.
  */
 final class CheckpointChecker {
@@ -33,8 +41,16 @@ final class CheckpointChecker {
     /** Keyed by the submitted job, while it has steps to run. */
     private final Map<JobId, JobCheckpoints> jobs = new LinkedHashMap<>();
 
-    /** The number of parts in each step's result. */
-    private final Map<JobId, Integer> parts = new HashMap<>();
+    /** The kind of task that produces each step's result. */
+    private final Map<JobId, TaskKind> producers = new HashMap<>();
+
+    private final Map<AttemptId, WorkerRef> owners = new HashMap<>();
+    private final Map<WorkerId, WorkerProfile> profiles = new HashMap<>();
+
+    /** The committed outputs that may still be read, apart from those that only a checkpoint needs. */
+    private final Map<TaskId, AttemptId> outputs = new LinkedHashMap<>();
+
+    private final Set<AttemptId> stored = new HashSet<>();
 
     CheckpointChecker(Simulation sim) {
         this.sim = sim;
@@ -45,12 +61,16 @@ final class CheckpointChecker {
         private final Set<String> files = new HashSet<>();
         private @Nullable Step live;
 
-        /** The step that wrote the latest checkpoint. */
+        /** The step that began at the latest checkpoint. */
         private @Nullable Step writer;
 
         private long atRiskSince;
         private long wentBackAt;
         private boolean goesBack;
+        private boolean isResumed;
+        private boolean hasStaging;
+        private boolean isJustWritten;
+        private boolean isJustAbandoned;
 
         JobCheckpoints(long interval) {
             this.interval = interval;
@@ -58,7 +78,8 @@ final class CheckpointChecker {
     }
 
     /** Processes an event with its log time. */
-    void onEvent(Event event, long millis) {
+    void onEvent(Command command, Event event, long millis) {
+        trackOutputs(command, event);
         if (event instanceof Event.JobSubmitted job) {
             jobs.put(
                     job.job(),
@@ -73,14 +94,25 @@ final class CheckpointChecker {
         } else if (event instanceof Event.StepBegan began) {
             began(began.step(), millis);
         } else if (event instanceof Event.CheckpointWritten written) {
-            written(checkpointsOf(written.job()), millis);
+            checkpointsOf(written.job()).isJustWritten = true;
+            checkpointsOf(written.job()).atRiskSince = millis;
+        } else if (event instanceof Event.ResultAwaited awaited) {
+            awaited(Step.first(awaited.step()), millis);
         } else if (event instanceof Event.CheckpointAbandoned abandoned) {
             checkpointsOf(abandoned.job()).atRiskSince = millis;
+            checkpointsOf(abandoned.job()).isJustAbandoned = true;
             sim.cover(Coverage.CHECKPOINT_ABANDONED);
         } else if (event instanceof Event.CheckpointLost lost) {
             checkpointsOf(lost.job()).writer = null;
             checkpointsOf(lost.job()).files.clear();
             sim.cover(Coverage.CHECKPOINT_LOST);
+        } else if (event instanceof Event.StepsDiscarded discarded) {
+            JobCheckpoints checkpoints = checkpointsOf(discarded.job());
+            checkpoints.isResumed = true;
+            if (discarded.keptSteps() == 0) {
+                checkpoints.writer = null;
+                checkpoints.files.clear();
+            }
         } else if (event instanceof Event.StepsUndone undone) {
             ShadowState.require(
                     checkpointsOf(undone.job()).writer == null
@@ -91,6 +123,81 @@ final class CheckpointChecker {
             checkpointsOf(undone.job()).wentBackAt = sim.checker().format() >= LogFormat.V8 ? millis : 0;
             checkpointsOf(undone.job()).goesBack = true;
         }
+    }
+
+    private void trackOutputs(Command command, Event event) {
+        if (event instanceof Event.WorkerRegistered registered) {
+            profiles.put(registered.worker().worker(), registered.profile());
+        } else if (event instanceof Event.WorkerProfileChanged changed) {
+            profiles.put(changed.worker(), changed.profile());
+        } else if (event instanceof Event.AttemptAssigned assigned) {
+            owners.put(assigned.attempt(), assigned.worker());
+        } else if (event instanceof Event.AttemptCommitted committed) {
+            outputs.put(committed.attempt().task(), committed.attempt());
+        } else if (event instanceof Event.OutputStored output) {
+            stored.add(output.output());
+        } else if (event instanceof Event.MapOutputsLost lost) {
+            lost.maps().forEach(map -> lose(command, new TaskId(lost.job(), TaskKind.MAP, map)));
+        } else if (event instanceof Event.ReduceOutputsLost lost) {
+            lost.reduces().forEach(reduce -> lose(command, new TaskId(lost.job(), TaskKind.REDUCE, reduce)));
+        } else if (event instanceof Event.ReduceVoided voided) {
+            outputs.remove(voided.attempt().task());
+        } else if (event instanceof Event.ResultReleased released) {
+            outputs.keySet().removeIf(task -> task.job().equals(released.step()));
+        } else if (event instanceof Event.JobStateChanged moved && !moved.to().isWorking()) {
+            outputs.keySet()
+                    .removeIf(task ->
+                            task.job().equals(moved.job()) && !(moved.to() == JobState.STEPPING && isPart(task)));
+        }
+    }
+
+    private void lose(Command command, TaskId task) {
+        if (stored.remove(outputs.remove(task))) {
+            sim.cover(Coverage.STORED_OUTPUT_LOST);
+            ShadowState.require(
+                    command instanceof Command.ReportOutputLost,
+                    SimCheck.STORED_OUTLIVES_WORKER,
+                    "the stored output of " + task + " is lost by " + command);
+        }
+    }
+
+    private boolean isPart(TaskId task) {
+        return task.kind() == producers.get(task.job());
+    }
+
+    private Stream<AttemptId> partsOf(JobId job) {
+        return outputs.values().stream()
+                .filter(output ->
+                        isPart(output.task()) && Step.first(output.task().job()).equals(job));
+    }
+
+    /** Returns the profiles of the workers that hold the only copy of a part of a job's results. */
+    private Stream<WorkerProfile> soleHolders(JobId job) {
+        return partsOf(job)
+                .filter(part -> !stored.contains(part))
+                .map(part -> Objects.requireNonNull(profiles.get(owner(part).worker())));
+    }
+
+    private WorkerRef owner(AttemptId output) {
+        return Objects.requireNonNull(owners.get(output));
+    }
+
+    private String file(AttemptId output) {
+        return StoredNames.of(IdCodec.encode(output), owner(output).epoch());
+    }
+
+    private void awaited(JobId job, long millis) {
+        ShadowState.require(
+                isDue(checkpointsOf(job), millis) || soleHolders(job).anyMatch(WorkerProfile::isPreemptible),
+                SimCheck.CHECKPOINTS_ARE_ON_TIME,
+                job + " waits for a checkpoint that is not due");
+    }
+
+    private static boolean isDue(JobCheckpoints checkpoints, long millis) {
+        long allowed = checkpoints.wentBackAt == 0
+                ? checkpoints.interval
+                : Math.min(checkpoints.interval, checkpoints.atRiskSince - checkpoints.wentBackAt);
+        return checkpoints.interval > 0 && millis - checkpoints.atRiskSince >= allowed;
     }
 
     private JobCheckpoints checkpointsOf(JobId job) {
@@ -110,17 +217,20 @@ final class CheckpointChecker {
                     && checkpoints.live.writesCheckpoint()
                     && culprit.equals(Optional.of(checkpoints.live.id()));
             ShadowState.require(
-                    !isByCopy,
+                    !isByCopy && !checkpoints.isJustAbandoned,
                     SimCheck.CHECKPOINTS_FAIL_NO_JOB,
-                    moved.job() + " failed because of the checkpoint task " + culprit);
+                    moved.job() + " failed because of a checkpoint: " + culprit);
         }
     }
 
     private void planned(Event.JobPlanned planned) {
         PlanSummary plan = planned.plan();
-        parts.put(planned.job(), plan.reduces() > 0 ? plan.reduces() : plan.maps());
+        producers.put(planned.job(), plan.reduces() > 0 ? TaskKind.REDUCE : TaskKind.MAP);
+        if (plan.publishes()) {
+            checkpointsOf(Step.first(planned.job())).hasStaging = true;
+        }
         JobId job = Step.first(planned.job());
-        Set<String> there = sim.storage().checkpoints().names(job.value());
+        Set<String> there = sim.storage().storedFiles().names(job.value());
         ShadowState.require(
                 !sim.schedule().isFaultFree() || checkpointsOf(job).files.containsAll(there),
                 SimCheck.CHECKPOINTS_ARE_PRUNED,
@@ -129,14 +239,28 @@ final class CheckpointChecker {
 
     private void began(Step step, long millis) {
         JobCheckpoints checkpoints = checkpointsOf(step.first());
-        long atRisk = millis - checkpoints.atRiskSince;
-        long allowed = checkpoints.wentBackAt == 0
-                ? checkpoints.interval
-                : Math.min(checkpoints.interval, checkpoints.atRiskSince - checkpoints.wentBackAt);
+        boolean isSettled = checkpoints.goesBack || checkpoints.isJustWritten || checkpoints.isJustAbandoned;
         ShadowState.require(
-                step.writesCheckpoint() == (!checkpoints.goesBack && checkpoints.interval > 0 && atRisk >= allowed),
+                step.writesCheckpoint() == (!isSettled && !checkpoints.isResumed && isDue(checkpoints, millis)),
                 SimCheck.CHECKPOINTS_ARE_ON_TIME,
-                step + " begins with " + atRisk + " ms at risk");
+                step + " begins with " + (millis - checkpoints.atRiskSince) + " ms at risk");
+        boolean mustBeStored = checkpoints.hasStaging
+                && !checkpoints.isResumed
+                && !checkpoints.isJustAbandoned
+                && soleHolders(step.first()).allMatch(WorkerProfile::canStore);
+        ShadowState.require(
+                !mustBeStored || soleHolders(step.first()).noneMatch(WorkerProfile::isPreemptible),
+                SimCheck.PREEMPTIBLE_RESULTS_ARE_STORED,
+                step + " reads a part that only a preemptible worker holds");
+        ShadowState.require(
+                !mustBeStored || !step.writesCheckpoint() || sim.checker().format() < LogFormat.V9,
+                SimCheck.CHECKPOINTS_ARE_ON_TIME,
+                step + " copies results that their workers could store");
+        if (checkpoints.isJustWritten) {
+            written(checkpoints, step);
+        }
+        checkpoints.isJustWritten = false;
+        checkpoints.isJustAbandoned = false;
         if (checkpoints.goesBack) {
             Step writer = checkpoints.writer;
             boolean isThere = writer == null
@@ -151,6 +275,7 @@ final class CheckpointChecker {
             }
         }
         checkpoints.goesBack = false;
+        checkpoints.isResumed = false;
         checkpoints.live = step;
     }
 
@@ -158,23 +283,26 @@ final class CheckpointChecker {
         return Stream.concat(step.stored().stream(), step.reads().stream()).toList();
     }
 
-    private void written(JobCheckpoints checkpoints, long millis) {
+    private void written(JobCheckpoints checkpoints, Step next) {
         sim.cover(Coverage.CHECKPOINT_WRITTEN);
-        Step writer = Objects.requireNonNull(checkpoints.live);
-        checkpoints.writer = writer;
-        checkpoints.atRiskSince = millis;
-        checkpoints.files.clear();
-        for (JobId result : results(writer)) {
-            for (int part = 0; part < parts.getOrDefault(result, 0); part++) {
-                checkpoints.files.add(new CheckpointPart(result.value(), part).file());
-            }
-        }
+        checkpoints.writer = next;
+        checkpoints.files.removeIf(file -> next.stored().stream().noneMatch(step -> file.startsWith(step + ".")));
+        partsOf(next.first()).map(this::file).forEach(checkpoints.files::add);
     }
 
-    /** Checks that all files of each job's latest checkpoint exist. */
+    /** Checks that the needed stored outputs, and all files of each job's latest checkpoint, exist. */
     void checkFiles() {
+        for (AttemptId output : outputs.values()) {
+            if (stored.contains(output)
+                    && !sim.storage()
+                            .storedFiles()
+                            .names(Step.first(output.task().job()).value())
+                            .contains(file(output))) {
+                throw new Violation(SimCheck.STORED_OUTPUTS_EXIST, output + " counts as stored, but has no file");
+            }
+        }
         jobs.forEach((job, checkpoints) -> {
-            Set<String> there = sim.storage().checkpoints().names(job.value());
+            Set<String> there = sim.storage().storedFiles().names(job.value());
             if (!there.containsAll(checkpoints.files)) {
                 throw new Violation(
                         SimCheck.CHECKPOINTS_ARE_WHOLE,

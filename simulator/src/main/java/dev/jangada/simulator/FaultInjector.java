@@ -102,6 +102,9 @@ final class FaultInjector {
                     session.drain();
                 }
             }
+            case PAUSE_JOB, BUG_IN_JOB -> {
+                // The client of the job acts on these.
+            }
             case REST_WORKER -> drainAndResume(new WorkerId(touched(fault).id()), length);
             case CUT, ISOLATE, SPLIT_MASTERS, FLAP -> breakNetwork(fault, length);
             case FREEZE_LEADER -> leader(fault).freeze();

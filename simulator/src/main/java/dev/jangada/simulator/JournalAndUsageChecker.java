@@ -95,6 +95,10 @@ final class JournalAndUsageChecker {
             expected.add("ELECTION master/" + term.leader());
         } else if (event instanceof Event.WorkerFenced fenced) {
             expected.add("WORKER_LOST worker/" + fenced.worker().worker());
+        } else if (event instanceof Event.JobSuspended suspended) {
+            expected.add((suspended.failure().isPresent() ? "JOB_FAILED" : "OPERATION") + " job/" + suspended.job());
+        } else if (event instanceof Event.JobResumed || event instanceof Event.ResumeRefused) {
+            expected.add("OPERATION job/" + ((Event.OfSuspension) event).job());
         } else if (event instanceof Event.EventRecorded recorded) {
             expected.add("OPERATION " + recorded.event().subject());
             sim.cover(Coverage.EVENT_RECORDED);

@@ -45,12 +45,18 @@ final class ShadowState {
 
     private final EventHandler entries = new EventHandler();
     private final StepChecker steps;
+    private final ResumeChecker resumes;
     private final CheckpointChecker checkpoints;
 
     ShadowState(Simulation sim) {
         this.sim = sim;
         this.steps = new StepChecker(sim, this);
+        this.resumes = new ResumeChecker(sim, this);
         this.checkpoints = new CheckpointChecker(sim);
+    }
+
+    ResumeChecker resumes() {
+        return resumes;
     }
 
     StepChecker steps() {
@@ -158,10 +164,12 @@ final class ShadowState {
         count(command, decision, sender);
         for (Event event : decision.events()) {
             sim.costs().onEvent(event);
+            resumes.onEvent(event);
             steps.onEvent(event);
             entries.onEvent(event);
-            checkpoints.onEvent(event, millis);
+            checkpoints.onEvent(command, event, millis);
         }
+        resumes.checkOutputs();
         steps.checkResults();
         checkpoints.checkFiles();
         checkFences();
@@ -186,6 +194,9 @@ final class ShadowState {
         }
         if (command instanceof Command.ReleaseAttempt release) {
             return release.worker();
+        }
+        if (command instanceof Command.ReportUpload upload) {
+            return upload.worker();
         }
         if (command instanceof Command.AddSplits splits) {
             return splits.worker();
@@ -323,7 +334,7 @@ final class ShadowState {
                 sim.cover(Coverage.CANCELLED_RUNNING);
             }
             job.state = event.to();
-            if (event.to() == JobState.PUBLISHING) {
+            if (event.to() == JobState.PUBLISHING && !resumes.wasRestarted(event.job())) {
                 checkComplete(event.job(), job);
             }
             boolean warns = event.failureCause()
@@ -358,7 +369,7 @@ final class ShadowState {
         }
 
         private void checkComplete(JobId id, ShadowJob job) {
-            for (int i = 0; i < job.plan.reduces(); i++) {
+            for (int i = 0; i < steps().reduces(id); i++) {
                 TaskId task = new TaskId(id, TaskKind.REDUCE, i);
                 require(
                         job.winners.containsKey(task),

@@ -6,10 +6,8 @@ import dev.jangada.protocol.v1.AttemptFailure;
 import dev.jangada.protocol.v1.AttemptOutcome;
 import dev.jangada.protocol.v1.AttemptRef;
 import dev.jangada.protocol.v1.FailureKind;
-import dev.jangada.protocol.v1.FetchErrorKind;
 import dev.jangada.protocol.v1.FollowingStep;
 import dev.jangada.protocol.v1.KeptOutcome;
-import dev.jangada.protocol.v1.LostOutput;
 import dev.jangada.protocol.v1.MapOutcome;
 import dev.jangada.protocol.v1.Nothing;
 import dev.jangada.protocol.v1.Outcome;
@@ -18,6 +16,7 @@ import dev.jangada.protocol.v1.Plan;
 import dev.jangada.protocol.v1.PlanChunk;
 import dev.jangada.protocol.v1.PoisonRecord;
 import dev.jangada.protocol.v1.ReduceOutcome;
+import dev.jangada.protocol.v1.ReduceSlice;
 import dev.jangada.protocol.v1.StepDescription;
 import dev.jangada.protocol.v1.StepPlan;
 import dev.jangada.protocol.v1.TaskStage;
@@ -27,8 +26,9 @@ import dev.jangada.simulator.model.DataPlane.Pair;
 import dev.jangada.simulator.model.DataPlane.RunFile;
 import dev.jangada.simulator.schedule.RandomFault;
 import dev.jangada.simulator.schedule.SimJobPlan;
-import dev.jangada.worker.attempt.CheckpointPart;
+import dev.jangada.simulator.schedule.SimSizing;
 import dev.jangada.worker.attempt.Outcomes;
+import dev.jangada.worker.attempt.StoredNames;
 import dev.jangada.worker.shuffle.MapOutputTable;
 import java.util.ArrayList;
 import java.util.List;
@@ -55,7 +55,7 @@ final class SimAttempt {
     private final Simulation sim;
     private final long key;
     private Optional<SimFetch> fetch = Optional.empty();
-    private final List<Pair> ofCheckpoint = new ArrayList<>();
+
     private long begunAt;
     private boolean isOver;
 
@@ -78,6 +78,10 @@ final class SimAttempt {
 
     SimExecutor.KnownJob job() {
         return job;
+    }
+
+    ReduceSlice slice() {
+        return SimSizing.slice(assignment);
     }
 
     long key() {
@@ -124,6 +128,7 @@ final class SimAttempt {
     }
 
     private void work() {
+        sim.checker().shadow().resumes().checkCode(attempt, jars());
         Optional<Outcome> failure = failure();
         if (failure.isPresent()) {
             executor.end(this, failure.get());
@@ -139,7 +144,7 @@ final class SimAttempt {
                 if (isOfInput()) {
                     map();
                 } else if (copies()) {
-                    fetch(List.of(job.step().location(copied())));
+                    executor.end(this, failed(FailureKind.PERMANENT, "only older workers run a copy step"));
                 } else {
                     read(split(), split() + 1);
                 }
@@ -152,6 +157,7 @@ final class SimAttempt {
                 }
             }
             case PUBLISH -> publish();
+            case CHECK -> commit(AttemptOutcome.newBuilder().setChecked(ByteString.EMPTY));
             default -> {
                 boolean isPublished = sim.storage().abort(attempt.getJob());
                 commit(AttemptOutcome.newBuilder()
@@ -163,63 +169,17 @@ final class SimAttempt {
 
     /** Reads a range of the step's input parts, from the checkpoint or from workers. */
     private void read(int from, int to) {
-        int stored = job.step().stored().size();
-        for (int i = from; i < Math.min(to, stored); i++) {
-            if (!readStored(job.step().stored().get(i))) {
-                return;
-            }
-        }
-        if (to > stored) {
-            fetch(job.step().parts().subList(Math.max(0, from - stored), to - stored));
+        List<MapOutputTable.Location> parts = new ArrayList<>(job.step().stored());
+        parts.addAll(job.step().parts());
+        if (to > from) {
+            fetch(parts.subList(from, to));
         } else {
             fetched(List.of(), 0);
         }
     }
 
-    private boolean readStored(CheckpointPart part) {
-        Optional<RunFile> file = sim.storage().checkpoints().read(job.step().owner(), part);
-        FetchErrorKind errorKind;
-        if (occurs(RandomFault.FAIL_CHECKPOINT)) {
-            errorKind = FetchErrorKind.FETCH_ERROR_KIND_UNREACHABLE;
-        } else if (file.isEmpty()) {
-            errorKind = FetchErrorKind.FETCH_ERROR_KIND_MISSING;
-        } else if (!file.get().isIntact(0)) {
-            errorKind = FetchErrorKind.FETCH_ERROR_KIND_CORRUPT;
-        } else {
-            List<List<Pair>> all = file.get().segments();
-            (attempt.getStage() == TaskStage.MAP ? all : List.of(all.get(attempt.getIndex())))
-                    .forEach(ofCheckpoint::addAll);
-            return true;
-        }
-        executor.core()
-                .lost(LostOutput.newBuilder()
-                        .setReader(attempt)
-                        .setLost(part.reference())
-                        .setTrouble(errorKind)
-                        .build());
-        executor.end(this, failed(FailureKind.FETCH, part.file() + " can't be read"));
-        return false;
-    }
-
     private boolean copies() {
         return job.description().getStep().getCopiesCount() > 0;
-    }
-
-    private CheckpointPart copied() {
-        return CheckpointPart.copiedBy(job.description().getStep(), attempt.getIndex());
-    }
-
-    private void copy(List<Pair> records) {
-        if (occurs(RandomFault.FAIL_CHECKPOINT)) {
-            executor.end(this, failed(FailureKind.ENVIRONMENT, "the storage is full"));
-            return;
-        }
-        RunFile whole = DataPlane.runFile(job.plan(), records);
-        Optional<RunFile> file = occurs(RandomFault.LOSE_CHECKPOINT)
-                ? Optional.empty()
-                : Optional.of(occurs(RandomFault.CORRUPT_CHECKPOINT) ? whole.corrupted() : whole);
-        runAndMaybeRepeat(() -> sim.storage().checkpoints().write(job.step().owner(), copied(), file));
-        commit(AttemptOutcome.newBuilder().setMapped(MapOutcome.getDefaultInstance()));
     }
 
     private void runAndMaybeRepeat(Runnable change) {
@@ -256,12 +216,27 @@ final class SimAttempt {
         if (isLastMap && plan.kind() == SimJobPlan.Kind.HOPELESS) {
             return Optional.of(failed(FailureKind.PERMANENT, "the input is no text"));
         }
+        if (meetsBug() || (attempt.getStage() == TaskStage.CHECK && jars().equals(ResumeChecker.WRONG_JAR))) {
+            return Optional.of(failed(FailureKind.PERMANENT, "the code is wrong"));
+        }
         if (isOfUser() && occurs(RandomFault.FAIL_USER)) {
             return Optional.of(failed(FailureKind.USER_CODE, "user code throws by chance"));
         }
         return occurs(RandomFault.FAIL_ENVIRONMENT)
                 ? Optional.of(failed(FailureKind.ENVIRONMENT, "the disk is full"))
                 : Optional.empty();
+    }
+
+    private List<String> jars() {
+        return job.description().getRequest().getArtifactsList();
+    }
+
+    private boolean meetsBug() {
+        int reduces = job.plan().reduces();
+        return jars().equals(ResumeChecker.BUGGY_JAR)
+                && !job.hasNextStep()
+                && attempt.getStage() == (reduces == 0 ? TaskStage.MAP : TaskStage.REDUCE)
+                && attempt.getIndex() == Math.max(0, reduces - 1);
     }
 
     private boolean isFirstSkipped() {
@@ -294,7 +269,7 @@ final class SimAttempt {
         StepDescription description = job.description().getStep();
         if (description.hasPruning()) {
             runAndMaybeRepeat(
-                    () -> sim.storage().checkpoints().delete(step.owner(), CheckpointPart.superseded(description)));
+                    () -> sim.storage().storedFiles().delete(step.owner(), StoredNames.obsolete(description)));
         }
         int maps = isOfInput() ? plan.maps() : plan.hasMaps(step.position()) ? step.count() : 0;
         for (int first = 0; first < maps; first += CHUNK) {
@@ -311,6 +286,9 @@ final class SimAttempt {
                 .setPublishes(plan.publishes())
                 .setInputFiles(1)
                 .setInputBytes(100);
+        SimSizing.plan(plan, step.merged(plan))
+                .filter(sizing -> assignment.getAdaptive())
+                .ifPresent(planned::setSizing);
         if (!job.hasNextStep()) {
             commit(AttemptOutcome.newBuilder().setPlanned(planned));
             return;
@@ -352,6 +330,7 @@ final class SimAttempt {
             return;
         }
         keep(DataPlane.runFile(plan, mapped));
+        outcome.setShuffled(SimSizing.size(plan, mapped.size()));
         commit(outcome.setMapped(MapOutcome.newBuilder().setOutputBytes(1 + mapped.size())));
     }
 
@@ -378,13 +357,9 @@ final class SimAttempt {
     }
 
     /** Continues the attempt after all of its input has been fetched. */
-    void fetched(List<Pair> ofWorkers, long consumedVersion) {
-        if (copies()) {
-            copy(ofWorkers);
-            return;
-        }
-        List<Pair> records = new ArrayList<>(ofCheckpoint);
-        records.addAll(ofWorkers);
+    void fetched(List<Pair> all, long consumedVersion) {
+        List<Pair> records = new ArrayList<>(all);
+        records.removeIf(record -> record.value() % slice().getPieces() != slice().getPiece());
         SimJobPlan plan = job.plan();
         AttemptOutcome.Builder outcome = AttemptOutcome.newBuilder();
         if (!isOfInput() && plan.hasMaps(job.step().position()) == (attempt.getStage() == TaskStage.MAP)) {
@@ -400,6 +375,7 @@ final class SimAttempt {
         outcome.putCounters("reduced", reduced.size());
         if (job.hasNextStep()) {
             keep(DataPlane.runFile(plan, reduced));
+            outcome.setShuffled(SimSizing.size(plan, reduced.size()));
             commit(outcome.setKept(
                     KeptOutcome.newBuilder().setOutputBytes(1 + reduced.size()).setConsumedVersion(consumedVersion)));
             return;

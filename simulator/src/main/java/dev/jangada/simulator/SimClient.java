@@ -2,17 +2,22 @@ package dev.jangada.simulator;
 
 import dev.jangada.api.internal.JobId;
 import dev.jangada.core.command.Command;
+import dev.jangada.core.command.HoldPolicy;
 import dev.jangada.core.command.JobSpec;
 import dev.jangada.core.command.Refusal;
 import dev.jangada.core.command.Reply;
+import dev.jangada.core.command.ResumeRequest;
 import dev.jangada.core.lifecycle.JobState;
 import dev.jangada.core.state.Job;
+import dev.jangada.core.value.ResumeState;
 import dev.jangada.master.replication.NotLeadingException;
 import dev.jangada.simulator.check.Coverage;
 import dev.jangada.simulator.check.SimCheck;
 import dev.jangada.simulator.event.EventQueue;
 import dev.jangada.simulator.schedule.RandomFault;
+import dev.jangada.simulator.schedule.SimFault;
 import dev.jangada.simulator.schedule.SimJobPlan;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BiConsumer;
@@ -21,12 +26,15 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * A simulated client with one job. It submits the job until it is acknowledged, polls its state, and cancels it if the
- * schedule says so. It retries unanswered calls on the masters in turn.
+ * schedule says so. It resumes the job whenever it finds it suspended. It retries unanswered calls on the masters in turn.
  */
 final class SimClient {
     private static final long CALL_TIMEOUT = 1_500 * EventQueue.MILLI;
     private static final long PAUSE = 150 * EventQueue.MILLI;
     private static final long POLL_INTERVAL = 700 * EventQueue.MILLI;
+
+    private static final int MAX_RESUMES = 4;
+    private static final HoldPolicy ALWAYS_HOLD = new HoldPolicy(0, 5_000);
 
     private final Simulation sim;
     private final SimJobPlan plan;
@@ -37,6 +45,7 @@ final class SimClient {
 
     private long calls;
     private int submits;
+    private int resumes;
     private @Nullable JobId job;
     private long seenIndex;
     private @Nullable JobState seen;
@@ -52,6 +61,7 @@ final class SimClient {
 
     void start() {
         sim.events().schedule(plan.submitAt(), "submit", this::submit);
+        fault(SimFault.Kind.PAUSE_JOB).ifPresent(fault -> sim.events().schedule(fault.at(), "pause", this::pause));
         if (plan.cancelAt() > 0) {
             sim.events().schedule(plan.cancelAt(), "cancel", this::cancel);
         }
@@ -72,7 +82,7 @@ final class SimClient {
             return;
         }
         submits++;
-        call(at -> at.submit(new Command.SubmitJob(plan.token(), plan.spec())), (decided, error) -> {
+        call(at -> at.submit(new Command.SubmitJob(plan.token(), spec())), (decided, error) -> {
             if (decided != null && decided.reply() instanceof Reply.JobAccepted accepted) {
                 accepted(accepted.job(), decided.index());
             } else if (decided != null) {
@@ -81,6 +91,57 @@ final class SimClient {
                 retry(this::submit);
             }
         });
+    }
+
+    private Optional<SimFault> fault(SimFault.Kind kind) {
+        return sim.schedule().faults().stream()
+                .filter(fault -> fault.kind() == kind && fault.target() == plan.number())
+                .findFirst();
+    }
+
+    private JobSpec spec() {
+        JobSpec spec = plan.spec();
+        return fault(SimFault.Kind.BUG_IN_JOB).isEmpty()
+                ? spec
+                : new JobSpec(
+                        spec.name(),
+                        spec.definition(),
+                        ResumeChecker.BUGGY_JAR,
+                        spec.arguments(),
+                        spec.inputs(),
+                        spec.output(),
+                        spec.options().with(ALWAYS_HOLD),
+                        spec.origin());
+    }
+
+    private void pause() {
+        JobId known = job;
+        if (known == null) {
+            sim.events().schedule(PAUSE, "pause", this::pause);
+        } else {
+            call(at -> at.submit(new Command.PauseJob(known)), (decided, error) -> {});
+        }
+    }
+
+    /** Tries a wrong jar first. A job that keeps failing is left to expire, or cancelled if that takes too long. */
+    private void resume(JobId known, View view) {
+        boolean isHeld = view.resume.heldFailure().isPresent();
+        if (isHeld && resumes >= MAX_RESUMES) {
+            if (!view.hold.equals(ALWAYS_HOLD)
+                    || sim.schedule().faults().stream().anyMatch(fault -> fault.kind() == SimFault.Kind.JUMP_CLOCK)) {
+                cancel();
+            }
+            return;
+        }
+        resumes++;
+        List<String> jars = !isHeld ? List.of() : resumes == 1 ? ResumeChecker.WRONG_JAR : ResumeChecker.FIXED_JAR;
+        int fromStep = resumes > 2
+                ? 0
+                : fault(isHeld ? SimFault.Kind.BUG_IN_JOB : SimFault.Kind.PAUSE_JOB)
+                        .map(SimFault::other)
+                        .orElse(0);
+        ResumeRequest request = new ResumeRequest("resume-" + resumes, jars, Optional.empty(), fromStep);
+        call(at -> at.submit(new Command.ResumeJob(known, request)), (decided, error) -> {});
     }
 
     private void refused(Reply reply) {
@@ -161,13 +222,16 @@ final class SimClient {
                 return;
             }
             see(known, view, seenBefore);
+            if (view.resume.suspension().isPresent() && view.resume.pending().isEmpty()) {
+                resume(known, view);
+            }
             if (!isDone) {
                 sim.events().schedule(POLL_INTERVAL, "look", this::poll);
             }
         });
     }
 
-    private record View(long index, boolean isKnown, JobState state) {}
+    private record View(long index, boolean isKnown, JobState state, ResumeState resume, HoldPolicy hold) {}
 
     private CompletableFuture<View> read(SimMaster at, JobId known) {
         return new SimReplicatedCore(at, sim)
@@ -177,7 +241,9 @@ final class SimClient {
                     return new View(
                             at.core().appliedIndex(),
                             found.isPresent(),
-                            found.map(Job::state).orElse(JobState.SUBMITTED));
+                            found.map(Job::state).orElse(JobState.SUBMITTED),
+                            found.map(Job::resume).orElse(ResumeState.NONE),
+                            found.map(its -> its.spec().options().hold()).orElse(HoldPolicy.DEFAULT));
                 }));
     }
 

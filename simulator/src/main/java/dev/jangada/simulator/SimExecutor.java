@@ -1,6 +1,7 @@
 package dev.jangada.simulator;
 
 import dev.jangada.protocol.v1.Assignment;
+import dev.jangada.protocol.v1.AttemptOutcome;
 import dev.jangada.protocol.v1.AttemptRef;
 import dev.jangada.protocol.v1.FailureKind;
 import dev.jangada.protocol.v1.JobDescription;
@@ -10,16 +11,20 @@ import dev.jangada.protocol.v1.TaskStage;
 import dev.jangada.protocol.v1.WorkerToken;
 import dev.jangada.simulator.check.SimCheck;
 import dev.jangada.simulator.event.EventQueue;
+import dev.jangada.simulator.model.DataPlane.RunFile;
 import dev.jangada.simulator.schedule.RandomFault;
 import dev.jangada.simulator.schedule.SimJobPlan;
 import dev.jangada.worker.attempt.Outcomes;
+import dev.jangada.worker.attempt.StoredNames;
 import dev.jangada.worker.session.WorkerCore;
 import dev.jangada.worker.shuffle.MapOutputTable;
 import java.util.ArrayDeque;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
@@ -27,6 +32,8 @@ import org.jspecify.annotations.Nullable;
 final class SimExecutor {
     /** A stopped PLAN attempt may keep running for this long, and may still create its job's staging directory. */
     private static final long LONGEST_STOP = 300 * EventQueue.MILLI;
+
+    private static final long LONGEST_UPLOAD = 60 * EventQueue.MILLI;
 
     private final SimWorker self;
     private final WorkerToken token;
@@ -38,6 +45,7 @@ final class SimExecutor {
     private final ArrayDeque<SimAttempt> waiting = new ArrayDeque<>();
     private final Set<AttemptRef> begun = new HashSet<>();
     private final Set<AttemptRef> stopped = new HashSet<>();
+    private final Set<AttemptRef> uploading = new LinkedHashSet<>();
     private boolean isOpen = true;
 
     /** The description and map output locations that the worker has received for a job. */
@@ -128,6 +136,10 @@ final class SimExecutor {
 
     void start(Assignment assignment) {
         AttemptRef attempt = assignment.getAttempt();
+        if (assignment.getUpload()) {
+            startUpload(attempt);
+            return;
+        }
         ShadowState.require(
                 begun.add(attempt),
                 SimCheck.ATTEMPT_STARTS_ONCE,
@@ -140,6 +152,58 @@ final class SimExecutor {
         }
         waiting.add(new SimAttempt(this, job, assignment));
         sim.events().schedule(0, self, "slot", this::fill);
+    }
+
+    private void startUpload(AttemptRef output) {
+        long key = StoredNames.of(output, token.getEpoch()).hashCode()
+                + sim.events().now();
+        long length = sim.random().between(EventQueue.MILLI, LONGEST_UPLOAD, key, self.node());
+        uploading.add(output);
+        sim.events().schedule(occurs(RandomFault.SLOW_UPLOAD, key) ? 20 * length : length, self, "upload", () -> {
+            if (uploading.remove(output)) {
+                endUpload(upload(output, key));
+            }
+        });
+    }
+
+    private Outcome upload(AttemptRef output, long key) {
+        KnownJob job = jobs.get(output.getJob());
+        RunFile file = self.find(SimWorker.Output.of(token.getEpoch(), output));
+        if (job == null || occurs(RandomFault.FAIL_CHECKPOINT, key)) {
+            return Outcomes.failed(output, FailureKind.ENVIRONMENT, "the storage is full", "");
+        }
+        if (file == null || !file.isIntact(0)) {
+            return Outcomes.failed(output, FailureKind.FETCH, "the file is missing or damaged", "");
+        }
+        Optional<RunFile> copy = occurs(RandomFault.LOSE_CHECKPOINT, key)
+                ? Optional.empty()
+                : Optional.of(occurs(RandomFault.CORRUPT_CHECKPOINT, key) ? file.corrupted() : file);
+        if (!copy.equals(Optional.of(file))) {
+            sim.costs().touch(self);
+        }
+        Runnable write = () ->
+                sim.storage().storedFiles().write(job.step().owner(), StoredNames.of(output, token.getEpoch()), copy);
+        write.run();
+        if (occurs(RandomFault.LATE_CHECKPOINT, key)) {
+            sim.events().schedule(sim.random().between(0, 3 * EventQueue.SECOND, key, 6), self, "late", write);
+        }
+        if (occurs(RandomFault.KILL_AFTER_UPLOAD, key)) {
+            sim.events()
+                    .schedule(
+                            sim.random().between(0, LONGEST_UPLOAD, key, 7), self, "kill", () -> self.crash(0, false));
+        }
+        return Outcomes.committed(output, AttemptOutcome.getDefaultInstance());
+    }
+
+    private void endUpload(Outcome outcome) {
+        if (isOpen) {
+            core.finished(outcome).forEach(this::start);
+            wakeSession.run();
+        }
+    }
+
+    private boolean occurs(RandomFault fault, long key) {
+        return sim.random().occurs(fault, key, self.node(), 0);
     }
 
     private void fill() {
@@ -171,6 +235,14 @@ final class SimExecutor {
     }
 
     void stop(AttemptRef attempt) {
+        if (uploading.remove(attempt)) {
+            sim.events()
+                    .schedule(
+                            EventQueue.MILLI,
+                            self,
+                            "stop upload",
+                            () -> endUpload(Outcomes.released(attempt, "stopped")));
+        }
         SimAttempt found = find(attempt);
         if (found != null) {
             stopped.add(attempt);
@@ -220,6 +292,9 @@ final class SimExecutor {
 
     void forget(String job) {
         jobs.remove(job);
+        List.copyOf(uploading).stream()
+                .filter(output -> output.getJob().equals(job))
+                .forEach(this::stop);
         for (SimAttempt attempt : List.copyOf(running.values())) {
             if (attempt.attempt().getJob().equals(job)) {
                 stop(attempt.attempt());
@@ -231,6 +306,7 @@ final class SimExecutor {
         isOpen = false;
         running.values().forEach(SimAttempt::ended);
         running.clear();
+        uploading.clear();
         waiting.clear();
     }
 

@@ -1,20 +1,24 @@
 package dev.jangada.simulator;
 
+import dev.jangada.protocol.HeldOutputsCodec;
 import dev.jangada.protocol.v1.AttemptRef;
 import dev.jangada.protocol.v1.FailureKind;
 import dev.jangada.protocol.v1.FetchErrorKind;
 import dev.jangada.protocol.v1.LostOutput;
 import dev.jangada.protocol.v1.TaskStage;
+import dev.jangada.protocol.v1.WorkerToken;
 import dev.jangada.simulator.check.Coverage;
 import dev.jangada.simulator.event.EventQueue;
 import dev.jangada.simulator.model.DataPlane.Pair;
 import dev.jangada.simulator.model.DataPlane.RunFile;
 import dev.jangada.simulator.schedule.RandomFault;
+import dev.jangada.worker.attempt.StoredNames;
 import dev.jangada.worker.shuffle.MapOutputTable;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
@@ -35,6 +39,7 @@ final class SimFetch {
     private final List<MapOutputTable.Location> parts;
     private final Map<Integer, AttemptRef> consumed = new LinkedHashMap<>();
     private final Map<Integer, List<Pair>> segments = new LinkedHashMap<>();
+    private final Map<Integer, MapOutputTable.Location> places = new LinkedHashMap<>();
     private long waits;
 
     /**
@@ -88,6 +93,34 @@ final class SimFetch {
     }
 
     private void ask(int map, MapOutputTable.Location place) {
+        places.put(map, place);
+        if (place.holder().getAddress().equals(HeldOutputsCodec.NO_ADDRESS)) {
+            fail(map, FetchErrorKind.FETCH_ERROR_KIND_MISSING, "its worker has left");
+        } else if (!outputs().hasDeparted(place.holder().getWorker()) || !readStored(map)) {
+            askHolder(map, place);
+        }
+    }
+
+    /** Supplies a segment from the storage, or reports that the storage fails. Returns false if the output is not stored. */
+    private boolean readStored(int map) {
+        MapOutputTable.Location place = Objects.requireNonNull(places.get(map));
+        WorkerToken holder = place.holder().getWorker();
+        Optional<RunFile> file = sim.storage()
+                .storedFiles()
+                .read(attempt.job().step().owner(), StoredNames.of(place.attempt(), holder.getEpoch()));
+        if (file.isPresent() && sim.random().occurs(RandomFault.FAIL_CHECKPOINT, attempt.key(), map, 0)) {
+            sim.workers().stream()
+                    .filter(worker -> worker.id().equals(holder.getWorker()))
+                    .forEach(sim.costs()::touch);
+            report(map, FetchErrorKind.FETCH_ERROR_KIND_UNREACHABLE, "the storage throttles");
+        } else if (file.isPresent()) {
+            sim.cover(Coverage.STORED_OUTPUT_READ);
+            supply(map, file.get());
+        }
+        return file.isPresent();
+    }
+
+    private void askHolder(int map, MapOutputTable.Location place) {
         SimWorker holder = sim.workerAt(Integer.parseInt(place.holder().getAddress()));
         SimWorker self = executor.worker();
         SimWorker.Output name = SimWorker.Output.of(place.holder().getWorker().getEpoch(), place.attempt());
@@ -148,11 +181,13 @@ final class SimFetch {
             return;
         }
         boolean isReduce = attempt.attempt().getStage() == TaskStage.REDUCE;
-        int first = isReduce ? attempt.attempt().getIndex() : 0;
-        int end = isReduce ? first + 1 : file.segments().size();
+        int first = isReduce ? attempt.slice().getFirstPartition() : 0;
+        int end = isReduce
+                ? first + attempt.slice().getPartitions()
+                : file.segments().size();
         if (!IntStream.range(first, end).allMatch(file::isIntact)) {
             sim.cover(Coverage.CORRUPTION_FOUND);
-            fail(map, FetchErrorKind.FETCH_ERROR_KIND_CORRUPT, "its checksum is wrong");
+            report(map, FetchErrorKind.FETCH_ERROR_KIND_CORRUPT, "its checksum is wrong");
             return;
         }
         List<Pair> records = new ArrayList<>();
@@ -164,6 +199,12 @@ final class SimFetch {
     }
 
     private void fail(int map, FetchErrorKind errorKind, String why) {
+        if (!attempt.isOver() && !readStored(map)) {
+            report(map, errorKind, why);
+        }
+    }
+
+    private void report(int map, FetchErrorKind errorKind, String why) {
         if (attempt.isOver()) {
             return;
         }

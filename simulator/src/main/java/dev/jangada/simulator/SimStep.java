@@ -7,7 +7,7 @@ import dev.jangada.protocol.v1.StoredResult;
 import dev.jangada.simulator.check.SimCheck;
 import dev.jangada.simulator.check.Violation;
 import dev.jangada.simulator.schedule.SimJobPlan;
-import dev.jangada.worker.attempt.CheckpointPart;
+import dev.jangada.worker.attempt.StoredNames;
 import dev.jangada.worker.shuffle.MapOutputTable;
 import java.util.ArrayList;
 import java.util.List;
@@ -27,7 +27,7 @@ record SimStep(
         String owner,
         List<String> results,
         List<MapOutputTable.Location> parts,
-        List<CheckpointPart> stored) {
+        List<MapOutputTable.Location> stored) {
 
     /** The counter in which each PLAN attempt reports the position of its step. */
     static final String POSITION = "position";
@@ -39,17 +39,17 @@ record SimStep(
         String from = job.getStep().getFrom().toStringUtf8();
         int position = from.isEmpty() ? 1 : Integer.parseInt(from);
         List<ResultDescription> all = job.getStep().getResultsList();
-        boolean readsAll = position == plan.steps() || job.getStep().getCopiesCount() > 0;
+        boolean readsAll = position == plan.steps();
         List<MapOutputTable.Location> parts = new ArrayList<>();
         all.subList(readsAll ? 0 : Math.max(0, all.size() - 1), all.size()).forEach(result -> locate(result, parts));
         List<String> results = new ArrayList<>();
         job.getStep().getStoredList().forEach(result -> results.add(result.getStep()));
         all.forEach(result -> results.add(result.getParts().getJob()));
-        List<CheckpointPart> stored = new ArrayList<>();
+        List<MapOutputTable.Location> stored = new ArrayList<>();
         for (StoredResult result : job.getStep().getStoredList()) {
             boolean isRead = readsAll || result.getStep().equals(results.get(results.size() - 1));
-            for (int part = 0; isRead && part < result.getParts(); part++) {
-                stored.add(new CheckpointPart(result.getStep(), part));
+            if (isRead) {
+                locate(StoredNames.describe(result), stored);
             }
         }
         long before = job.getStep().getCountersOrDefault(POSITION, 0);
@@ -63,15 +63,6 @@ record SimStep(
     /** Returns the number of parts that the step reads. */
     int count() {
         return stored.size() + parts.size();
-    }
-
-    /** Returns the location of a part that is to be copied into a checkpoint. */
-    MapOutputTable.Location location(CheckpointPart part) {
-        return parts.stream()
-                .filter(place -> place.attempt().getJob().equals(part.step())
-                        && place.attempt().getIndex() == part.part())
-                .findFirst()
-                .orElseThrow();
     }
 
     private static void locate(ResultDescription result, List<MapOutputTable.Location> parts) {
@@ -91,5 +82,12 @@ record SimStep(
     /** Returns the position of the next step, in the encoding of the simulated planner. */
     String next() {
         return Integer.toString(position + 1);
+    }
+
+    /** Returns the results that the step's reduces read directly. */
+    List<String> merged(SimJobPlan plan) {
+        return plan.hasMaps(position)
+                ? List.of()
+                : results.subList(position == plan.steps() ? 0 : Math.max(0, results.size() - 1), results.size());
     }
 }

@@ -3,7 +3,7 @@ package dev.jangada.simulator;
 import dev.jangada.protocol.v1.WorkerToken;
 import dev.jangada.simulator.check.Coverage;
 import dev.jangada.simulator.model.DataPlane.Pair;
-import dev.jangada.simulator.model.SimCheckpointFiles;
+import dev.jangada.simulator.model.SimStoredFiles;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -22,7 +22,7 @@ final class SimStorage {
     private final Map<String, Staging> stagings = new LinkedHashMap<>();
     private final Map<String, Published> published = new TreeMap<>();
     private final Set<String> cleaned = new HashSet<>();
-    private final SimCheckpointFiles checkpoints = new SimCheckpointFiles();
+    private final SimStoredFiles storedFiles = new SimStoredFiles();
 
     SimStorage(Simulation sim) {
         this.sim = sim;
@@ -64,15 +64,15 @@ final class SimStorage {
         return true;
     }
 
-    SimCheckpointFiles checkpoints() {
-        return checkpoints;
+    SimStoredFiles storedFiles() {
+        return storedFiles;
     }
 
     /** Removes a job's staged files, and returns whether its output is published. */
     boolean abort(String job) {
         stagings.remove(job);
         cleaned.add(job);
-        checkpoints.delete(job, file -> true);
+        storedFiles.delete(job, file -> true);
         return published.values().stream().anyMatch(output -> output.job.equals(job));
     }
 
@@ -106,7 +106,7 @@ final class SimStorage {
         Published now = new Published(job, Map.copyOf(new TreeMap<>(staging.assembled)));
         sim.checker().published(job, output, winners, now);
         published.put(output, now);
-        checkpoints.delete(job, file -> true);
+        storedFiles.delete(job, file -> true);
         stagings.remove(job);
         return Optional.empty();
     }

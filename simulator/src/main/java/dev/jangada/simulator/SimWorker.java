@@ -6,6 +6,7 @@ import dev.jangada.protocol.v1.WorkerDetails;
 import dev.jangada.simulator.event.EventQueue;
 import dev.jangada.simulator.event.SimProcess;
 import dev.jangada.simulator.model.DataPlane.RunFile;
+import dev.jangada.simulator.schedule.RandomFault;
 import dev.jangada.worker.session.WorkerCore;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -79,6 +80,8 @@ final class SimWorker extends SimProcess {
                 .setDirectory(Integer.toString(node()))
                 .setSlots(slots)
                 .setVersion("sim")
+                .setCanStore(true)
+                .setPreemptible(sim.random().occurs(RandomFault.PREEMPTIBLE_WORKER, node(), generation(), 0))
                 .build();
         WorkerCore core = new WorkerCore(new WorkerCore.Identity(id, incarnation, details), "");
         session = new SimSession(this, core, sim);

@@ -5,18 +5,29 @@ import dev.jangada.core.AttemptId;
 import dev.jangada.core.TaskId;
 import dev.jangada.core.TaskKind;
 import dev.jangada.core.WorkerRef;
+import dev.jangada.core.command.PlanSummary;
+import dev.jangada.core.command.ShuffleSize;
 import dev.jangada.core.event.Event;
 import dev.jangada.core.lifecycle.JobState;
+import dev.jangada.core.value.ReduceLayout;
 import dev.jangada.core.value.Step;
 import dev.jangada.protocol.v1.AttemptRef;
+import dev.jangada.protocol.v1.MeasuredSize;
 import dev.jangada.protocol.v1.WorkerToken;
 import dev.jangada.simulator.check.Coverage;
 import dev.jangada.simulator.check.SimCheck;
 import dev.jangada.simulator.event.EventQueue;
+import dev.jangada.simulator.model.DataPlane;
+import dev.jangada.simulator.schedule.SimJobPlan;
+import dev.jangada.simulator.schedule.SimSizing;
 import dev.jangada.worker.shuffle.MapOutputTable;
+import java.nio.charset.StandardCharsets;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -35,7 +46,9 @@ final class StepChecker {
     private final Map<JobId, Integer> numbers = new HashMap<>();
 
     /** Keyed by step. */
-    private final Map<JobId, Integer> maps = new HashMap<>();
+    private final Map<JobId, PlanSummary> plans = new HashMap<>();
+
+    private final Map<JobId, Integer> reduceTasks = new HashMap<>();
 
     private final Map<JobId, Result> results = new HashMap<>();
     private final Map<String, Long> releasedAt = new HashMap<>();
@@ -45,7 +58,7 @@ final class StepChecker {
         this.shadow = shadow;
     }
 
-    private record Part(int attempt, WorkerRef holder) {}
+    private record Part(int attempt, WorkerRef holder, boolean isStored) {}
 
     private record Result(TaskKind madeBy, int size, Map<Integer, Part> parts) {}
 
@@ -53,8 +66,12 @@ final class StepChecker {
     void onEvent(Event event) {
         if (event instanceof Event.JobPlanned planned) {
             planned(planned);
+        } else if (event instanceof Event.ReducesSized sized) {
+            sized(sized.job(), sized.input(), sized.layout());
         } else if (event instanceof Event.AttemptCommitted committed) {
             committed(committed.attempt());
+        } else if (event instanceof Event.OutputStored stored) {
+            stored(stored.output().task());
         } else if (event instanceof Event.MapOutputsLost lost) {
             lost.maps().forEach(map -> lose(new TaskId(lost.job(), TaskKind.MAP, map)));
         } else if (event instanceof Event.ReduceOutputsLost lost) {
@@ -81,7 +98,8 @@ final class StepChecker {
 
     private void planned(Event.JobPlanned event) {
         int reduces = event.plan().reduces();
-        maps.put(event.job(), event.plan().maps());
+        plans.put(event.job(), event.plan());
+        reduceTasks.put(event.job(), reduces);
         if (event.next().isPresent()) {
             TaskKind madeBy = reduces > 0 ? TaskKind.REDUCE : TaskKind.MAP;
             int size = reduces > 0 ? reduces : event.plan().maps();
@@ -89,11 +107,42 @@ final class StepChecker {
         }
     }
 
+    /** Checks that a step gets the reduce tasks that it would get in a run without faults. */
+    private void sized(JobId step, ShuffleSize input, ReduceLayout layout) {
+        reduceTasks.put(step, layout.tasks());
+        results.computeIfPresent(step, (id, result) -> new Result(result.madeBy, layout.tasks(), result.parts));
+        SimJobPlan job = Objects.requireNonNull(shadow.job(Step.first(step))).plan();
+        Step later = live.get(Step.first(step));
+        String from = later == null ? "" : new String(later.from().toByteArray(), StandardCharsets.UTF_8);
+        int position = from.isEmpty() ? 1 : Integer.parseInt(from);
+        MeasuredSize size =
+                SimSizing.size(job, DataPlane.reference(job).shuffled().get(position - 1));
+        ReduceLayout expected = ReduceLayout.of(
+                job.reduces(),
+                Objects.requireNonNull(plans.get(step)).sizing().orElseThrow(),
+                new ShuffleSize(size.getBytes(), new TreeMap<>(size.getHotPartitionsMap())));
+        ShadowState.require(
+                (input.bytes() == size.getBytes() && layout.equals(expected)) || !job.isDeterministic(),
+                SimCheck.REDUCES_IGNORE_FAULTS,
+                step + " gets " + layout + " for " + input.bytes() + " bytes instead of " + expected + " for "
+                        + size.getBytes());
+        if (layout.ranges() < layout.partitions()) {
+            sim.cover(Coverage.PARTITIONS_COALESCED);
+        }
+    }
+
     private void committed(AttemptId attempt) {
         Result result = results.get(attempt.task().job());
         WorkerRef holder = shadow.holder(attempt);
         if (result != null && holder != null && result.madeBy == attempt.task().kind()) {
-            result.parts.put(attempt.task().index(), new Part(attempt.number(), holder));
+            result.parts.put(attempt.task().index(), new Part(attempt.number(), holder, false));
+        }
+    }
+
+    private void stored(TaskId task) {
+        Result result = results.get(task.job());
+        if (result != null && result.madeBy == task.kind()) {
+            result.parts.computeIfPresent(task.index(), (index, part) -> new Part(part.attempt, part.holder, true));
         }
     }
 
@@ -122,14 +171,15 @@ final class StepChecker {
         shadow.open(step);
     }
 
-    /** Checks that every result that a running step may read is complete and on workers with a valid epoch. */
+    /** Checks that every result that a running step may read is complete, and is stored or on workers with a valid epoch. */
     void checkResults() {
         for (Step step : live.values()) {
             for (JobId read : step.reads()) {
                 Result result = results.get(read);
                 boolean isWhole = result != null
                         && result.parts.size() == result.size
-                        && result.parts.values().stream().allMatch(part -> shadow.isTrusted(part.holder));
+                        && result.parts.values().stream()
+                                .allMatch(part -> part.isStored || shadow.isTrusted(part.holder));
                 ShadowState.require(
                         isWhole, SimCheck.STEPS_READ_WHOLE_RESULTS, step.id() + " may read " + read + ": " + result);
             }
@@ -181,6 +231,11 @@ final class StepChecker {
 
     /** Returns the number of map tasks in a step's plan. */
     int maps(JobId step) {
-        return maps.getOrDefault(step, 0);
+        return Optional.ofNullable(plans.get(step)).map(PlanSummary::maps).orElse(0);
+    }
+
+    /** Returns the number of reduce tasks of a step. */
+    int reduces(JobId step) {
+        return reduceTasks.getOrDefault(step, 0);
     }
 }

@@ -16,6 +16,7 @@ import dev.jangada.core.command.AttemptResult;
 import dev.jangada.core.command.Command;
 import dev.jangada.core.command.Failure;
 import dev.jangada.core.command.FetchErrorKind;
+import dev.jangada.core.command.HoldPolicy;
 import dev.jangada.core.command.JobSpec;
 import dev.jangada.core.command.NextStep;
 import dev.jangada.core.command.PartMetadata;
@@ -226,7 +227,8 @@ final class CommandFuzzer {
 
     private Command submit(int job, boolean isStolen) {
         int losses = hasSteps && job == 1 ? 1 : 3;
-        JobSpec.Options options = new JobSpec.Options(2, false, 2, losses, true, 1_000, job == 0 ? 0 : 20_000, 0, 0);
+        JobSpec.Options options = new JobSpec.Options(
+                2, 0, false, 2, losses, true, 1_000, job == 0 ? 0 : 20_000, 0, 0, new HoldPolicy(0, 0));
         return new Command.SubmitJob(
                 "token-" + job,
                 new JobSpec(
@@ -439,7 +441,7 @@ final class CommandFuzzer {
                                 ? new AttemptResult.Kept(counters, 1, read)
                                 : new AttemptResult.Reduced(counters, part, read)));
             }
-            case PUBLISH, ABORT -> apply(new Command.CommitAttempt(id, by, new AttemptResult.Done()));
+            case PUBLISH, ABORT, CHECK -> apply(new Command.CommitAttempt(id, by, new AttemptResult.Done()));
         }
     }
 

@@ -257,7 +257,7 @@ final class ModelState {
                         COUNTERS,
                         new PartMetadata(String.format(Locale.ROOT, "part-r-%05d", task.index()), 1, 1, 0),
                         sent.read());
-            case PLAN, PUBLISH, ABORT -> new AttemptResult.Done();
+            case PLAN, PUBLISH, ABORT, CHECK -> new AttemptResult.Done();
         };
     }
 

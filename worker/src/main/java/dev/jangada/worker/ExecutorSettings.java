@@ -1,6 +1,9 @@
 package dev.jangada.worker;
 
+import com.sun.management.OperatingSystemMXBean;
 import dev.jangada.worker.executor.process.Sandbox;
+import java.lang.management.ManagementFactory;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
@@ -14,6 +17,7 @@ import java.util.Set;
  * @param spares the number of child JVMs to start in advance
  * @param environment the names of additional environment variables to pass to child JVMs
  * @param sandbox the sandbox in which child JVMs run
+ * @param disks one directory per local disk for the files of attempts; empty to use the worker's directory
  */
 public record ExecutorSettings(
         ExecutorKind kind,
@@ -21,28 +25,67 @@ public record ExecutorSettings(
         List<String> options,
         int spares,
         Set<String> environment,
-        Sandbox sandbox) {
+        Sandbox sandbox,
+        List<Path> disks) {
 
     private static final long MIN_MEMORY = 64L << 20;
-    private static final long DEFAULT_MEMORY_PER_SLOT = 384L << 20;
+    private static final long MIN_DEFAULT_MEBIBYTES = 384;
+
+    /** The engine's buffers get half of a slot's heap, and cannot use more than 1 GiB. */
+    private static final long MAX_DEFAULT_MEBIBYTES = 2048;
+
+    /** The memory that does not raise the default. Small hosts often run masters and other programs too. */
+    private static final long RESERVED_HOST_BYTES = 32L << 30;
+
+    /** Each running job has its own heap. Two full heaps leave room for the page cache. */
+    private static final int HEAP_PERCENT = 40;
+
+    private static final int MAX_DISKS = 64;
     private static final int MAX_SPARES = 100;
 
     /** Copies the collections. */
     public ExecutorSettings {
         options = List.copyOf(options);
+        disks = List.copyOf(disks);
         environment = Set.copyOf(environment);
     }
 
     /** Returns the default settings for one child JVM per job, sized for {@code slots} attempts, with one spare. */
     public static ExecutorSettings childJvms(int slots) {
         return new ExecutorSettings(
-                ExecutorKind.CHILD_JVM, DEFAULT_MEMORY_PER_SLOT * slots, List.of(), 1, Set.of(), Sandbox.NONE);
+                ExecutorKind.CHILD_JVM,
+                (defaultMebibytesPerSlot(slots) << 20) * slots,
+                List.of(),
+                1,
+                Set.of(),
+                Sandbox.NONE,
+                List.of());
+    }
+
+    /** Returns the default heap of one slot on this host, or in this container if it has a memory limit. */
+    public static long defaultMebibytesPerSlot(int slots) {
+        long hostBytes = ManagementFactory.getOperatingSystemMXBean() instanceof OperatingSystemMXBean host
+                ? host.getTotalMemorySize()
+                : 0;
+        return defaultMebibytesPerSlot(slots, Runtime.getRuntime().availableProcessors(), hostBytes);
+    }
+
+    /** A worker with fewer slots than cores may share its host, so it takes only the memory of its cores. */
+    static long defaultMebibytesPerSlot(int slots, int cores, long hostBytes) {
+        long share = ((hostBytes - RESERVED_HOST_BYTES) >> 20) * HEAP_PERCENT / 100 / Math.max(slots, cores);
+        return Math.max(MIN_DEFAULT_MEBIBYTES, Math.min(MAX_DEFAULT_MEBIBYTES, share));
     }
 
     /** Returns settings for running attempts in this process, with its whole heap. */
     public static ExecutorSettings ownProcess() {
         return new ExecutorSettings(
-                ExecutorKind.IN_PROCESS, Runtime.getRuntime().maxMemory(), List.of(), 0, Set.of(), Sandbox.NONE);
+                ExecutorKind.IN_PROCESS,
+                Runtime.getRuntime().maxMemory(),
+                List.of(),
+                0,
+                Set.of(),
+                Sandbox.NONE,
+                List.of());
     }
 
     /** Returns one message per invalid setting. */
@@ -54,6 +97,9 @@ public record ExecutorSettings(
         }
         if (spares < 0 || spares > MAX_SPARES) {
             problems.add("A worker has 0 to " + MAX_SPARES + " spare executors, not " + spares + ".");
+        }
+        if (disks.size() > MAX_DISKS) {
+            problems.add("A worker has at most " + MAX_DISKS + " disks, not " + disks.size() + ".");
         }
         return problems;
     }

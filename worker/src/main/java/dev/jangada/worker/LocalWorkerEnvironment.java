@@ -19,11 +19,9 @@ import dev.jangada.worker.job.JobRuntime;
 import dev.jangada.worker.local.WorkerDirectory;
 import dev.jangada.worker.session.WorkerEnvironment;
 import dev.jangada.worker.shuffle.DataPortAuthorizer;
-import dev.jangada.worker.shuffle.RunFileCache;
 import dev.jangada.worker.shuffle.ShuffleService;
 import java.io.Closeable;
 import java.io.IOException;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Collection;
@@ -53,7 +51,6 @@ final class LocalWorkerEnvironment implements WorkerEnvironment, Closeable {
     private final WorkerConfiguration configuration;
     private final WorkerDirectory directory;
     private final ArtifactCache artifacts;
-    private final RunFileCache files = new RunFileCache();
     private final RefusalCounter refusals = new RefusalCounter();
     private final ShuffleService shuffle;
     private final String machine;
@@ -74,8 +71,8 @@ final class LocalWorkerEnvironment implements WorkerEnvironment, Closeable {
         this.artifacts = artifacts;
         this.machine = machine;
         this.identity = new ShuffleService.Identity(directory.clusterId(), WorkerToken.getDefaultInstance());
-        this.shuffle = new ShuffleService(
-                directory.path(), files, () -> identity, new DataPortAuthorizer(security(), refusals));
+        this.shuffle =
+                new ShuffleService(directory.path(), () -> identity, new DataPortAuthorizer(security(), refusals));
         Future<?> unused = cleaning.scheduleWithFixedDelay(this::tidy, 0, TIDY_INTERVAL.toMinutes(), TimeUnit.MINUTES);
         Future<?> unusedLook = cleaning.scheduleWithFixedDelay(
                 this::pollLogs, LOG_INTERVAL.toMillis(), LOG_INTERVAL.toMillis(), TimeUnit.MILLISECONDS);
@@ -123,8 +120,9 @@ final class LocalWorkerEnvironment implements WorkerEnvironment, Closeable {
                 configuration.slots(),
                 configuration.attemptMemoryBytes(),
                 directory.memory(),
-                configuration.cacheBytes());
-        JobRuntime.SharedResources sharedResources = new JobRuntime.SharedResources(context, artifacts::paths, files);
+                configuration.cacheBytes(),
+                directory.disks());
+        JobRuntime.SharedResources sharedResources = new JobRuntime.SharedResources(context, artifacts::paths);
         ExecutorSettings settings = configuration.executors();
         Executor bare = switch (settings.kind()) {
             case IN_PROCESS -> {
@@ -173,13 +171,8 @@ final class LocalWorkerEnvironment implements WorkerEnvironment, Closeable {
 
     @Override
     public void forget(long epoch, String job, CompletableFuture<Void> closed) {
-        Path path = directory.job(epoch, job).path();
         Future<?> unused = closed.whenCompleteAsync(
-                (nothing, error) -> {
-                    files.forget(path);
-                    clean("the files of " + job, () -> directory.forgetJob(epoch, job));
-                },
-                cleaning);
+                (nothing, error) -> clean("the files of " + job, () -> directory.forgetJob(epoch, job)), cleaning);
     }
 
     @Override

@@ -93,6 +93,7 @@ public final class Worker implements AutoCloseable {
         Worker worker = null;
         try {
             offerMemory(configuration, directory);
+            directory.useDisks(configuration.executors().disks());
             worker = assemble(configuration, directory, address);
         } catch (WorkerDirectoryException e) {
             throw new WorkerStartException(String.valueOf(e.getMessage()), e);
@@ -146,6 +147,8 @@ public final class Worker implements AutoCloseable {
                 .setDirectory(directory.path().toString())
                 .setSlots(configuration.slots())
                 .setVersion(version())
+                .setCanStore(true)
+                .setPreemptible(configuration.isPreemptible())
                 .build();
         if (configuration.executors().kind() == ExecutorKind.IN_PROCESS) {
             OutputCapture.install(System.out, System.err);
@@ -225,7 +228,7 @@ public final class Worker implements AutoCloseable {
     }
 
     /**
-     * Stops accepting tasks, waits until running attempts finish and the map outputs are no longer needed, and closes
+     * Stops accepting tasks, waits until running attempts finish and the needed outputs are stored, and closes
      * the worker. Attempts that are still running after the configured grace period are released to the leader.
      */
     public void drain() {

@@ -21,6 +21,7 @@ import java.util.regex.Pattern;
  * @param machine the host id, or empty to detect it; workers with the same host id read each other's files directly
  * @param keepsOutputsInMemory whether to store map outputs in a memory file system while it has space
  * @param cacheBytes the disk space for caching named data sets
+ * @param isPreemptible whether the machine may disappear without notice, so that each output is stored at once
  */
 public record WorkerConfiguration(
         String id,
@@ -32,7 +33,8 @@ public record WorkerConfiguration(
         Duration drainGrace,
         String machine,
         boolean keepsOutputsInMemory,
-        long cacheBytes) {
+        long cacheBytes,
+        boolean isPreemptible) {
 
     static final int HIGHEST_PORT = 65_535;
 
@@ -51,7 +53,17 @@ public record WorkerConfiguration(
         int slots = Math.max(1, Runtime.getRuntime().availableProcessors());
         ExecutorSettings executors = ExecutorSettings.childJvms(slots);
         return new WorkerConfiguration(
-                id, masters, directory, slots, DataPortSettings.ofLoopback(), executors, DRAIN_GRACE, "", false, 0);
+                id,
+                masters,
+                directory,
+                slots,
+                DataPortSettings.ofLoopback(),
+                executors,
+                DRAIN_GRACE,
+                "",
+                false,
+                0,
+                false);
     }
 
     /** Returns a copy that runs attempts in this process, for embedded use. */
@@ -67,19 +79,56 @@ public record WorkerConfiguration(
                 drainGrace,
                 machine,
                 keepsOutputsInMemory,
-                cacheBytes);
+                cacheBytes,
+                isPreemptible);
     }
 
     /** Returns a copy with another grace period for draining. */
     public WorkerConfiguration drainGrace(Duration grace) {
         return new WorkerConfiguration(
-                id, masters, directory, slots, dataPort, executors, grace, machine, keepsOutputsInMemory, cacheBytes);
+                id,
+                masters,
+                directory,
+                slots,
+                dataPort,
+                executors,
+                grace,
+                machine,
+                keepsOutputsInMemory,
+                cacheBytes,
+                isPreemptible);
     }
 
     /** Returns a copy that keeps map outputs in memory while there is space. */
     public WorkerConfiguration outputsInMemory() {
         return new WorkerConfiguration(
-                id, masters, directory, slots, dataPort, executors, drainGrace, machine, true, cacheBytes);
+                id,
+                masters,
+                directory,
+                slots,
+                dataPort,
+                executors,
+                drainGrace,
+                machine,
+                true,
+                cacheBytes,
+                isPreemptible);
+    }
+
+    /** Returns a copy that stores each output as soon as it is committed. */
+    public WorkerConfiguration preemptible() {
+        return new WorkerConfiguration(
+                id,
+                masters,
+                directory,
+                slots,
+                dataPort,
+                executors,
+                drainGrace,
+                machine,
+                keepsOutputsInMemory,
+                cacheBytes,
+                true);
     }
 
     /** Returns the approximate heap that one attempt's buffers may use. The same amount is left for user code. */
@@ -121,6 +170,16 @@ public record WorkerConfiguration(
         DataPortSettings port =
                 new DataPortSettings(dataPort.host(), dataPort.port(), dataPort.advertisedHost(), security);
         return new WorkerConfiguration(
-                id, masters, directory, slots, port, executors, drainGrace, machine, keepsOutputsInMemory, cacheBytes);
+                id,
+                masters,
+                directory,
+                slots,
+                port,
+                executors,
+                drainGrace,
+                machine,
+                keepsOutputsInMemory,
+                cacheBytes,
+                isPreemptible);
     }
 }

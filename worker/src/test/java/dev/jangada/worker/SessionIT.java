@@ -289,11 +289,12 @@ class SessionIT {
                 directory,
                 0,
                 new DataPortSettings("0.0.0.0", 70_000, "", Security.NONE),
-                new ExecutorSettings(ExecutorKind.IN_PROCESS, 1, List.of(), -1, Set.of(), Sandbox.NONE),
+                new ExecutorSettings(ExecutorKind.IN_PROCESS, 1, List.of(), -1, Set.of(), Sandbox.NONE, List.of()),
                 Duration.ZERO,
                 "",
                 false,
-                0);
+                0,
+                false);
 
         assertThatThrownBy(() -> Worker.start(wrong))
                 .isInstanceOf(WorkerStartException.class)

@@ -11,8 +11,8 @@ import java.io.InputStream;
  * as a header or a footer.
  *
  * <p>Row formats such as CSV use {@link #openStream}, which also decompresses the file. Columnar formats such as Parquet
- * use {@link #read}, which returns the stored bytes. A compressed file is never split: its only range starts at 0 and
- * ends at {@link Long#MAX_VALUE}.
+ * use {@link #read}, which returns the stored bytes. A compressed file has one range, which starts at 0 and
+ * ends at {@link Long#MAX_VALUE}, unless the format {@linkplain ReadFormat#hasIndependentLines() has independent lines}.
  *
  * <p>The framework implements this interface. If a read fails, or the file changes while the job runs, the task fails
  * even if the format catches the exception. A range is not thread-safe, and is valid until its reader is closed.

@@ -59,6 +59,19 @@ public interface ReadFormat<T> {
     }
 
     /**
+     * Returns whether each line of a file can be read without the others. If so, the framework also splits bzip2 files. The
+     * range of such a file presents only some of its lines, and offsets count from the start of that excerpt.
+     *
+     * <p>The reader must use only {@link InputRange#openStream}. If {@link InputRange#start()} is not 0, it must begin one byte
+     * earlier and skip past the first line feed. Its records must not contain offsets.
+     *
+     * @return true if files have no header, and no record contains a line feed; false by default
+     */
+    default boolean hasIndependentLines() {
+        return false;
+    }
+
+    /**
      * Returns whether the readers of a splittable format need {@link InputRange#firstLineNumber()}. If so, the framework
      * counts the line feeds in each file that it splits, which takes an extra pass over the input.
      *
@@ -110,7 +123,7 @@ public interface ReadFormat<T> {
     Reader<T> open(InputRange range) throws IOException;
 
     /**
-     * A cursor over the records of one range. One thread uses it.
+     * A cursor over the records of one range. One thread at a time uses it.
      *
      * <p>Finding a record and parsing it are separate calls. A failure in {@link #next()} means that the file is corrupt,
      * and fails the task. A failure in {@link #record()} means that one record is bad, and {@code --skip-records} can skip

@@ -30,12 +30,14 @@ public final class CostLedger {
     private static final class Account {
         private final String fault;
         private final Set<String> touched;
+        private final boolean allowsRollback;
         private final List<Loss> losses = new ArrayList<>();
         private Optional<Duration> healed = Optional.empty();
 
-        Account(String fault, Set<String> touched) {
+        Account(String fault, Set<String> touched, boolean allowsRollback) {
             this.fault = fault;
             this.touched = Set.copyOf(touched);
+            this.allowsRollback = allowsRollback;
         }
 
         boolean isOverAt(Duration time) {
@@ -44,6 +46,9 @@ public final class CostLedger {
         }
 
         boolean explains(Loss loss) {
+            if (loss.kind() == Loss.Kind.ROLLBACK && !allowsRollback) {
+                return false;
+            }
             return loss.workers().isEmpty() ? !touched.isEmpty() : !Collections.disjoint(touched, loss.workers());
         }
     }
@@ -59,10 +64,15 @@ public final class CostLedger {
      * @param touched the workers that it touches
      */
     public void began(String fault, Set<String> touched) {
+        began(fault, touched, true);
+    }
+
+    /** Records that a fault has begun, and whether it explains the rollback of a job. */
+    public void began(String fault, Set<String> touched, boolean allowsRollback) {
         if (accounts.size() == MAX_FAULTS) {
             accounts.remove(0);
         }
-        accounts.add(new Account(fault, touched));
+        accounts.add(new Account(fault, touched, allowsRollback));
         findings.performed(Check.COST_IS_EXPLAINED);
     }
 

@@ -58,7 +58,7 @@ final class ChaosRunCommand implements Callable<Integer> {
             names = "--faults",
             paramLabel = "KIND,...",
             description = "Kinds of fault: kill, transfer, pause, partition, delay, slow, disk-full, fsync-error,"
-                    + " io-error, clock, corrupt, power-cut (default: all).")
+                    + " io-error, clock, corrupt, power-cut, preempt (default: all).")
     private @Nullable String faults;
 
     @Option(

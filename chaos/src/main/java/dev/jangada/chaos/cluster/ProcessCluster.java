@@ -1,6 +1,7 @@
 package dev.jangada.chaos.cluster;
 
 import dev.jangada.chaos.check.HealthProbe;
+import dev.jangada.chaos.fault.Preemption;
 import dev.jangada.chaos.hook.HookAgentJar;
 import dev.jangada.chaos.hook.HookFile;
 import dev.jangada.chaos.proxy.LinkRule;
@@ -21,6 +22,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
@@ -46,6 +48,7 @@ public final class ProcessCluster implements AutoCloseable {
     private final Path hookDirectory;
     private final boolean isProxied;
     private final Proxies proxies;
+    private final Set<String> preemptible = ConcurrentHashMap.newKeySet();
     private final Map<String, Integer> shufflePorts = new ConcurrentHashMap<>();
     private final Map<String, UnaryOperator<NodeOptions>> overrides = new ConcurrentHashMap<>();
     private final UnaryOperator<NodeOptions> defaultOptions;
@@ -113,6 +116,9 @@ public final class ProcessCluster implements AutoCloseable {
         for (String option : HookAgentJar.options(agentJar(), hooks(node))) {
             options = options.withJvm(option);
         }
+        if (isPreemptible(node)) {
+            options = options.withVariable(Preemption.VARIABLE, "true");
+        }
         Integer port = shufflePorts.get(node);
         if (port != null) {
             options = options.withArguments("--listen-host", BIND_HOST, "--listen-port", port.toString())
@@ -121,6 +127,16 @@ public final class ProcessCluster implements AutoCloseable {
             options = options.withArguments("--bind-host", BIND_HOST);
         }
         return overrides.getOrDefault(node, UnaryOperator.identity()).apply(options);
+    }
+
+    /** Makes a worker store each of its outputs. Call it before the worker starts. */
+    public void makePreemptible(String worker) {
+        preemptible.add(worker);
+    }
+
+    /** Returns whether {@link #makePreemptible} was called for a node. */
+    public boolean isPreemptible(String node) {
+        return preemptible.contains(node);
     }
 
     /** Changes a node's launch options, from its next start on. */

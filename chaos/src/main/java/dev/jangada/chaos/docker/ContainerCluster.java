@@ -1,6 +1,7 @@
 package dev.jangada.chaos.docker;
 
 import dev.jangada.chaos.check.HealthProbe;
+import dev.jangada.chaos.fault.Preemption;
 import dev.jangada.chaos.mix.JobMix;
 import dev.jangada.security.CertificateAuthority;
 import java.io.IOException;
@@ -28,7 +29,6 @@ final class ContainerCluster implements AutoCloseable {
     private static final int HTTP_PORT = 7103;
     private static final int SHUFFLE_PORT = 7200;
     private static final Duration START_TIMEOUT = Duration.ofMinutes(2);
-    private static final Duration STOP_GRACE = Duration.ofSeconds(30);
     private static final String HOME = "/var/lib/jangada";
     private static final String CREDENTIALS = "/etc/jangada";
 
@@ -219,6 +219,7 @@ final class ContainerCluster implements AutoCloseable {
             environment.put("JANGADA_LISTEN_HOST", "0.0.0.0");
             environment.put("JANGADA_LISTEN_PORT", String.valueOf(SHUFFLE_PORT));
             environment.put("JANGADA_ADVERTISED_HOST", node);
+            environment.put(Preemption.VARIABLE, String.valueOf(node.equals(Preemption.WORKER)));
             environment.put("JANGADA_SLOTS", String.valueOf(config.slots()));
         }
         return environment;
@@ -240,7 +241,7 @@ final class ContainerCluster implements AutoCloseable {
 
     /** Sends SIGTERM to a node, and SIGKILL if it does not exit in time. */
     void stop(String node) {
-        engine.stop(container(node), STOP_GRACE);
+        engine.stop(container(node), Preemption.NOTICE);
     }
 
     /** Starts the nodes that are not running. */

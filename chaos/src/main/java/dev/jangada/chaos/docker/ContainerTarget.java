@@ -40,6 +40,7 @@ public final class ContainerTarget implements ChaosTarget {
         StallFaults stalls = new StallFaults(cluster);
         Map<FaultKind, List<FaultVariant>> variants = new EnumMap<>(FaultKind.class);
         variants.put(FaultKind.KILL, new KillFaults(cluster).variants());
+        variants.put(FaultKind.PREEMPT, new KillFaults(cluster).preemptions());
         variants.put(FaultKind.PAUSE, stalls.pauses());
         variants.put(FaultKind.PARTITION, new NetworkFaults(cluster).variants());
         variants.put(FaultKind.SLOW, stalls.limits());

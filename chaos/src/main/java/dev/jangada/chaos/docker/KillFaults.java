@@ -2,6 +2,7 @@ package dev.jangada.chaos.docker;
 
 import dev.jangada.chaos.fault.Impact;
 import dev.jangada.chaos.fault.Injection;
+import dev.jangada.chaos.fault.Preemption;
 import dev.jangada.chaos.fault.Roles;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -37,6 +38,22 @@ final class KillFaults {
                         (random, roles) -> roles.worker(random).flatMap(id -> killed("worker", List.of(id)))),
                 new FaultVariant("worker-all-gone", (random, roles) -> killed("all workers:", cluster.workers())),
                 new FaultVariant("", this::executor));
+    }
+
+    List<FaultVariant> preemptions() {
+        return List.of(
+                new FaultVariant("", (random, roles) -> roles.worker(random).map(this::preemptWithNotice)),
+                new FaultVariant("", (random, roles) -> Optional.of(preemptWithoutNotice(Preemption.WORKER))));
+    }
+
+    private Injection preemptWithNotice(String worker) {
+        cluster.stop(worker);
+        return Preemption.withNotice(worker, () -> cluster.launch(List.of(worker)));
+    }
+
+    private Injection preemptWithoutNotice(String worker) {
+        cluster.kill(worker);
+        return Preemption.withoutNotice(worker, () -> cluster.launch(List.of(worker)));
     }
 
     private static String leader(Random random, Roles roles) {

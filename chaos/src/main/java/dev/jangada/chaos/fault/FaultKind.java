@@ -31,7 +31,9 @@ public enum FaultKind {
     /** A flipped bit in a map output or in the log of a stopped master. */
     CORRUPT("a bit is flipped on a disk"),
     /** A node is killed and loses all data that it had not synced. */
-    POWER_CUT("a machine loses power");
+    POWER_CUT("a machine loses power"),
+    /** A worker's machine is reclaimed, with or without notice. See {@link Preemption}. */
+    PREEMPT("a worker is preempted");
 
     private final String description;
 

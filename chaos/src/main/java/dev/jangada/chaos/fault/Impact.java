@@ -10,10 +10,11 @@ import java.util.Set;
  * during it. A fault of a master, or of all of its links, touches no worker.
  *
  * @param touched the nodes that may be fenced or lose finished work
- * @param unusable the nodes that are out of service; a subset of {@code touched}
+ * @param unusable the nodes that are out of service
  * @param isSlowdown whether the nodes keep working, but too slowly for any deadline on progress
+ * @param allowsRollback whether the touched nodes may lose the results of finished steps
  */
-public record Impact(Set<String> touched, Set<String> unusable, boolean isSlowdown) {
+public record Impact(Set<String> touched, Set<String> unusable, boolean isSlowdown, boolean allowsRollback) {
     /** The impact of an event that no node should notice for long, such as a transfer of leadership. */
     public static final Impact NONE = on(List.of());
 
@@ -30,19 +31,19 @@ public record Impact(Set<String> touched, Set<String> unusable, boolean isSlowdo
 
     /** Returns the impact of a fault that takes these nodes out of service. */
     public static Impact on(Collection<String> nodes) {
-        return new Impact(Set.copyOf(nodes), Set.copyOf(nodes), false);
+        return new Impact(Set.copyOf(nodes), Set.copyOf(nodes), false, true);
     }
 
     /** Returns the impact of a fault that slows down these nodes or their links. */
     public static Impact slowing(Collection<String> nodes) {
-        return new Impact(Set.copyOf(nodes), Set.of(), true);
+        return new Impact(Set.copyOf(nodes), Set.of(), true, true);
     }
 
     /** Returns a copy that also touches nodes that stay usable, such as the other end of a link between workers. */
     public Impact alsoTouching(Collection<String> nodes) {
         Set<String> all = new HashSet<>(touched);
         all.addAll(nodes);
-        return new Impact(all, unusable, isSlowdown);
+        return new Impact(all, unusable, isSlowdown, allowsRollback);
     }
 
     /** Returns whether a majority of the masters and at least one worker remain, at full speed. */

@@ -5,6 +5,7 @@ import dev.jangada.chaos.fault.ChaosTarget;
 import dev.jangada.chaos.fault.FaultKind;
 import dev.jangada.chaos.fault.Injection;
 import dev.jangada.chaos.fault.PlannedFault;
+import dev.jangada.chaos.fault.Preemption;
 import dev.jangada.chaos.fault.Roles;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -34,6 +35,7 @@ public final class ProcessTarget implements ChaosTarget {
         this.data = data;
         this.disks = new NodeDisks(cluster, owners(cluster));
         injectors.put(FaultKind.KILL, new KillInjector(cluster));
+        injectors.put(FaultKind.PREEMPT, new PreemptInjector(cluster));
         injectors.put(FaultKind.TRANSFER, new TransferInjector(cluster.masterAddresses()));
         injectors.put(FaultKind.PAUSE, new PauseInjector(cluster));
         injectors.put(FaultKind.SLOW, new SlowInjector(cluster));
@@ -65,6 +67,7 @@ public final class ProcessTarget implements ChaosTarget {
     public void start() throws IOException {
         Files.createDirectories(data);
         disks.mount();
+        cluster.makePreemptible(Preemption.WORKER);
         cluster.start();
     }
 

@@ -86,7 +86,10 @@ final class FaultChecks implements FaultLoop.Observer, AutoCloseable {
         Set<String> touched = target.workers().stream()
                 .filter(injection.impact().touched()::contains)
                 .collect(Collectors.toSet());
-        costs.began(fault + ": " + injection.description(), touched);
+        costs.began(
+                fault + ": " + injection.description(),
+                touched,
+                injection.impact().allowsRollback());
     }
 
     /**

@@ -90,7 +90,7 @@ public final class TestBedTarget implements ChaosTarget {
             case PARTITION -> partition(node, random);
             case DELAY -> Optional.of(faults.slowLink(node, SLOWEST_KILOBITS_PER_SECOND << random.nextInt(6)));
             case DISK_FULL -> Optional.of(faults.fillDisk(node));
-            case TRANSFER, SLOW, FSYNC_ERROR, IO_ERROR, CLOCK, CORRUPT, POWER_CUT -> Optional.empty();
+            case TRANSFER, SLOW, FSYNC_ERROR, IO_ERROR, CLOCK, CORRUPT, POWER_CUT, PREEMPT -> Optional.empty();
         };
     }
 

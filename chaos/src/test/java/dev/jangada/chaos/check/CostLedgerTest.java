@@ -57,6 +57,15 @@ class CostLedgerTest {
     }
 
     @Test
+    void preemptionExplainsNoRollback() {
+        ledger.began("#1 preemption of w1", Set.of("w1"), false);
+        ledger.charge(fence("w1"), Duration.ZERO);
+        ledger.charge(new Loss(Loss.Kind.TASKS, 1, Set.of("w1"), "an output was not stored yet"), Duration.ZERO);
+        ledger.charge(new Loss(Loss.Kind.ROLLBACK, 1, Set.of("w1"), "rolled back"), Duration.ZERO);
+        assertThat(findings.violations()).singleElement().asString().contains("rolled back");
+    }
+
+    @Test
     void lateLossIsChargedToTheFaultThatExplainsItUntilItsAftermathIsOver() {
         ledger.began("#1 cut of w1", Set.of("w1"));
         ledger.healed(ofSeconds(10));

@@ -39,7 +39,8 @@ class JobLedgerTest {
                 0,
                 1,
                 1,
-                "");
+                "",
+                Optional.empty());
     }
 
     private void acknowledged(String token, Expectation expectation) {
@@ -107,7 +108,8 @@ class JobLedgerTest {
                 job.failovers(),
                 job.inputFiles(),
                 job.inputBytes(),
-                job.failureLogTail());
+                job.failureLogTail(),
+                Optional.empty());
     }
 
     @Test

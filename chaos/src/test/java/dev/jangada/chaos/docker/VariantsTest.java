@@ -45,7 +45,8 @@ class VariantsTest {
             ContainerCluster cluster =
                     new ContainerCluster(engine, "none", Path.of("none"), new ContainerCluster.Config("none", 3, 3, 1));
             assertThat(ContainerTarget.variants(cluster))
-                    .containsOnlyKeys(FaultKind.KILL, FaultKind.PAUSE, FaultKind.PARTITION, FaultKind.SLOW);
+                    .containsOnlyKeys(
+                            FaultKind.KILL, FaultKind.PAUSE, FaultKind.PARTITION, FaultKind.SLOW, FaultKind.PREEMPT);
         }
     }
 }

@@ -10,6 +10,7 @@ import dev.jangada.protocol.v1.GetStatusRequest;
 import dev.jangada.protocol.v1.ListMastersResponse;
 import dev.jangada.protocol.v1.MasterInfo;
 import dev.jangada.protocol.v1.WorkerInfo;
+import dev.jangada.worker.ExecutorSettings;
 import dev.jangada.worker.local.PrivateDirectories;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -256,6 +257,17 @@ public final class LocalCluster {
         return directory.resolve("nodes").resolve(checked(name));
     }
 
+    /** Divides the default heap of a large host among the cluster's workers, unless the user has chosen a size. */
+    private List<String> memoryArguments() {
+        int slots = layout.slots() > 0 ? layout.slots() : Runtime.getRuntime().availableProcessors();
+        long shared = ExecutorSettings.defaultMebibytesPerSlot(
+                slots * layout.workers().size());
+        return shared < ExecutorSettings.defaultMebibytesPerSlot(slots)
+                        && System.getenv("JANGADA_MEMORY_PER_SLOT") == null
+                ? List.of("--memory-per-slot", String.valueOf(shared))
+                : List.of();
+    }
+
     private List<String> arguments(String name) {
         String dataDirectory = dataDirectory(name).toString();
         List<String> arguments = new ArrayList<>();
@@ -266,6 +278,7 @@ public final class LocalCluster {
             if (layout.slots() > 0) {
                 arguments.addAll(List.of("--slots", String.valueOf(layout.slots())));
             }
+            arguments.addAll(memoryArguments());
             return arguments;
         }
         String group = layout.masters().stream()

@@ -1,5 +1,6 @@
 package dev.jangada.cli.job;
 
+import dev.jangada.api.internal.text.ByteSizes;
 import dev.jangada.cli.terminal.CommandException;
 import dev.jangada.client.Job;
 import dev.jangada.client.internal.shipping.BuiltInJobs;
@@ -27,6 +28,12 @@ final class JobCommandLine {
 
     @Option(names = "--reducers", paramLabel = "N", description = "number of reduce tasks, and thus of output parts")
     private @Nullable Integer reducers;
+
+    @Option(
+            names = "--split-size",
+            paramLabel = "SIZE",
+            description = "input size of a map task, such as 256MiB or 2GB (default: grows with the input)")
+    private @Nullable String splitSize;
 
     @Option(names = "--arg", paramLabel = "KEY=VALUE", description = "an argument for the job; may be repeated")
     private Map<String, String> arguments = new LinkedHashMap<>();
@@ -58,6 +65,9 @@ final class JobCommandLine {
         }
         for (Path library : libraries) {
             job = job.library(library);
+        }
+        if (splitSize != null) {
+            job = job.splitSize(ByteSizes.parse("--split-size", splitSize));
         }
         return reducers == null ? job : job.reducers(atLeastOne("--reducers", reducers));
     }

@@ -8,13 +8,17 @@ import dev.jangada.cli.terminal.InterruptHook;
 import dev.jangada.cli.terminal.Terminal;
 import dev.jangada.client.Jangada;
 import dev.jangada.client.JangadaException;
+import dev.jangada.client.JobHandle.ResumeOptions;
 import dev.jangada.client.JobStatus;
 import dev.jangada.client.WaitTimedOutException;
 import dev.jangada.client.internal.rpc.JobWatch;
 import dev.jangada.client.internal.rpc.MasterClient;
 import dev.jangada.client.internal.rpc.StatusDecoder;
+import dev.jangada.client.internal.shipping.JobResumption;
 import dev.jangada.protocol.v1.JobInfo;
+import java.io.PrintStream;
 import java.time.Duration;
+import java.time.temporal.ChronoUnit;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
@@ -64,6 +68,28 @@ final class JobWaiter {
     JobWaiter onSuccess(Runnable check) {
         successCheck = check;
         return this;
+    }
+
+    /** Resumes the job, and prints which results it keeps. */
+    void resume(ResumeOptions changes, Optional<Duration> limit, OutputOption form) {
+        isWaiting = true;
+        CompletableFuture.delayedExecutor(START_NOTICE_SECONDS, TimeUnit.SECONDS)
+                .execute(this::explainDelayedStart);
+        try {
+            String kept = JobResumption.resume(
+                    client,
+                    job,
+                    changes,
+                    new JobWatch.Options(limit, Jangada.WAIT_TIMEOUT, info -> {}, terminal::printMessage));
+            PrintStream to = form.json() ? terminal.err() : terminal.out();
+            to.println(job + " is resumed and keeps " + kept + ".");
+            if (changes.jar().isPresent() && changes.fromStep().isEmpty()) {
+                to.println("Kept results were computed by the old code.");
+            }
+            to.flush();
+        } finally {
+            isWaiting = false;
+        }
     }
 
     /** Waits for the job, reports the result and returns the exit code. */
@@ -133,8 +159,26 @@ final class JobWaiter {
             default -> {
                 JobReport.failure(
                         end, commandSuffix.map(suffix -> "jangada jobs explain " + job + suffix), verbose, terminal);
+                commandSuffix.ifPresent(suffix -> printResumeCommand(terminal, end, suffix));
                 yield ExitCode.FAILED;
             }
         };
+    }
+
+    /** Prints how to resume or discard a job, if it is paused or held. */
+    static void printResumeCommand(Terminal terminal, JobStatus job, String suffix) {
+        job.suspension().ifPresent(suspension -> {
+            terminal.printMessage(job.id()
+                    + suspension
+                            .heldUntil()
+                            .map(end -> " is held until " + end.truncatedTo(ChronoUnit.SECONDS))
+                            .orElse(" is paused")
+                    + " and keeps " + suspension.kept() + ".");
+            terminal.err()
+                    .println("  Resume it:   jangada jobs resume " + job.id() + suffix
+                            + (suspension.heldUntil().isPresent() ? " [--jar FIXED] [--skip-records N]" : ""));
+            terminal.err().println("  Discard it:  jangada jobs cancel " + job.id() + suffix);
+            terminal.err().flush();
+        });
     }
 }

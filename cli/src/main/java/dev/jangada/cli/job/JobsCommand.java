@@ -11,11 +11,15 @@ import dev.jangada.cli.render.JobReport;
 import dev.jangada.cli.render.StatusReport;
 import dev.jangada.cli.render.Table;
 import dev.jangada.cli.terminal.CommandException;
+import dev.jangada.cli.terminal.ExitCode;
 import dev.jangada.cli.terminal.InterruptHook;
 import dev.jangada.cli.terminal.Terminal;
+import dev.jangada.client.Jangada;
 import dev.jangada.client.JobExplanation;
+import dev.jangada.client.JobHandle.ResumeOptions;
 import dev.jangada.client.JobStatus;
 import dev.jangada.client.address.MasterAddresses;
+import dev.jangada.client.internal.rpc.JobWatch;
 import dev.jangada.client.internal.rpc.MasterClient;
 import dev.jangada.client.internal.rpc.StatusDecoder;
 import dev.jangada.protocol.v1.ExplainJobResponse;
@@ -27,6 +31,7 @@ import dev.jangada.protocol.v1.StepTime;
 import java.io.IOException;
 import java.io.StringWriter;
 import java.io.UncheckedIOException;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
@@ -39,20 +44,23 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** Implements {@code jangada jobs}, which lists, inspects, watches and cancels jobs. */
+/** Implements {@code jangada jobs}, which lists, inspects and controls jobs. */
 @Command(
         name = "jobs",
         addMethodSubcommands = false,
-        description = "List, inspect, watch and cancel jobs. The default subcommand is list.",
+        description = "List, inspect, watch, pause, resume and cancel jobs. The default subcommand is list.",
         footerHeading = "%nExamples:%n",
         footer = {
             "  jangada jobs list -o json",
             "  jangada jobs watch job-17",
             "  jangada jobs cancel job-17 --reason 'wrong input'",
+            "  jangada jobs resume job-17 --jar fixed.jar",
             "  jangada jobs explain job-17"
         })
 public final class JobsCommand {
     private static final String JOB_HELP = "the job's id, such as job-17";
+
+    private static final String STATE_HELP = "the state directory of an embedded run, instead of a cluster";
 
     private final Terminal terminal;
 
@@ -108,6 +116,7 @@ public final class JobsCommand {
 
     private void printStatus(JobStatus job) {
         terminal.out().println(JobReport.headline(job));
+        JobReport.suspension(job, terminal.out());
         if (job.isTerminal()) {
             if (job.state() == dev.jangada.client.JobState.SUCCEEDED) {
                 JobReport.success(job, terminal.out());
@@ -148,6 +157,77 @@ public final class JobsCommand {
         }
     }
 
+    @Command(
+            name = "pause",
+            description = "Stop a job's attempts and store its finished work, so that all workers can be removed.")
+    void pause(
+            @Parameters(paramLabel = "JOB", description = JOB_HELP) String job,
+            @Option(names = "--wait", description = "return only when the job no longer needs any worker")
+                    boolean waits,
+            @Option(names = "--timeout", paramLabel = "TIME", description = "maximum time to wait, such as 90s or 10m")
+                    @Nullable
+                    Duration timeout,
+            @Mixin ClusterOptions options,
+            @Mixin OutputOption output) {
+        try (MasterClient client = options.client(terminal)) {
+            JobInfo paused = client.pause(job);
+            JobInfo info = waits && paused.hasOutput()
+                    ? client.watch(
+                            job,
+                            new JobWatch.Options(
+                                    Optional.ofNullable(timeout), Jangada.WAIT_TIMEOUT, now -> {}, notice -> {}),
+                            now -> now.getSuspension().getUnstoredOutputs() == 0)
+                    : paused;
+            JobStatus status = StatusDecoder.job(info);
+            output.print(terminal, info, () -> {
+                terminal.out().println(JobReport.headline(status));
+                JobReport.suspension(status, terminal.out());
+            });
+            if (waits
+                    && status.suspension()
+                            .map(JobStatus.Suspension::needsWorkers)
+                            .orElse(!status.isTerminal())) {
+                throw new CommandException(ExitCode.FAILED, job + " still needs its workers", null);
+            }
+        }
+    }
+
+    @Command(
+            name = "resume",
+            description =
+                    "Continue a paused job, or a failed job that is held, and wait for it. The exit codes are those of 'jangada run'.")
+    int resume(
+            @Parameters(paramLabel = "JOB", description = JOB_HELP) String job,
+            @Mixin ResumeCommandLine changes,
+            @Option(names = "--detach", description = "exit once the job is resumed, without waiting for it")
+                    boolean detach,
+            @Option(names = "--timeout", paramLabel = "TIME", description = "maximum time to wait, such as 90s or 10m")
+                    @Nullable
+                    Duration timeout,
+            @Option(names = "--state-dir", paramLabel = "DIR", description = STATE_HELP) @Nullable Path state,
+            @Mixin ClusterOptions options,
+            @Mixin OutputOption output) {
+        ResumeOptions parsed = changes.options();
+        if (state != null) {
+            if (detach) {
+                throw CommandException.usage(
+                        "--detach requires a cluster: a job with --state-dir runs in this process");
+            }
+            try (ResumableRun run = ResumableRun.reopen(terminal, state)) {
+                JobWaiter waiter = run.resume(job, parsed, output);
+                return waiter.await(Optional.ofNullable(timeout), output, options.verbose());
+            }
+        }
+        try (MasterClient client = options.client(terminal)) {
+            new JobWaiter(terminal, client, job, Optional.empty()).resume(parsed, Optional.ofNullable(timeout), output);
+            if (detach) {
+                output.print(terminal, client.job(job), () -> {});
+                return ExitCode.SUCCEEDED;
+            }
+        }
+        return watch(job, timeout, options, output);
+    }
+
     @Command(name = "cancel", description = "Cancel a job. Output that it has already published is kept.")
     void cancel(
             @Parameters(paramLabel = "JOB", description = JOB_HELP) String job,
@@ -162,17 +242,25 @@ public final class JobsCommand {
                             description =
                                     "end the job immediately, without removing its staging files (operators only)")
                     boolean force,
+            @Option(names = "--state-dir", paramLabel = "DIR", description = STATE_HELP) @Nullable Path state,
             @Mixin ClusterOptions options,
             @Mixin OutputOption output) {
-        try (MasterClient client = options.client(terminal)) {
-            JobInfo info = client.cancel(job, reason, force);
-            String why = info.getState() == JobPhase.FAILED ? ": " + PrintableText.ofLine(info.getReason()) : "";
-            output.print(
-                    terminal,
-                    info,
-                    () -> terminal.out()
-                            .println(job + " is " + info.getState().name().toLowerCase(Locale.ROOT) + why));
+        JobInfo info;
+        if (state == null) {
+            try (MasterClient client = options.client(terminal)) {
+                info = client.cancel(job, reason, force);
+            }
+        } else {
+            try (ResumableRun run = ResumableRun.reopen(terminal, state)) {
+                info = run.cancel(job, reason, force);
+            }
         }
+        String why = info.getState() == JobPhase.FAILED ? ": " + PrintableText.ofLine(info.getReason()) : "";
+        output.print(
+                terminal,
+                info,
+                () -> terminal.out()
+                        .println(job + " is " + info.getState().name().toLowerCase(Locale.ROOT) + why));
     }
 
     @Command(name = "counters", description = "Show the counters of a job. Only one attempt of each task is counted.")
@@ -241,6 +329,7 @@ public final class JobsCommand {
         JobExplanation explanation = StatusDecoder.explanation(response);
         JobStatus job = explanation.job();
         terminal.out().println(JobReport.headline(job));
+        JobReport.suspension(job, terminal.out());
         explanation.findings().forEach(finding -> terminal.out().println("* " + finding));
         if (response.getStepsCount() > 0) {
             terminal.out().println();

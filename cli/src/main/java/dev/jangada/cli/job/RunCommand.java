@@ -28,6 +28,7 @@ import dev.jangada.embedded.EmbeddedStartException;
 import dev.jangada.planner.loader.ClassLoaderHandoff;
 import dev.jangada.protocol.v1.JobInfo;
 import dev.jangada.protocol.v1.JobPhase;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -120,6 +121,25 @@ public final class RunCommand implements Callable<Integer> {
     private @Nullable Duration deadline;
 
     @Option(
+            names = "--hold-after",
+            paramLabel = "TIME",
+            description =
+                    "keep the finished work for 'jobs resume' if the job fails after this time; 0s always keeps it (default: 1m)")
+    private @Nullable Duration holdAfter;
+
+    @Option(
+            names = "--hold-for",
+            paramLabel = "TIME",
+            description = "how long a failed job can be resumed; 0s cleans it up at once (default: 24h)")
+    private @Nullable Duration holdFor;
+
+    @Option(
+            names = "--state-dir",
+            paramLabel = "DIR",
+            description = "keep the state of an embedded run here, so that it can be resumed after a failure or Ctrl-C")
+    private @Nullable Path stateDirectory;
+
+    @Option(
             names = "--skip-records",
             paramLabel = "N",
             description = "skip up to N records on which the job's code fails")
@@ -195,6 +215,16 @@ public final class RunCommand implements Callable<Integer> {
             throw CommandException.usage("--detach requires a cluster: add --masters or set JANGADA_MASTERS");
         }
         Supplier<Warehouse> storage = () -> warehouse.find(terminal, masters);
+        if (stateDirectory != null) {
+            if (masters.isPresent()) {
+                throw CommandException.usage(
+                        "--state-dir is for a run in this process: on a cluster, the masters keep the state");
+            }
+            return runResumably(JobSubmission.of(ResumableRun.withDefaults(job), true, storage), stateDirectory);
+        }
+        if (masters.isEmpty() && (holdAfter != null || (holdFor != null && !holdFor.isZero()))) {
+            throw CommandException.usage("a job that runs in this process can be held only with --state-dir DIR");
+        }
         JobSubmission submission;
         try {
             submission = JobSubmission.of(job, masters.isEmpty(), storage);
@@ -258,6 +288,21 @@ public final class RunCommand implements Callable<Integer> {
             return showingResult(new JobWaiter(terminal, client, id, Optional.empty()), client, submission)
                     .requireConvergence(requireConvergence || formerRequireConvergence)
                     .await(Optional.ofNullable(timeout), form, cluster.verbose());
+        }
+    }
+
+    private int runResumably(JobSubmission submission, Path directory) {
+        if (!submission.request().hasOutput()) {
+            throw CommandException.usage(
+                    "--state-dir needs a job with an output, because finished work is stored next to it");
+        }
+        try (ResumableRun run = new ResumableRun(terminal, directory)) {
+            String id = submit(run.client(), submission);
+            JobWaiter waiter = run.attach(id).requireConvergence(requireConvergence || formerRequireConvergence);
+            announce(id);
+            return waiter.await(Optional.ofNullable(timeout), form, cluster.verbose());
+        } finally {
+            ClassLoaderHandoff.clear();
         }
     }
 
@@ -347,6 +392,12 @@ public final class RunCommand implements Callable<Integer> {
         }
         if (checkpointEvery != null) {
             result = result.checkpointEvery(checkpointEvery);
+        }
+        if (holdAfter != null) {
+            result = result.holdAfter(holdAfter);
+        }
+        if (holdFor != null) {
+            result = result.holdFor(holdFor);
         }
         if (deadline != null) {
             result = result.deadline(deadline);

@@ -7,6 +7,7 @@ import dev.jangada.client.Stage;
 import dev.jangada.client.StageProgress;
 import dev.jangada.protocol.RemovalJob;
 import java.io.PrintStream;
+import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -35,9 +36,28 @@ public final class JobReport {
             case CANCELLED -> "was cancelled";
             case FAILING -> "is failing";
             case FAILED -> "has failed";
+            case PAUSED -> "is paused";
+            case HELD -> "has failed and is held";
+            case RESUMING -> "is waiting for a worker to check that it can resume";
         };
         return job.id() + " (" + PrintableText.ofLine(job.name()) + ") " + state
                 + (job.reason().isEmpty() ? "" : ": " + job.reason());
+    }
+
+    /** Prints what a paused or held job keeps, for how long, and whether it still needs its workers. */
+    public static void suspension(JobStatus job, PrintStream to) {
+        job.suspension().ifPresent(suspension -> {
+            to.println("  keeps    " + suspension.kept());
+            suspension.heldUntil().ifPresent(end -> to.println("  until    " + end.truncatedTo(ChronoUnit.SECONDS)));
+            String unstored = "still needed for " + Format.count(suspension.unstoredOutputs(), "task output")
+                    + (job.output().isPresent()
+                            ? " not yet stored"
+                            : ", because a job without output cannot store any");
+            to.println("  workers  "
+                    + (suspension.needsWorkers()
+                            ? unstored
+                            : "not needed: removing all workers loses no work of this job"));
+        });
     }
 
     /** Prints the summary of a successful job. */

@@ -62,7 +62,7 @@ public record PlanReport(String job, PlanPreview forecast) {
                             .map(shuffle -> describeShuffle(shuffle, step))
                             .orElse(""),
                     step.forecast().maps(),
-                    step.reduces());
+                    step.isAdaptive() && !forecast.isSmall() ? "auto" : step.reduces());
         }
         table.print(to);
         List<String> warnings = warnings();
@@ -139,14 +139,20 @@ public record PlanReport(String job, PlanPreview forecast) {
         String call = step.plan().label().callSite().toString();
         if (pairs.commonShare() >= MIN_SHARE && pairs.commonShare() * step.reduces() >= SKEW_FACTOR) {
             warnings.add("About " + Format.percent(pairs.commonShare()) + " of the pairs that " + call
-                    + " groups have the key " + pairs.commonKey() + ": one of its " + step.reduces()
-                    + " reduce tasks receives all of them.");
+                    + " groups have the key " + pairs.commonKey() + ": " + receivers(step));
         }
         if (pairs.bytes() >= LARGE_SHUFFLE_BYTES
                 && GROUP_OPERATORS.contains(step.plan().label().callSite().method())) {
             warnings.add(call + " needs all values of a key, so every value is shuffled. If two values can be merged"
                     + " into one, reduce((a, b) -> ...) shuffles less data.");
         }
+    }
+
+    private static String receivers(Step step) {
+        if (step.splitsHotKeys()) {
+            return "several reduce tasks share them if they are on the left side.";
+        }
+        return "one of its " + (step.isAdaptive() ? "" : step.reduces() + " ") + "reduce tasks receives all of them.";
     }
 
     /** Returns the report as JSON. {@code movedBytes} is absent if it cannot be estimated without running the job. */
@@ -165,6 +171,7 @@ public record PlanReport(String job, PlanPreview forecast) {
             node.put("inputBytes", step.forecast().inputBytes());
             node.put("maps", step.forecast().maps());
             node.put("reduces", step.reduces());
+            node.put("adaptive", step.isAdaptive());
             step.plan()
                     .shuffle()
                     .ifPresent(

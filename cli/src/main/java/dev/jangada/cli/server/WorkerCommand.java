@@ -36,12 +36,16 @@ import picocli.CommandLine.Command;
             "  jangada worker --config worker.properties --print-config"
         })
 public final class WorkerCommand extends ServerCommand {
-    private static final String MEBIBYTES_PER_SLOT = "384";
     private static final String MEMORY_OUTPUTS = "memory-outputs";
 
     private static final List<Setting> SETTINGS = List.of(
             Setting.of("id", "ID", "", "id of this worker; must not change between starts"),
             Setting.of("directory", "DIR", "", "directory for map outputs, caches and logs"),
+            Setting.of(
+                    "disks",
+                    "DIR,...",
+                    "",
+                    "one directory on each local disk, for map outputs and spills (default: use --directory)"),
             Setting.of("masters", "HOST:PORT,...", "", "API addresses of the masters"),
             Setting.of("slots", "N", "", "number of concurrent task attempts (default: the number of cores)"),
             Setting.of(
@@ -56,7 +60,11 @@ public final class WorkerCommand extends ServerCommand {
                     "",
                     "environment variables to pass to job code, in addition to standard ones such"
                             + " as PATH and HOME"),
-            Setting.of("memory-per-slot", "MIB", MEBIBYTES_PER_SLOT, "executor heap per slot, in MiB"),
+            Setting.of(
+                    "memory-per-slot",
+                    "MIB",
+                    "",
+                    "executor heap per slot, in MiB (default: 384, and up to 2048 on hosts with more than 32 GiB)"),
             Setting.of(
                     "listen-host",
                     "HOST",
@@ -88,6 +96,9 @@ public final class WorkerCommand extends ServerCommand {
                     "MIB",
                     "10240",
                     "disk space for cached copies of named data sets, in MiB; 0 disables the cache"),
+            Setting.flag(
+                    "preemptible",
+                    "copy each task output to the job's storage at once, because this machine may disappear without notice"),
             Setting.flag(MEMORY_OUTPUTS, "store map outputs in /dev/shm instead of on disk while there is room"),
             Setting.of(
                     "sandbox",
@@ -159,7 +170,7 @@ public final class WorkerCommand extends ServerCommand {
                 SecuritySetting.of(settings));
         ExecutorSettings executors = new ExecutorSettings(
                 settings.parsed("executor", WorkerCommand::executor).orElse(ExecutorKind.CHILD_JVM),
-                ((long) settings.number("memory-per-slot", 1) << 20) * slots,
+                (mebibytesPerSlot(settings, slots) << 20) * slots,
                 settings.find("executor-options")
                         .map(options -> List.of(options.split("\\s+")))
                         .orElse(List.of()),
@@ -167,7 +178,8 @@ public final class WorkerCommand extends ServerCommand {
                 settings.find("executor-environment")
                         .map(names -> Set.copyOf(List.of(names.split("[\\s,]+"))))
                         .orElse(Set.of()),
-                sandbox(settings, dataPort.security()));
+                sandbox(settings, dataPort.security()),
+                settings.find("disks").map(WorkerCommand::directories).orElse(List.of()));
         return new WorkerConfiguration(
                 settings.text("id"),
                 settings
@@ -184,7 +196,22 @@ public final class WorkerCommand extends ServerCommand {
                 settings.parsed("drain-grace", WorkerCommand::duration).orElse(Duration.ZERO),
                 settings.find("host-id").orElse(""),
                 settings.isOn(MEMORY_OUTPUTS),
-                (long) settings.number("cache-size", 0) << 20);
+                (long) settings.number("cache-size", 0) << 20,
+                settings.isOn("preemptible"));
+    }
+
+    private static long mebibytesPerSlot(Settings settings, int slots) {
+        return settings.find("memory-per-slot").isPresent()
+                ? settings.number("memory-per-slot", 1)
+                : ExecutorSettings.defaultMebibytesPerSlot(slots);
+    }
+
+    private static List<Path> directories(String list) {
+        return Stream.of(list.split(","))
+                .map(String::strip)
+                .filter(name -> !name.isEmpty())
+                .map(Path::of)
+                .toList();
     }
 
     private static Sandbox sandbox(Settings settings, Security security) {

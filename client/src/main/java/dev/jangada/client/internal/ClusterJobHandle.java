@@ -10,6 +10,7 @@ import dev.jangada.client.JobStatus;
 import dev.jangada.client.internal.rpc.JobWatch;
 import dev.jangada.client.internal.rpc.MasterClient;
 import dev.jangada.client.internal.rpc.StatusDecoder;
+import dev.jangada.client.internal.shipping.JobResumption;
 import java.time.Duration;
 import java.util.Optional;
 
@@ -42,6 +43,17 @@ final class ClusterJobHandle implements JobHandle {
     @Override
     public JobStatus cancel(String reason) {
         return StatusDecoder.job(masters.cancel(id, reason));
+    }
+
+    @Override
+    public JobStatus pause() {
+        return StatusDecoder.job(masters.pause(id));
+    }
+
+    @Override
+    public String resume(ResumeOptions options) {
+        return JobResumption.resume(
+                masters, id, options, new JobWatch.Options(Optional.empty(), waitTimeout, info -> {}, notice -> {}));
     }
 
     @Override
@@ -82,7 +94,7 @@ final class ClusterJobHandle implements JobHandle {
 
     private static JobStatus successful(JobStatus end) {
         return switch (end.state()) {
-            case FAILED -> throw new JobFailedException(end);
+            case FAILED, HELD -> throw new JobFailedException(end);
             case CANCELLED -> throw new JobCancelledException(end);
             default -> end;
         };

@@ -8,6 +8,8 @@ public final class Limits {
     public static final int TASKS_PER_JOB = 1_000_000;
     /** The maximum number of reduce tasks in a step. */
     public static final int REDUCES_PER_JOB = 100_000;
+    /** The maximum number of hot partitions that one attempt reports. */
+    public static final int HOT_PARTITIONS_PER_ATTEMPT = 16;
     /** The largest allowed failure budget or loss budget. */
     public static final int BUDGET_PER_TASK = 1_000;
     /**
@@ -46,6 +48,9 @@ public final class Limits {
     public static final int HISTORY_HEAD = 200;
     /** The number of entries that are kept from the end of a job's history. */
     public static final int HISTORY_TAIL = 800;
+    /** A step stops waiting for its result to be stored once the upload of one part has failed this often. */
+    public static final int UPLOAD_FAILURES = 10;
+
     /** The number of attempts that are kept per task. */
     public static final int ATTEMPTS_REMEMBERED = 16;
     /** The number of failures with log tails that are kept per job. */
@@ -58,6 +63,10 @@ public final class Limits {
     public static final int COUNTERS_PER_ATTEMPT = 200;
     /** The number of reader and holder pairs with failed fetches that are kept per job. The oldest is dropped first. */
     public static final int FETCH_FAILURES_PER_JOB = 1_000;
+    /** The maximum number of CHECK tasks of a job, and thus of requests to resume it after a failure or with changes. */
+    public static final int CHECKS_PER_JOB = 1_000;
+    /** The maximum size of a CHECK task's description of the inputs. */
+    public static final int CHECKED_INPUTS_BYTES = 1 << 20;
     /** The maximum number of records that a job skips, regardless of its options. */
     public static final int SKIPS_PER_JOB = 10_000;
     /** The maximum length of a record's location, in characters. */

@@ -30,8 +30,11 @@ public final class LogFormat {
     /** Bounds the cost of failures on separate hosts. The documentation of the log format lists the changes. */
     public static final int V8 = 8;
 
+    /** Keeps finished work when machines or jobs fail. The documentation of the log format lists the changes. */
+    public static final int V9 = 9;
+
     /** The newest format that this version supports. */
-    public static final int LATEST = V8;
+    public static final int LATEST = V9;
 
     private LogFormat() {}
 }

@@ -11,7 +11,9 @@ public enum TaskKind {
     /** Atomically makes the committed parts visible at the output path. There is one per job. */
     PUBLISH,
     /** Removes the staged files of a failed or cancelled job. There is at most one per job. */
-    ABORT;
+    ABORT,
+    /** Checks that a job's finished work is valid for its current code and inputs. There is one per resume request. */
+    CHECK;
 
     /** Returns whether tasks of this kind run user code. The other kinds only operate on the output's storage. */
     public boolean runsUserCode() {

@@ -93,7 +93,7 @@ class CoordinatorSimTest {
                 if (live.isPresent()) {
                     apply(commands.commit(live.get()));
                 } else {
-                    apply(placed.orElseGet(commands::register));
+                    apply(placed.or(commands::resume).orElseGet(commands::register));
                 }
             }
         }

@@ -8,12 +8,16 @@ import dev.jangada.core.command.Command;
 import dev.jangada.core.command.EventKind;
 import dev.jangada.core.command.Failure;
 import dev.jangada.core.command.FetchErrorKind;
+import dev.jangada.core.command.HoldPolicy;
 import dev.jangada.core.command.JobOrigin;
 import dev.jangada.core.command.JobSpec;
 import dev.jangada.core.command.NextStep;
 import dev.jangada.core.command.PartMetadata;
 import dev.jangada.core.command.PlanSummary;
 import dev.jangada.core.command.PoisonRecord;
+import dev.jangada.core.command.ReduceSizing;
+import dev.jangada.core.command.ResumeRequest;
+import dev.jangada.core.command.ShuffleSize;
 import dev.jangada.core.command.WorkerProfile;
 import dev.jangada.core.policy.Exclusion;
 import dev.jangada.core.policy.Placement;
@@ -51,7 +55,10 @@ final class RandomCommands {
     }
 
     Command next() {
-        int dice = random.nextInt(103);
+        int dice = random.nextInt(110);
+        if (dice >= 103) {
+            return dice == 103 ? new Command.PauseJob(anyJob()) : resume().orElseGet(this::nonsense);
+        }
         if (dice >= 100) {
             return ofOperator();
         }
@@ -92,6 +99,24 @@ final class RandomCommands {
         return liveAttempt().map(this::ofAttempt).orElseGet(this::nonsense);
     }
 
+    /** Returns a request to resume a suspended job, if there is one. */
+    Optional<Command> resume() {
+        return state.liveJobs().stream()
+                .filter(job -> job.resume().suspension().isPresent()
+                        && job.resume().pending().isEmpty())
+                .findFirst()
+                .map(job -> new Command.ResumeJob(
+                        job.id(),
+                        new ResumeRequest(
+                                "r" + random.nextInt(9),
+                                random.nextBoolean()
+                                        ? List.of()
+                                        : List.of(String.valueOf(random.nextInt(9))
+                                                .repeat(64)),
+                                Optional.of(random.nextInt(9)).filter(records -> records < 3),
+                                Math.max(0, random.nextInt(7) - 3))));
+    }
+
     /** Returns an assignment that Placement would propose, if there is one. */
     Optional<Command> placed() {
         List<Placement.FreeCapacity> open = new ArrayList<>();
@@ -120,6 +145,7 @@ final class RandomCommands {
         Optional<String> output = random.nextInt(4) == 0 ? Optional.empty() : Optional.of("/out/" + random.nextInt(20));
         JobSpec.Options options = new JobSpec.Options(
                 random.nextInt(3),
+                0,
                 false,
                 1 + random.nextInt(3),
                 1 + random.nextInt(30),
@@ -127,7 +153,8 @@ final class RandomCommands {
                 600_000,
                 random.nextInt(4) == 0 ? 1 + random.nextInt(3_000) : 0,
                 0,
-                random.nextInt(3) * 100L);
+                random.nextInt(3) * 100L,
+                new HoldPolicy(random.nextInt(2) * 500L, random.nextInt(3) * 1_000L));
         return new Command.SubmitJob(
                 token, new JobSpec(token, "builtin:drawn", List.of(), List.of(), List.of(), output, options, origin()));
     }
@@ -272,28 +299,42 @@ final class RandomCommands {
                         .filter(plan -> plan.reduces() == 0 && plan.publishes())
                         .isPresent();
         return switch (id.task().kind()) {
-            case PLAN ->
-                new AttemptResult.Planned(
-                        new PlanSummary(
-                                job.splits().size(),
-                                random.nextInt(4),
-                                random.nextInt(3) > 0,
-                                job.spec().output().isPresent(),
-                                Blob.EMPTY,
-                                1,
-                                1),
-                        next(job));
+            case PLAN -> new AttemptResult.Planned(plan(job), next(job));
             case MAP ->
                 new AttemptResult.Mapped(
-                        counters(), 5, mapOnly ? Optional.of(part("part-m-%05d", index)) : Optional.empty());
+                        counters(), 5, mapOnly ? Optional.of(part("part-m-%05d", index)) : Optional.empty(), size());
             case REDUCE ->
-                goesOn
-                        ? new AttemptResult.Kept(counters(), 5, job.mapOutputsVersion())
+                goesOn || (job.plan().filter(PlanSummary::isTentative).isPresent() && random.nextBoolean())
+                        ? new AttemptResult.Kept(counters(), 5, job.mapOutputsVersion(), size())
                         : new AttemptResult.Reduced(counters(), part("part-r-%05d", index), job.mapOutputsVersion());
+            case CHECK -> new AttemptResult.Checked(Blob.copyOf(new byte[] {5}));
             case PUBLISH -> new AttemptResult.Done();
             case ABORT ->
                 random.nextInt(4) == 0 ? new AttemptResult.Done() : new AttemptResult.Cleaned(random.nextBoolean());
         };
+    }
+
+    private PlanSummary plan(Job job) {
+        PlanSummary plan = new PlanSummary(
+                job.splits().size(),
+                random.nextInt(4),
+                random.nextInt(3) > 0,
+                job.spec().output().isPresent(),
+                Blob.EMPTY,
+                1,
+                1);
+        if (plan.reduces() == 0 || random.nextBoolean()) {
+            return plan;
+        }
+        List<JobId> merged = job.steps().step().map(Step::reads).orElse(List.of());
+        return plan.reduces() == 1 && plan.maps() == 0 && !job.steps().isLaterStep()
+                ? plan.adapting(Optional.empty(), true)
+                : plan.adapting(Optional.of(new ReduceSizing(3, merged, random.nextInt(3))), false);
+    }
+
+    private ShuffleSize size() {
+        long bytes = random.nextInt(12 << 20);
+        return new ShuffleSize(bytes, new TreeMap<>(Map.of(random.nextInt(4), bytes)));
     }
 
     /** Two plans in five have a next step and keep some of the results that they may read. */

@@ -93,7 +93,7 @@ class ResultBoundsTest {
         planning("");
         int maps = Limits.TASKS_PER_JOB - 10;
         assertAccepted(splits(0, Collections.nCopies(maps, Blob.EMPTY)));
-        assertRefused(plan(withReduces(maps, 11)), "use larger splits");
+        assertRefused(plan(withReduces(maps, 11)), "raise --split-size");
         assertAccepted(plan(withReduces(maps, 10)));
     }
 

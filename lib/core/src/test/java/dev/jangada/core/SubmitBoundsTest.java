@@ -3,6 +3,7 @@ package dev.jangada.core;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.jangada.core.command.Command;
+import dev.jangada.core.command.HoldPolicy;
 import dev.jangada.core.command.JobSpec;
 import dev.jangada.core.command.Refusal;
 import dev.jangada.core.command.Reply;
@@ -159,7 +160,18 @@ class SubmitBoundsTest {
     }
 
     private static JobSpec.Options options(long reducers, long failures, long losses, long timeout, long deadline) {
-        return new JobSpec.Options((int) reducers, false, (int) failures, (int) losses, true, timeout, deadline, 0, 0);
+        return new JobSpec.Options(
+                (int) reducers,
+                0,
+                false,
+                (int) failures,
+                (int) losses,
+                true,
+                timeout,
+                deadline,
+                0,
+                0,
+                HoldPolicy.DEFAULT);
     }
 
     @ParameterizedTest

@@ -8,6 +8,7 @@ import dev.jangada.core.command.Command;
 import dev.jangada.core.command.EventKind;
 import dev.jangada.core.command.Failure;
 import dev.jangada.core.command.FetchErrorKind;
+import dev.jangada.core.command.HoldPolicy;
 import dev.jangada.core.command.JobOrigin;
 import dev.jangada.core.command.JobSpec;
 import dev.jangada.core.command.LogTail;
@@ -15,12 +16,17 @@ import dev.jangada.core.command.NextStep;
 import dev.jangada.core.command.PartMetadata;
 import dev.jangada.core.command.PlanSummary;
 import dev.jangada.core.command.PoisonRecord;
+import dev.jangada.core.command.ReduceSizing;
+import dev.jangada.core.command.ResumeRequest;
+import dev.jangada.core.command.ShuffleSize;
+import dev.jangada.core.command.UploadResult;
 import dev.jangada.core.command.WorkerProfile;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Stream;
@@ -37,6 +43,8 @@ final class TranscriptCommands {
             case "cancel" -> new Command.CancelJob(new JobId(rest.get(0)), text(rest, 1));
             case "force" -> new Command.CancelJob(new JobId(rest.get(0)), text(rest, 1), true);
             case "forget-worker" -> new Command.ForgetWorker(worker(rest.get(0)));
+            case "pause" -> new Command.PauseJob(new JobId(rest.get(0)));
+            case "resume-job" -> resume(rest);
             case "expire" -> new Command.ExpireJob(new JobId(rest.get(0)));
             case "forget" -> new Command.ForgetJob(new JobId(rest.get(0)));
             case "register" -> register(rest);
@@ -66,6 +74,17 @@ final class TranscriptCommands {
         };
     }
 
+    private static Command resume(List<String> words) {
+        String jar = value(words, "jar", "");
+        return new Command.ResumeJob(
+                new JobId(words.get(0)),
+                new ResumeRequest(
+                        words.get(1),
+                        jar.isEmpty() ? List.of() : List.of(jar.repeat(64)),
+                        Optional.of(number(words, "skip", -1)).filter(records -> records >= 0),
+                        number(words, "from", 0)));
+    }
+
     private static Command lost(List<String> words, FetchErrorKind errorKind) {
         return new Command.ReportOutputLost(
                 attempt(words.get(0)), worker(words.get(1)), attempt(words.get(2)), errorKind, text(words, 3));
@@ -85,7 +104,10 @@ final class TranscriptCommands {
             case "reduce" -> new Command.CommitAttempt(attempt, worker, reduced(attempt, rest), statistics(rest));
             case "keep" ->
                 new Command.CommitAttempt(
-                        attempt, worker, new AttemptResult.Kept(counters(rest), 10, number(rest, "version", 0)));
+                        attempt,
+                        worker,
+                        new AttemptResult.Kept(counters(rest), 10, number(rest, "version", 0), size(rest)));
+            case "checked" -> new Command.CommitAttempt(attempt, worker, new AttemptResult.Checked(Blob.EMPTY));
             case "done" -> new Command.CommitAttempt(attempt, worker, new AttemptResult.Done());
             case "cleaned" ->
                 new Command.CommitAttempt(attempt, worker, new AttemptResult.Cleaned(rest.contains("published")));
@@ -102,6 +124,8 @@ final class TranscriptCommands {
                                 text(rest, 2),
                                 "log",
                                 Optional.of(new PoisonRecord(Long.parseLong(rest.get(1)), "record " + rest.get(1)))));
+            case "upload" ->
+                new Command.ReportUpload(attempt, worker, UploadResult.valueOf(rest.get(0)), text(rest, 1));
             case "release" -> new Command.ReleaseAttempt(attempt, worker, text(rest, 0));
             default -> throw new IllegalArgumentException("no such command: " + verb);
         };
@@ -132,6 +156,7 @@ final class TranscriptCommands {
         String output = value(words, "output", "/out/" + token);
         JobSpec.Options options = new JobSpec.Options(
                 number(words, "reducers", 0),
+                number(words, "split-size", 0),
                 false,
                 number(words, "failures", 4),
                 number(words, "losses", 100),
@@ -139,7 +164,8 @@ final class TranscriptCommands {
                 number(words, "timeout", 600_000),
                 number(words, "deadline", 0),
                 number(words, "skip", 0),
-                number(words, "checkpoints", 30_000));
+                number(words, "checkpoints", 30_000),
+                new HoldPolicy(number(words, "hold-after", 60_000), number(words, "hold-for", 86_400_000)));
         JobSpec spec = new JobSpec(
                 value(words, "name", "count"),
                 "builtin:wordcount",
@@ -169,7 +195,13 @@ final class TranscriptCommands {
 
     private static Command register(List<String> words) {
         WorkerProfile profile = new WorkerProfile(
-                value(words, "address", words.get(0) + ":1"), "machine", "/tmp", number(words, "slots", 2), "test");
+                value(words, "address", words.get(0) + ":1"),
+                "machine",
+                "/tmp",
+                number(words, "slots", 2),
+                "test",
+                words.contains("stores") || words.contains("preemptible"),
+                words.contains("preemptible"));
         return new Command.RegisterWorker(new WorkerId(words.get(0)), words.get(1), profile);
     }
 
@@ -183,13 +215,32 @@ final class TranscriptCommands {
 
     private static PlanSummary plan(List<String> words) {
         return new PlanSummary(
-                number(words, "maps", 0),
-                number(words, "reduces", 0),
-                !words.contains("random"),
-                !words.contains("unpublished") && !words.contains("output=-"),
-                Blob.EMPTY,
-                1,
-                100);
+                        number(words, "maps", 0),
+                        number(words, "reduces", 0),
+                        !words.contains("random"),
+                        !words.contains("unpublished") && !words.contains("output=-"),
+                        Blob.EMPTY,
+                        1,
+                        100)
+                .adapting(sizing(words), words.contains("tentative"));
+    }
+
+    private static Optional<ReduceSizing> sizing(List<String> words) {
+        List<JobId> merged = Stream.of(value(words, "merges", ""))
+                .filter(id -> !id.isEmpty())
+                .map(JobId::new)
+                .toList();
+        int parallelism = number(words, "parallelism", -1);
+        return parallelism < 0
+                ? Optional.empty()
+                : Optional.of(new ReduceSizing(parallelism, merged, number(words, "probe", 0)));
+    }
+
+    /** With {@code all-in=N}, all measured bytes are in that partition. */
+    private static ShuffleSize size(List<String> words) {
+        long bytes = (long) number(words, "mib", 0) << 20;
+        int hot = number(words, "all-in", -1);
+        return new ShuffleSize(bytes, new TreeMap<>(hot < 0 ? Map.of() : Map.of(hot, bytes)));
     }
 
     private static Optional<NextStep> next(List<String> words) {
@@ -206,7 +257,10 @@ final class TranscriptCommands {
     private static AttemptResult mapped(AttemptId attempt, List<String> words) {
         boolean part = words.contains("part");
         return new AttemptResult.Mapped(
-                counters(words), part ? 0 : 10, part ? Optional.of(part("part-m", attempt)) : Optional.empty());
+                counters(words),
+                part ? 0 : 10,
+                part ? Optional.of(part("part-m", attempt)) : Optional.empty(),
+                size(words));
     }
 
     private static AttemptResult reduced(AttemptId attempt, List<String> words) {

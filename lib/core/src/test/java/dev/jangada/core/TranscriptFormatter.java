@@ -11,6 +11,8 @@ import dev.jangada.core.command.PartMetadata;
 import dev.jangada.core.command.PlanSummary;
 import dev.jangada.core.command.PoisonRecord;
 import dev.jangada.core.command.Reply;
+import dev.jangada.core.command.ResumeRequest;
+import dev.jangada.core.command.ShuffleSize;
 import dev.jangada.core.command.WorkerProfile;
 import dev.jangada.core.event.HistoryEntry;
 import dev.jangada.core.state.Attempt;
@@ -20,6 +22,7 @@ import dev.jangada.core.state.Stage;
 import dev.jangada.core.state.Worker;
 import dev.jangada.core.value.Checkpoint;
 import dev.jangada.core.value.FailureCause;
+import dev.jangada.core.value.ReduceLayout;
 import dev.jangada.core.value.RetryRestrictions;
 import dev.jangada.core.value.Step;
 import java.lang.reflect.RecordComponent;
@@ -87,6 +90,9 @@ final class TranscriptFormatter {
                             : " as " + spec.origin().principal())
                     + (spec.origin().isOperator() ? " (operator)" : "");
         }
+        if (value instanceof ResumeRequest request) {
+            return request.token();
+        }
         if (value instanceof PoisonRecord record) {
             return record.position() + " '" + record.where() + "'";
         }
@@ -98,7 +104,8 @@ final class TranscriptFormatter {
                     + failure.record().map(record -> " at " + value(record)).orElse("");
         }
         if (value instanceof WorkerProfile profile) {
-            return "slots=" + profile.slots() + " at " + profile.address();
+            return "slots=" + profile.slots() + " at " + profile.address() + (profile.canStore() ? " stores" : "")
+                    + (profile.isPreemptible() ? " preemptible" : "");
         }
         return valueOfWork(value);
     }
@@ -106,7 +113,14 @@ final class TranscriptFormatter {
     private static String valueOfWork(Object value) {
         if (value instanceof PlanSummary plan) {
             return "maps=" + plan.maps() + " reduces=" + plan.reduces()
-                    + (plan.deterministic() ? "" : " not deterministic") + (plan.publishes() ? "" : " not published");
+                    + (plan.deterministic() ? "" : " not deterministic") + (plan.publishes() ? "" : " not published")
+                    + (plan.sizing().isPresent() ? " adaptive" : "") + (plan.isTentative() ? " tentative" : "");
+        }
+        if (value instanceof ShuffleSize size) {
+            return size.equals(ShuffleSize.NONE) ? "" : "measured " + (size.bytes() >> 20) + " MiB";
+        }
+        if (value instanceof ReduceLayout layout) {
+            return layout.tasks() + " tasks for " + layout.ranges() + " ranges, split " + layout.splits();
         }
         if (value instanceof NextStep next) {
             return "then from " + next.from() + (next.keeps().isEmpty() ? "" : " keeping " + value(next.keeps()));

@@ -46,7 +46,7 @@ public record HashPartition(int index, int count) {
     }
 
     /** Returns the partitions that overlap this one when the hashes are divided into {@code others} ranges. */
-    List<HashPartition> overlapping(int others) {
+    public List<HashPartition> overlapping(int others) {
         int first = (int) ((long) index * others / count);
         int last = (int) (((index + 1L) * others - 1) / count);
         return IntStream.rangeClosed(first, last)

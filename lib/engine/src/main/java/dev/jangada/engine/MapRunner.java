@@ -6,6 +6,7 @@ import dev.jangada.api.function.TaskContext;
 import dev.jangada.api.function.TextSearch;
 import dev.jangada.engine.collect.PairCollector;
 import dev.jangada.engine.collect.PairCollectors;
+import dev.jangada.engine.collect.ShuffleMeasure;
 import dev.jangada.engine.input.FormatReader;
 import dev.jangada.engine.input.RecordReader;
 import dev.jangada.engine.run.RunFile;
@@ -89,7 +90,7 @@ public final class MapRunner {
             tally.add(Counter.MAP_OUTPUT_RECORDS, last.count());
             tally.add(Counter.MAP_OUTPUT_BYTES, last.bytes());
             environment.progress().progress(1);
-            return new MapResult(Optional.empty(), output.commit(tally), tally.snapshot());
+            return new MapResult(Optional.empty(), output.commit(tally), tally.snapshot(), ShuffleMeasure.NONE);
         }
     }
 
@@ -101,7 +102,7 @@ public final class MapRunner {
             process(reader, output.stage(location, new LocatedTaskContext(location, tally, latch), latch));
             RunFile run = output.finish();
             environment.progress().progress(1);
-            return new MapResult(Optional.of(run), Optional.empty(), tally.snapshot());
+            return new MapResult(Optional.of(run), Optional.empty(), tally.snapshot(), output.measure(run));
         }
     }
 
@@ -120,7 +121,11 @@ public final class MapRunner {
             tally.add(Counter.MAP_OUTPUT_BYTES, emitter.bytes());
             RunFile run = collector.finish(environment.workDirectory().resolve("map-output.run"));
             environment.progress().progress(1);
-            return new MapResult(Optional.of(run), Optional.empty(), tally.snapshot());
+            return new MapResult(
+                    Optional.of(run),
+                    Optional.empty(),
+                    tally.snapshot(),
+                    ShuffleMeasure.of(shuffle, function, emitter, collector, run));
         }
     }
 
@@ -129,11 +134,7 @@ public final class MapRunner {
         if (search.isPresent()
                 && task.split().data().isEmpty()
                 && !environment.skipMode().isOn()) {
-            return new FormatReader(
-                    TextFormat.containing(search.get()),
-                    task.split(),
-                    environment.storage(),
-                    environment.cancellation());
+            return FormatReader.ofTask(TextFormat.containing(search.get()), task.split(), environment, latch);
         }
         return RecordSource.of(branch.source()).open(task.split(), environment, latch);
     }

@@ -1,5 +1,6 @@
 package dev.jangada.engine;
 
+import dev.jangada.engine.collect.ShuffleMeasure;
 import dev.jangada.engine.run.RunFile;
 import dev.jangada.engine.task.Counters;
 import dev.jangada.storage.PartSummary;
@@ -12,9 +13,14 @@ import java.util.Optional;
  * @param run the run file in the work directory for later steps, or empty in the last step
  * @param counters the attempt's counters
  * @param hotKey the key with the most values, if it dominates the task
+ * @param shuffled the size of the pairs in the run file, if it is written for a shuffle
  */
 public record ReduceResult(
-        Optional<PartSummary> part, Optional<RunFile> run, Counters counters, Optional<HotKey> hotKey) {
+        Optional<PartSummary> part,
+        Optional<RunFile> run,
+        Counters counters,
+        Optional<HotKey> hotKey,
+        ShuffleMeasure shuffled) {
     /** A key that has at least a quarter of a task's values, and its number of values. */
     public record HotKey(String key, long values) {}
 }

@@ -9,6 +9,7 @@ import dev.jangada.api.type.Type;
 import dev.jangada.engine.collect.Combiner;
 import dev.jangada.engine.collect.Combiners;
 import dev.jangada.engine.collect.LongValues;
+import dev.jangada.engine.collect.ShuffleMeasure;
 import dev.jangada.engine.run.GroupCursor;
 import dev.jangada.engine.run.RecordCursor;
 import dev.jangada.engine.run.RunFile;
@@ -105,7 +106,8 @@ public final class ReduceRunner {
             output.createNamedOutputs(plan.graph(), task.partition());
             reduce(plan.reduction().orElseThrow(), sorted, output);
             end();
-            return new ReduceResult(output.commit(tally), Optional.empty(), tally.snapshot(), hotKey);
+            return new ReduceResult(
+                    output.commit(tally), Optional.empty(), tally.snapshot(), hotKey, ShuffleMeasure.NONE);
         }
     }
 
@@ -119,7 +121,7 @@ public final class ReduceRunner {
             latch.end();
             RunFile run = output.finish();
             end();
-            return new ReduceResult(Optional.empty(), Optional.of(run), tally.snapshot(), hotKey);
+            return new ReduceResult(Optional.empty(), Optional.of(run), tally.snapshot(), hotKey, output.measure(run));
         }
     }
 

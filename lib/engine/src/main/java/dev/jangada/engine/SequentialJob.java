@@ -1,8 +1,8 @@
 package dev.jangada.engine;
 
 import dev.jangada.engine.input.Split;
-import dev.jangada.engine.run.Extent;
 import dev.jangada.engine.run.RunFile;
+import dev.jangada.engine.shuffle.ReduceInput;
 import dev.jangada.engine.source.BroadcastReader;
 import dev.jangada.engine.source.SplitRequest;
 import dev.jangada.engine.split.SplitPlan;
@@ -18,6 +18,8 @@ import dev.jangada.planner.JobGraph;
 import dev.jangada.planner.PhysicalStep;
 import dev.jangada.planner.physical.NextStep;
 import dev.jangada.planner.physical.PlanCursor;
+import dev.jangada.planner.physical.StepSink;
+import dev.jangada.planner.shuffle.Shuffle;
 import dev.jangada.storage.PartSummary;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -32,6 +34,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
+import java.util.stream.IntStream;
 
 /**
  * Runs all steps of a job in the calling thread, one task at a time, without masters or workers. Workers use it for
@@ -46,6 +49,20 @@ public final class SequentialJob {
     private Counters counters = Counters.NONE;
     private int steps;
     private int tasks;
+    private ShuffleLimit limit = new ShuffleLimit(Long.MAX_VALUE);
+    private Layout layout = Layout.FIXED;
+
+    /** Chooses the reduce tasks of a step, as the masters do on a cluster. */
+    @FunctionalInterface
+    public interface Layout {
+
+        /** One task for each partition. */
+        Layout FIXED = (partitions, probeOutputs) ->
+                IntStream.range(0, partitions).mapToObj(ReduceInput::of).toList();
+
+        /** Returns the input of each task. At most {@code probeOutputs} tasks may share a range. */
+        List<ReduceInput> tasks(int partitions, int probeOutputs);
+    }
 
     /**
      * Prepares a run.
@@ -58,6 +75,18 @@ public final class SequentialJob {
         this.environment = environment.with(new Results());
         this.request = request;
         this.delivery = delivery;
+    }
+
+    /** Sets a limit on the size of shuffles. */
+    public SequentialJob with(ShuffleLimit other) {
+        limit = other;
+        return this;
+    }
+
+    /** Sets the layout of the steps whose partitions can be coalesced. */
+    public SequentialJob with(Layout other) {
+        layout = other;
+        return this;
     }
 
     /**
@@ -105,11 +134,13 @@ public final class SequentialJob {
         SplitRequest wanted = new SplitRequest(request.inputs(), reduces, request.splitBytes(), request.slots());
         SplitPlan planned = SplitPlanner.plan(plan, wanted, environment);
         List<RunFile> runs = new ArrayList<>();
+        Optional<Shuffle> written = plan.shuffle().or(() -> nextShuffle(plan));
         for (int index = 0; index < planned.splits().size(); index++) {
             Split split = Split.decode(planned.splits().get(index).encode());
             MapTask task = new MapTask(index, 0, split, reduces, planned.ranges());
             tasks++;
-            MapResult result = MapRunner.run(taskPlans.get(), task, environment);
+            MapResult result = MapRunner.run(taskPlans.get(), task, limit.watch(written, environment));
+            limit.enforce(written, result.shuffled().bytes());
             counted = counted.plus(result.counters());
             keep(result.run(), runs);
             result.part().ifPresent(parts::add);
@@ -118,22 +149,33 @@ public final class SequentialJob {
             results.put(step, runs);
             return counted;
         }
-        List<RunFile> mapOutputs = List.copyOf(runs);
-        plan.mergedSteps().forEach(earlier -> runs.addAll(of(earlier)));
+        int probeOutputs = ReduceInput.probeOutputs(plan, planned.splits(), environment.steps());
+        List<ReduceInput> inputs =
+                (plan.shuffle().orElseThrow().canCoalesce() ? layout : Layout.FIXED).tasks(reduces, probeOutputs);
         List<RunFile> made = new ArrayList<>();
-        for (int partition = 0; partition < reduces; partition++) {
-            ReduceTask task = new ReduceTask(partition, 0, runs.size(), reduces);
-            Iterator<Segment> segments =
-                    delivery.apply(segments(runs, partition)).iterator();
+        for (int index = 0; index < inputs.size(); index++) {
+            ReduceInput input = inputs.get(index);
+            List<RunFile> read = new ArrayList<>();
+            for (ReduceInput.Outputs some : input.outputs(plan, runs.size(), probeOutputs, environment.steps())) {
+                read.addAll(some.step().map(this::of).orElse(runs).subList(some.from(), some.from() + some.count()));
+            }
+            ReduceTask task = input.task(index, 0, read.size(), reduces);
+            Iterator<Segment> segments = delivery.apply(segments(read, input)).iterator();
             tasks++;
-            ReduceResult result = ReduceRunner.run(taskPlans.get(), task, segments::next, environment);
+            ReduceResult result = ReduceRunner.run(
+                    taskPlans.get(), task, segments::next, limit.watch(nextShuffle(plan), environment));
+            limit.enforce(nextShuffle(plan), result.shuffled().bytes());
             counted = counted.plus(result.counters());
             keep(result.run(), made);
             result.part().ifPresent(parts::add);
         }
-        delete(mapOutputs);
+        delete(runs);
         results.put(step, made);
         return counted;
+    }
+
+    private static Optional<Shuffle> nextShuffle(PhysicalStep plan) {
+        return plan.sink() instanceof StepSink.ShuffleOutput sorted ? Optional.of(sorted.shuffle()) : Optional.empty();
     }
 
     private List<RunFile> of(String step) {
@@ -156,11 +198,14 @@ public final class SequentialJob {
         }
     }
 
-    private static List<Segment> segments(List<RunFile> runs, int partition) {
+    private static List<Segment> segments(List<RunFile> runs, ReduceInput input) {
         List<Segment> segments = new ArrayList<>();
         for (int map = 0; map < runs.size(); map++) {
-            Extent extent = runs.get(map).extent(partition);
-            segments.add(new Segment.InFile(map, runs.get(map).path(), extent.offset(), extent.length()));
+            RunFile run = runs.get(map);
+            long start = run.extent(input.firstPartition()).offset();
+            long end =
+                    run.extent(input.firstPartition() + input.partitions() - 1).end();
+            segments.add(new Segment.InFile(map, run.path(), start, end - start));
         }
         return segments;
     }
@@ -193,9 +238,11 @@ public final class SequentialJob {
         }
 
         @Override
-        public Opened open(List<String> from, int part) {
-            List<RunFile> files = from.stream().map(step -> of(step).get(part)).toList();
-            Iterator<Segment> segments = segments(files, 0).iterator();
+        public Opened open(List<Part> wanted) {
+            List<RunFile> files = wanted.stream()
+                    .map(part -> of(part.step()).get(part.index()))
+                    .toList();
+            Iterator<Segment> segments = segments(files, ReduceInput.of(0)).iterator();
             return new Opened() {
                 @Override
                 public Segment next() {

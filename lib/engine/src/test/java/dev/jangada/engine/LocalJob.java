@@ -3,6 +3,7 @@ package dev.jangada.engine;
 import dev.jangada.api.Arguments;
 import dev.jangada.api.JobDefinition;
 import dev.jangada.data.PartCache;
+import dev.jangada.engine.shuffle.ReduceInput;
 import dev.jangada.engine.source.InputPattern;
 import dev.jangada.engine.source.SplitRequest;
 import dev.jangada.engine.task.CancellationCheck;
@@ -25,6 +26,7 @@ import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
 import java.util.Random;
+import java.util.SplittableRandom;
 import java.util.stream.Collectors;
 
 /** Runs a whole job in one thread, with settings that tests can vary. */
@@ -40,6 +42,7 @@ public final class LocalJob {
     private boolean streamed;
     private long shuffleSeed;
     private int steps;
+    private SequentialJob.Layout layout = SequentialJob.Layout.FIXED;
     private SkipMode skipMode = SkipMode.OFF;
     private CancellationCheck cancellation = CancellationCheck.NEVER;
 
@@ -57,6 +60,26 @@ public final class LocalJob {
 
     public LocalJob reducers(int number) {
         reducers = number;
+        return this;
+    }
+
+    /** Coalesces and splits the partitions of each step at random, in any way that the masters could. */
+    LocalJob adaptive(long seed) {
+        SplittableRandom random = new SplittableRandom(seed);
+        layout = (partitions, probeOutputs) -> {
+            int length = random.ints(1, partitions + 1)
+                    .filter(count -> partitions % count == 0)
+                    .findFirst()
+                    .orElseThrow();
+            List<ReduceInput> tasks = new ArrayList<>();
+            for (int first = 0; first < partitions; first += length) {
+                int pieces = 1 + random.nextInt(Math.max(1, Math.min(3, probeOutputs)));
+                for (int piece = 0; piece < pieces; piece++) {
+                    tasks.add(new ReduceInput(first, length, piece, pieces));
+                }
+            }
+            return tasks;
+        };
         return this;
     }
 
@@ -104,7 +127,7 @@ public final class LocalJob {
                 StepResultParts.NONE,
                 PartCache.NONE);
         SequentialJob job = new SequentialJob(environment, request, this::deliver);
-        job.run(() -> JobGraph.of(definition, Arguments.none()));
+        job.with(layout).run(() -> JobGraph.of(definition, Arguments.none()));
         steps = job.steps();
         return job.counters();
     }

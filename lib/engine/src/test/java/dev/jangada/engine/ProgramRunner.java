@@ -23,7 +23,9 @@ public enum ProgramRunner {
     /** The engine with one split for each source and one reduce task, as in a single-task job. */
     ONE_TASK,
     /** The engine with tiny splits, three reduce tasks, minimal memory, and segments in random order. */
-    MANY_TASKS;
+    MANY_TASKS,
+    /** The engine with six partitions, which each step coalesces at random, and splits if it is a suitable join. */
+    ADAPTIVE;
 
     private static final int TINY_SPLIT_BYTES = 16;
 
@@ -81,6 +83,8 @@ public enum ProgramRunner {
         });
         if (this == MANY_TASKS) {
             job.reducers(3).splitBytes(TINY_SPLIT_BYTES).streamed(inputs.hashCode());
+        } else if (this == ADAPTIVE) {
+            job.reducers(6).splitBytes(TINY_SPLIT_BYTES).adaptive(inputs.hashCode());
         }
         Map<String, Long> counters = job.run().user();
         Map<String, List<String>> outputs = new TreeMap<>();

@@ -27,6 +27,11 @@ public abstract class LineFormat<T> implements ReadFormat<T> {
         return true;
     }
 
+    @Override
+    public final boolean hasIndependentLines() {
+        return true;
+    }
+
     /** A UTF-16 or UTF-32 file cannot be split, because offsets refer to its UTF-8 form. */
     @Override
     public final boolean canSplit(InputRange file) throws IOException {

@@ -15,7 +15,7 @@ public final class Newlines {
     private Newlines() {}
 
     /** Returns the index of the first LF in {@code bytes[from..to)}, or -1. */
-    static int find(byte[] bytes, int from, int to) {
+    public static int find(byte[] bytes, int from, int to) {
         int at = from;
         for (; at + Long.BYTES <= to; at += Long.BYTES) {
             long word = (long) LONG.get(bytes, at) ^ LF;

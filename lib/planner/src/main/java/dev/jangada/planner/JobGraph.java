@@ -190,6 +190,17 @@ public final class JobGraph {
         return physicalPlan.locations().resultTypes(node, cursor.results());
     }
 
+    /** Returns whether the elements of a node are shuffled, sorted or kept between steps. */
+    boolean isEncoded(Node node) {
+        return physicalPlan.isMaterialized(node)
+                || !sortKey(node).isEmpty()
+                || nodes.consumers(node).stream().anyMatch(Node.Grouping.class::isInstance);
+    }
+
+    String sortKey(Node node) {
+        return nodes.sortKey(node);
+    }
+
     /** Returns whether the job writes an output. */
     public boolean writes() {
         return output().destination() != Destination.NONE;
@@ -432,6 +443,7 @@ public final class JobGraph {
                 compiled.branches(),
                 shuffle(cursor),
                 compiled.mergedSteps(),
+                compiled.probeSide(),
                 compiled.reduceTransforms(),
                 compiled.sink(),
                 isLast ? Optional.empty() : Optional.of(next(cursor, step)),

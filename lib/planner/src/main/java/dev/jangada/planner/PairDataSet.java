@@ -44,6 +44,7 @@ import dev.jangada.planner.transform.LazyType;
 import dev.jangada.planner.transform.Pair;
 import dev.jangada.planner.transform.TaggedValue;
 import dev.jangada.planner.transform.Transform;
+import dev.jangada.planner.transform.TypeSignature;
 import java.util.Collections;
 import java.util.Iterator;
 import java.util.List;
@@ -203,7 +204,8 @@ final class PairDataSet<K, V> implements KeyedDataSet<K, V> {
     private Node tagged(MapFunction<Object, Object> order, LazyType orderType) {
         job.use(this);
         return job.nodes()
-                .tagged(node, TaggedValue.order(order, orderType.asKey().type()));
+                .withSortKey(
+                        node, TaggedValue.order(order, orderType.asKey().type()), TypeSignature.of(orderType.type()));
     }
 
     @Override

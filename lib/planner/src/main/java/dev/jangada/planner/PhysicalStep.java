@@ -7,6 +7,7 @@ import dev.jangada.planner.graph.InputNames;
 import dev.jangada.planner.graph.OutputSpec;
 import dev.jangada.planner.physical.MapBranch;
 import dev.jangada.planner.physical.NextStep;
+import dev.jangada.planner.physical.ProbeSide;
 import dev.jangada.planner.physical.StepLabel;
 import dev.jangada.planner.physical.StepSink;
 import dev.jangada.planner.shuffle.Reduction;
@@ -26,6 +27,7 @@ import java.util.Optional;
  * @param branches the sources of the map phase and their transforms; a split refers to its branch by index
  * @param shuffle the shuffle, or empty in a map-only step
  * @param mergedSteps the earlier steps whose {@link StepSink.ShuffleOutput} the reduce tasks merge with the map outputs
+ * @param probeSide the branches and merged steps that several reduce tasks can divide
  * @param reduceTransforms the transforms that follow the reduction, in order
  * @param sink the destination of the reduce output, or of the map output in a map-only step
  * @param next the state of the job after this step, or empty in the last step
@@ -36,6 +38,7 @@ public record PhysicalStep(
         List<MapBranch> branches,
         Optional<Shuffle> shuffle,
         List<String> mergedSteps,
+        ProbeSide probeSide,
         List<Transform> reduceTransforms,
         StepSink sink,
         Optional<NextStep> next,

@@ -172,7 +172,9 @@ final class RecordDataSet<T> implements DataSet<T> {
 
     @Override
     public DataSet<T> orderBy(UnaryOperator<Order<T>> order) {
-        Node tagged = job.nodes().tagged(use(), SortOrder.of(order)::tag);
+        Node input = use();
+        SortOrder<T> keys = SortOrder.of(order);
+        Node tagged = job.nodes().withSortKey(input, keys::tag, keys.signature());
         return job.register(new RecordDataSet<>(job, new PendingSort(job, tagged, type), type));
     }
 

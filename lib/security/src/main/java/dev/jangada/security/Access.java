@@ -53,6 +53,8 @@ public final class Access {
                 "Client/UploadArtifact",
                 "Client/QueryStorage",
                 "Client/CancelJob",
+                "Client/PauseJob",
+                "Client/ResumeJob",
                 "Client/GetJobLogs");
         allow(
                 EnumSet.of(Role.OPERATE),

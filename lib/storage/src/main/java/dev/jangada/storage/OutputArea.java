@@ -109,9 +109,9 @@ public interface OutputArea {
     boolean abort() throws StorageException;
 
     /**
-     * Returns the job's checkpoint files, which exist until the job is published or aborted.
+     * Returns the job's stored outputs, which exist until the job is published or aborted.
      *
-     * @throws StorageException if the storage does not support checkpoints
+     * @throws StorageException if the storage does not support stored outputs
      */
-    CheckpointFiles checkpoints() throws StorageException;
+    StoredFiles storedFiles() throws StorageException;
 }

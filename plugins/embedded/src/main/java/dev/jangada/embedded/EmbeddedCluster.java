@@ -19,6 +19,8 @@ import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
@@ -27,18 +29,20 @@ import java.util.OptionalInt;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
  * One master and one worker inside this JVM, with one slot per processor. The cluster uses a temporary directory that
- * is deleted when it is closed or the JVM exits. Thread-safe.
+ * is deleted when it is closed or the JVM exits, unless it is given a state directory. Thread-safe.
  */
 public final class EmbeddedCluster implements EmbeddedClusterProvider.RunningCluster {
     private static final Logger LOG = LoggerFactory.getLogger(EmbeddedCluster.class);
 
     private static final int DELETE_TRIES = 5;
+    private static final String ID_FILE = "cluster-id";
     /** The master's free space reserve, plus room for map outputs. */
     private static final long MIN_FREE_BYTES = 100L << 20;
 
@@ -46,9 +50,12 @@ public final class EmbeddedCluster implements EmbeddedClusterProvider.RunningClu
             "free some space, or choose another directory with TMPDIR or -Djava.io.tmpdir";
 
     /** Unique per cluster, because outputs and leftover staging files are identified by cluster id. */
-    private final String id = "embedded-" + UUID.randomUUID();
+    private final String id;
 
-    private final ProcessDirectory directory;
+    private final Path directory;
+    /** Null if the directory outlives the cluster. */
+    private final @Nullable ProcessDirectory temporary;
+
     private final Security security = Security.withinProcess();
     private final Deque<AutoCloseable> parts = new ArrayDeque<>();
     private final Thread exitHook = new Thread(this::exit, "embedded-cluster-end");
@@ -93,7 +100,9 @@ public final class EmbeddedCluster implements EmbeddedClusterProvider.RunningClu
         OptionalInt exiting(Optional<UserExit> exit);
     }
 
-    private EmbeddedCluster(ProcessDirectory directory) {
+    private EmbeddedCluster(String id, Path directory, @Nullable ProcessDirectory temporary) {
+        this.id = id;
+        this.temporary = temporary;
         this.directory = directory;
     }
 
@@ -104,7 +113,50 @@ public final class EmbeddedCluster implements EmbeddedClusterProvider.RunningClu
      */
     public static EmbeddedCluster start() {
 
-        EmbeddedCluster cluster = new EmbeddedCluster(temporaryDirectory());
+        ProcessDirectory temporary = temporaryDirectory();
+        return start(new EmbeddedCluster(newId(), temporary.path(), temporary));
+    }
+
+    /**
+     * Starts a cluster whose jobs outlive this process, or starts it again.
+     *
+     * @param state a directory that is missing, empty, or was used by an earlier call
+     * @throws EmbeddedStartException if the directory is unsuitable or in use
+     */
+    public static EmbeddedCluster start(Path state) {
+        try {
+            if (!hasState(state)) {
+                createState(state);
+            }
+            return start(new EmbeddedCluster(
+                    Files.readString(state.resolve(ID_FILE)).strip(), state.toAbsolutePath(), null));
+        } catch (IOException e) {
+            throw new EmbeddedStartException(
+                    "cannot use the state directory " + state + " (" + e + "): choose another", e);
+        }
+    }
+
+    /** Returns whether a cluster has been started with this state directory. */
+    public static boolean hasState(Path state) {
+        return Files.isRegularFile(state.resolve(ID_FILE));
+    }
+
+    private static void createState(Path state) throws IOException {
+        try (Stream<Path> entries = Files.list(Files.createDirectories(state))) {
+            if (entries.findAny().isPresent()) {
+                throw new EmbeddedStartException(
+                        state + " contains other files: choose a new or empty state directory", null);
+            }
+        }
+        Files.setPosixFilePermissions(state, PosixFilePermissions.fromString("rwx------"));
+        Files.writeString(state.resolve(ID_FILE), newId(), StandardOpenOption.CREATE_NEW, StandardOpenOption.SYNC);
+    }
+
+    private static String newId() {
+        return "embedded-" + UUID.randomUUID();
+    }
+
+    private static EmbeddedCluster start(EmbeddedCluster cluster) {
         Runtime.getRuntime().addShutdownHook(cluster.exitHook);
         try {
             cluster.startParts();
@@ -140,7 +192,9 @@ public final class EmbeddedCluster implements EmbeddedClusterProvider.RunningClu
      * worker retries until the master is up.
      */
     private synchronized void startParts() throws MasterStartException, WorkerStartException {
-        ProcessLocks.clusterStarted(id);
+        if (temporary != null) { // Otherwise the staging directories are not abandoned when this process ends.
+            ProcessLocks.clusterStarted(id);
+        }
         String address = "127.0.0.1:" + freePort();
         masters = new MasterAddresses(MasterAddresses.parse(address).addresses(), security);
         CompletableFuture<Worker> worker = new CompletableFuture<>();
@@ -169,7 +223,7 @@ public final class EmbeddedCluster implements EmbeddedClusterProvider.RunningClu
 
     private MasterConfiguration masterAt(String apiAddress) {
         MasterConfiguration defaults =
-                MasterConfiguration.embedded(directory.path().resolve("m1"), security, this::masterFailed);
+                MasterConfiguration.embedded(directory.resolve("m1"), security, this::masterFailed);
         return new MasterConfiguration(
                 id,
                 new MasterAddress(defaults.self().id(), defaults.self().raftAddress(), apiAddress, ""),
@@ -196,8 +250,7 @@ public final class EmbeddedCluster implements EmbeddedClusterProvider.RunningClu
     private void startWorker(String masterAddress, CompletableFuture<Worker> started) {
         try {
             int slots = Math.max(1, Runtime.getRuntime().availableProcessors());
-            started.complete(Worker.start(WorkerConfiguration.of(
-                            "w1", List.of(masterAddress), directory.path().resolve("w1"))
+            started.complete(Worker.start(WorkerConfiguration.of("w1", List.of(masterAddress), directory.resolve("w1"))
                     .inProcess(slots)
                     .securedBy(security)));
         } catch (WorkerStartException | RuntimeException | Error e) {
@@ -280,7 +333,7 @@ public final class EmbeddedCluster implements EmbeddedClusterProvider.RunningClu
         }
         closed = true;
         ProcessLocks.clusterEnded(id);
-        delete(directory);
+        delete(temporary);
     }
 
     private synchronized void end() {
@@ -292,7 +345,7 @@ public final class EmbeddedCluster implements EmbeddedClusterProvider.RunningClu
             closePart(parts.pop());
         }
         ProcessLocks.clusterEnded(id);
-        delete(directory);
+        delete(temporary);
     }
 
     private static void closePart(AutoCloseable part) {
@@ -306,7 +359,10 @@ public final class EmbeddedCluster implements EmbeddedClusterProvider.RunningClu
     }
 
     /** Retries a few times, because a server that is stopping may still create files. */
-    private static void delete(ProcessDirectory root) {
+    private static void delete(@Nullable ProcessDirectory root) {
+        if (root == null) {
+            return;
+        }
         for (int left = DELETE_TRIES; ; left--) {
             try {
                 root.close();

@@ -137,6 +137,11 @@ public abstract sealed class TableFormat<R extends Record, F extends TableFormat
     }
 
     @Override
+    public final boolean hasIndependentLines() {
+        return source.format().hasIndependentLines();
+    }
+
+    @Override
     public final List<ListedFile> select(List<ListedFile> files) throws FormatException {
         return source.select(files);
     }

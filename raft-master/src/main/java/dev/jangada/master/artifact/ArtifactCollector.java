@@ -66,6 +66,9 @@ public final class ArtifactCollector implements AutoCloseable {
             Set<String> digests = new HashSet<>();
             for (Job job : state.liveJobs()) {
                 digests.addAll(job.spec().artifacts());
+                job.resume()
+                        .pending()
+                        .ifPresent(pending -> digests.addAll(pending.request().artifacts()));
             }
             return digests;
         });

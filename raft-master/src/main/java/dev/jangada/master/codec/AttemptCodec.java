@@ -8,6 +8,8 @@ import dev.jangada.core.command.LogTail;
 import dev.jangada.core.command.PartMetadata;
 import dev.jangada.core.command.PlanSummary;
 import dev.jangada.core.command.PoisonRecord;
+import dev.jangada.core.command.ReduceSizing;
+import dev.jangada.core.command.ShuffleSize;
 import dev.jangada.protocol.v1.AttemptFailure;
 import dev.jangada.protocol.v1.AttemptOutcome;
 import dev.jangada.protocol.v1.FailureKind;
@@ -31,6 +33,7 @@ public final class AttemptCodec {
     public static AttemptOutcome encode(AttemptResult result) {
         AttemptOutcome.Builder outcome =
                 AttemptOutcome.newBuilder().putAllCounters(result.counters().values());
+        SizingCodec.encode(result.shuffled()).ifPresent(outcome::setShuffled);
         // The compiler does not check that this covers every result. CommandCodecTest does.
         if (result instanceof AttemptResult.Planned planned) {
             planned.next()
@@ -53,6 +56,8 @@ public final class AttemptCodec {
                     .setConsumedVersion(kept.consumedVersion()));
         } else if (result instanceof AttemptResult.Cleaned cleaned) {
             outcome.setDone(Nothing.getDefaultInstance()).setPublished(cleaned.isPublished());
+        } else if (result instanceof AttemptResult.Checked checked) {
+            outcome.setChecked(BlobCodec.encode(checked.inputs()));
         } else if (result instanceof AttemptResult.Done) {
             outcome.setDone(Nothing.getDefaultInstance());
         } else {
@@ -74,22 +79,25 @@ public final class AttemptCodec {
                 new AttemptResult.Kept(
                         counters,
                         notNegative("output_bytes", outcome.getKept().getOutputBytes()),
-                        outcome.getKept().getConsumedVersion());
-            case MAPPED -> decode(counters, outcome.getMapped());
+                        outcome.getKept().getConsumedVersion(),
+                        SizingCodec.decode(outcome.getShuffled()));
+            case MAPPED -> decode(counters, outcome.getMapped(), SizingCodec.decode(outcome.getShuffled()));
             case REDUCED ->
                 new AttemptResult.Reduced(
                         counters,
                         decode(outcome.getReduced().getPart()),
                         outcome.getReduced().getConsumedVersion());
+            case CHECKED -> new AttemptResult.Checked(BlobCodec.decode(outcome.getChecked()));
             case DONE ->
                 outcome.hasPublished() ? new AttemptResult.Cleaned(outcome.getPublished()) : new AttemptResult.Done();
             case RESULT_NOT_SET -> throw new MalformedMessageException("an attempt's outcome has no result");
         };
     }
 
-    private static AttemptResult decode(CounterSet counters, MapOutcome mapped) throws MalformedMessageException {
+    private static AttemptResult decode(CounterSet counters, MapOutcome mapped, ShuffleSize size)
+            throws MalformedMessageException {
         Optional<PartMetadata> part = mapped.hasPart() ? Optional.of(decode(mapped.getPart())) : Optional.empty();
-        return new AttemptResult.Mapped(counters, notNegative("output_bytes", mapped.getOutputBytes()), part);
+        return new AttemptResult.Mapped(counters, notNegative("output_bytes", mapped.getOutputBytes()), part, size);
     }
 
     private static CounterSet decodeCounters(AttemptOutcome outcome) {
@@ -123,8 +131,10 @@ public final class AttemptCodec {
                 .setPublishes(plan.publishes())
                 .setShared(BlobCodec.encode(plan.shared()))
                 .setInputFiles(plan.inputFiles())
-                .setInputBytes(plan.inputBytes());
+                .setInputBytes(plan.inputBytes())
+                .setTentative(plan.isTentative());
         plan.label().map(AttemptCodec::encode).ifPresent(encoded::setLabel);
+        plan.sizing().map(SizingCodec::encode).ifPresent(encoded::setSizing);
         return encoded.build();
     }
 
@@ -147,6 +157,8 @@ public final class AttemptCodec {
 
     /** Decodes a plan. The core checks that its numbers are consistent. */
     public static PlanSummary decode(Plan plan) throws MalformedMessageException {
+        Optional<ReduceSizing> sizing =
+                plan.hasSizing() ? Optional.of(SizingCodec.decode(plan.getSizing())) : Optional.empty();
         return MalformedMessageException.checked(
                 "plan",
                 () -> new PlanSummary(
@@ -157,7 +169,9 @@ public final class AttemptCodec {
                         BlobCodec.decode(plan.getShared()),
                         plan.getInputFiles(),
                         plan.getInputBytes(),
-                        plan.hasLabel() ? Optional.of(decode(plan.getLabel())) : Optional.empty()));
+                        plan.hasLabel() ? Optional.of(decode(plan.getLabel())) : Optional.empty(),
+                        sizing,
+                        plan.getTentative()));
     }
 
     public static AttemptFailure encode(Failure failure) {

@@ -5,6 +5,7 @@ import dev.jangada.core.value.Checkpoint;
 import dev.jangada.core.value.Checkpoints;
 import dev.jangada.protocol.v1.SavedCheckpoint;
 import dev.jangada.protocol.v1.SavedCheckpoints;
+import dev.jangada.protocol.v1.StoredPart;
 import dev.jangada.protocol.v1.StoredResult;
 import java.util.ArrayList;
 import java.util.List;
@@ -32,7 +33,7 @@ public final class CheckpointCodec {
         return SavedCheckpoint.newBuilder()
                 .setFrom(BlobCodec.encode(checkpoint.from()))
                 .addAllResults(checkpoint.results().stream()
-                        .map(CheckpointCodec::encode)
+                        .map(CheckpointCodec::encodeWithSize)
                         .toList())
                 .putAllLastCounters(checkpoint.lastCounters().values())
                 .putAllCounters(checkpoint.counters().values())
@@ -42,11 +43,20 @@ public final class CheckpointCodec {
                 .build();
     }
 
+    private static StoredResult encodeWithSize(Checkpoint.Result result) {
+        StoredResult.Builder saved = encode(result).toBuilder();
+        SizingCodec.encode(result.size()).ifPresent(saved::setSize);
+        return saved.build();
+    }
+
     public static StoredResult encode(Checkpoint.Result result) {
-        return StoredResult.newBuilder()
-                .setStep(result.step().value())
-                .setParts(result.parts())
-                .build();
+        StoredResult.Builder encoded = StoredResult.newBuilder();
+        result.files()
+                .forEach(file -> encoded.addFiles(StoredPart.newBuilder()
+                        .setStage(IdCodec.encode(file.kind()))
+                        .setAttemptNumber(file.attempt())
+                        .setEpoch(file.epoch())));
+        return encoded.setStep(result.step().value()).setParts(result.parts()).build();
     }
 
     static Checkpoints decode(SavedCheckpoints saved) throws MalformedMessageException {
@@ -63,7 +73,11 @@ public final class CheckpointCodec {
     private static Checkpoint decode(SavedCheckpoint saved) throws MalformedMessageException {
         List<Checkpoint.Result> results = new ArrayList<>();
         for (StoredResult result : saved.getResultsList()) {
-            results.add(new Checkpoint.Result(IdCodec.job(result.getStep()), result.getParts()));
+            results.add(new Checkpoint.Result(
+                    IdCodec.job(result.getStep()),
+                    result.getParts(),
+                    files(result),
+                    SizingCodec.decode(result.getSize())));
         }
         return new Checkpoint(
                 BlobCodec.decode(saved.getFrom()),
@@ -73,5 +87,14 @@ public final class CheckpointCodec {
                 saved.getSkips(),
                 saved.getSteps(),
                 saved.getRound());
+    }
+
+    private static List<Checkpoint.StoredPart> files(StoredResult result) throws MalformedMessageException {
+        List<Checkpoint.StoredPart> files = new ArrayList<>();
+        for (StoredPart file : result.getFilesList()) {
+            files.add(new Checkpoint.StoredPart(
+                    IdCodec.decode(file.getStage()), file.getAttemptNumber(), file.getEpoch()));
+        }
+        return files;
     }
 }

@@ -4,6 +4,7 @@ import com.google.protobuf.ByteString;
 import dev.jangada.core.Blob;
 import dev.jangada.core.TaskId;
 import dev.jangada.core.command.Command;
+import dev.jangada.core.command.UploadResult;
 import dev.jangada.protocol.v1.AddSplitsCommand;
 import dev.jangada.protocol.v1.AssignAttemptCommand;
 import dev.jangada.protocol.v1.AttemptOutcome;
@@ -18,10 +19,13 @@ import dev.jangada.protocol.v1.FenceWorkerCommand;
 import dev.jangada.protocol.v1.ForgetJobCommand;
 import dev.jangada.protocol.v1.ForgetWorkerCommand;
 import dev.jangada.protocol.v1.LoggedCommand;
+import dev.jangada.protocol.v1.PauseJobCommand;
 import dev.jangada.protocol.v1.RaiseFormatCommand;
 import dev.jangada.protocol.v1.RegisterWorkerCommand;
 import dev.jangada.protocol.v1.ReleaseAttemptCommand;
 import dev.jangada.protocol.v1.ReportOutputLostCommand;
+import dev.jangada.protocol.v1.ReportUploadCommand;
+import dev.jangada.protocol.v1.ResumeJobCommand;
 import dev.jangada.protocol.v1.ResumeWorkerCommand;
 import dev.jangada.protocol.v1.RetireWorkerCommand;
 import dev.jangada.protocol.v1.RevokeCommand;
@@ -87,6 +91,9 @@ public final class CommandCodec {
                 new Command.BeginIncarnation(logged.getBeginIncarnation().getName());
             case FORGET_JOB ->
                 new Command.ForgetJob(IdCodec.job(logged.getForgetJob().getJob()));
+            case PAUSE_JOB ->
+                new Command.PauseJob(IdCodec.job(logged.getPauseJob().getJob()));
+            case RESUME_JOB -> decode(logged.getResumeJob());
             case EXPIRE_JOB ->
                 new Command.ExpireJob(IdCodec.job(logged.getExpireJob().getJob()));
             case ASSIGN_ATTEMPT,
@@ -96,6 +103,7 @@ public final class CommandCodec {
                     FAIL_ATTEMPT,
                     TIME_OUT_ATTEMPT,
                     RELEASE_ATTEMPT,
+                    REPORT_UPLOAD,
                     REPORT_OUTPUT_LOST -> decodeAttemptCommand(logged);
             case COMMAND_NOT_SET -> throw new MalformedMessageException("the log entry holds no command");
         };
@@ -133,9 +141,14 @@ public final class CommandCodec {
                         IdCodec.decode(logged.getReleaseAttempt().getAttempt()),
                         IdCodec.decode(logged.getReleaseAttempt().getWorker()),
                         logged.getReleaseAttempt().getReason());
+            case REPORT_UPLOAD -> decode(logged.getReportUpload());
             case REPORT_OUTPUT_LOST -> decode(logged.getReportOutputLost());
             default -> throw new IllegalStateException("not about an attempt: " + logged.getCommandCase());
         };
+    }
+
+    private static Command decode(ResumeJobCommand command) throws MalformedMessageException {
+        return new Command.ResumeJob(IdCodec.job(command.getJob()), ResumeCodec.decode(command.getChanges()));
     }
 
     private static Command decode(RegisterWorkerCommand command) throws MalformedMessageException {
@@ -169,6 +182,14 @@ public final class CommandCodec {
                 IdCodec.decode(command.getWorker()),
                 IdCodec.decode(command.getLost()),
                 AttemptCodec.decode(command.getTrouble()),
+                command.getCause());
+    }
+
+    private static Command decode(ReportUploadCommand command) throws MalformedMessageException {
+        return new Command.ReportUpload(
+                IdCodec.decode(command.getOutput()),
+                IdCodec.decode(command.getWorker()),
+                MalformedMessageException.checked("upload result", () -> UploadResult.valueOf(command.getResult())),
                 command.getCause());
     }
 
@@ -307,6 +328,23 @@ public final class CommandCodec {
         }
 
         @Override
+        public LoggedCommand pauseJob(Command.PauseJob command) {
+            return LoggedCommand.newBuilder()
+                    .setPauseJob(
+                            PauseJobCommand.newBuilder().setJob(command.job().value()))
+                    .build();
+        }
+
+        @Override
+        public LoggedCommand resumeJob(Command.ResumeJob command) {
+            return LoggedCommand.newBuilder()
+                    .setResumeJob(ResumeJobCommand.newBuilder()
+                            .setJob(command.job().value())
+                            .setChanges(ResumeCodec.encode(command.request())))
+                    .build();
+        }
+
+        @Override
         public LoggedCommand expireJob(Command.ExpireJob command) {
             return LoggedCommand.newBuilder()
                     .setExpireJob(
@@ -332,6 +370,17 @@ public final class CommandCodec {
                             .setWorker(IdCodec.encode(command.worker()))
                             .setLost(IdCodec.encode(command.lost()))
                             .setTrouble(AttemptCodec.encode(command.errorKind()))
+                            .setCause(command.cause()))
+                    .build();
+        }
+
+        @Override
+        public LoggedCommand reportUpload(Command.ReportUpload command) {
+            return LoggedCommand.newBuilder()
+                    .setReportUpload(ReportUploadCommand.newBuilder()
+                            .setOutput(IdCodec.encode(command.output()))
+                            .setWorker(IdCodec.encode(command.worker()))
+                            .setResult(command.result().name())
                             .setCause(command.cause()))
                     .build();
         }

@@ -7,12 +7,14 @@ import dev.jangada.protocol.v1.SavedCheckpointWritten;
 import dev.jangada.protocol.v1.SavedCleanupSkipped;
 import dev.jangada.protocol.v1.SavedHistoryEntry;
 import dev.jangada.protocol.v1.SavedJobMoved;
+import dev.jangada.protocol.v1.SavedJoinSplit;
 import dev.jangada.protocol.v1.SavedLeaderChanged;
 import dev.jangada.protocol.v1.SavedOutputsLost;
 import dev.jangada.protocol.v1.SavedRecordSkipped;
 import dev.jangada.protocol.v1.SavedRollback;
 import dev.jangada.protocol.v1.SavedSpeculationStarted;
 import dev.jangada.protocol.v1.SavedTaskRetried;
+import dev.jangada.protocol.v1.SavedUploadFailed;
 import java.util.Optional;
 
 /** Converts a job's history to and from protobuf. A new kind of event does not compile until it has an encoding. */
@@ -91,6 +93,11 @@ final class HistoryCodec {
         }
 
         @Override
+        public SavedHistoryEntry.Builder suspensionChanged(JobHistoryEvent.SuspensionChanged event) {
+            return saved.setSuspensionChanged(event.text());
+        }
+
+        @Override
         public SavedHistoryEntry.Builder cleanupSkipped(JobHistoryEvent.CleanupSkipped event) {
             return saved.setCleanupSkipped(SavedCleanupSkipped.newBuilder().setWhy(event.reason()));
         }
@@ -117,6 +124,22 @@ final class HistoryCodec {
                     .setSteps(event.steps())
                     .setRound(event.round())
                     .setTookMillis(event.tookMillis()));
+        }
+
+        @Override
+        public SavedHistoryEntry.Builder uploadFailed(JobHistoryEvent.UploadFailed event) {
+            return saved.setUploadFailed(SavedUploadFailed.newBuilder()
+                    .setOutput(IdCodec.encode(event.output()))
+                    .setWorker(IdCodec.encode(event.worker()))
+                    .setCause(event.cause()));
+        }
+
+        @Override
+        public SavedHistoryEntry.Builder joinSplit(JobHistoryEvent.JoinSplit event) {
+            return saved.setJoinSplit(SavedJoinSplit.newBuilder()
+                    .setStep(event.step().value())
+                    .setRanges(event.ranges())
+                    .setTasks(event.tasks()));
         }
 
         @Override
@@ -148,6 +171,7 @@ final class HistoryCodec {
             case OUTPUTS_LOST -> decode(entry.getOutputsLost());
             case TASK_AGAIN -> decode(entry.getTaskAgain());
             case RECORD_SKIPPED -> decode(entry.getRecordSkipped());
+            case SUSPENSION_CHANGED -> new JobHistoryEvent.SuspensionChanged(entry.getSuspensionChanged());
             case CLEANUP_SKIPPED ->
                 new JobHistoryEvent.CleanupSkipped(entry.getCleanupSkipped().getWhy());
             case STEP_BEGUN ->
@@ -158,10 +182,16 @@ final class HistoryCodec {
                 new JobHistoryEvent.StepsUndone(
                         entry.getStepsUndone(),
                         entry.hasRollback() ? Optional.of(decode(entry.getRollback())) : Optional.empty());
+            case UPLOAD_FAILED -> decode(entry.getUploadFailed());
+            case JOIN_SPLIT -> decode(entry.getJoinSplit());
             case CHECKPOINT_WRITTEN -> decode(entry.getCheckpointWritten());
             case CHECKPOINT_ABANDONED -> new JobHistoryEvent.CheckpointAbandoned(entry.getCheckpointAbandoned());
             case WHAT_NOT_SET -> throw new MalformedMessageException("a history entry says nothing");
         };
+    }
+
+    private static JobHistoryEvent decode(SavedJoinSplit split) throws MalformedMessageException {
+        return new JobHistoryEvent.JoinSplit(IdCodec.job(split.getStep()), split.getRanges(), split.getTasks());
     }
 
     private static JobHistoryEvent decode(SavedOutputsLost lost) throws MalformedMessageException {
@@ -199,5 +229,10 @@ final class HistoryCodec {
 
     private static JobHistoryEvent.Rollback decode(SavedRollback to) {
         return new JobHistoryEvent.Rollback(to.getSteps(), to.getRound(), to.getUndoneSteps());
+    }
+
+    private static JobHistoryEvent decode(SavedUploadFailed failed) throws MalformedMessageException {
+        return new JobHistoryEvent.UploadFailed(
+                IdCodec.decode(failed.getOutput()), IdCodec.decode(failed.getWorker()), failed.getCause());
     }
 }

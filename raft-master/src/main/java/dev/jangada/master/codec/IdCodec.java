@@ -21,6 +21,7 @@ public final class IdCodec {
             case REDUCE -> TaskStage.REDUCE;
             case PUBLISH -> TaskStage.PUBLISH;
             case ABORT -> TaskStage.ABORT;
+            case CHECK -> TaskStage.CHECK;
         };
     }
 
@@ -31,6 +32,7 @@ public final class IdCodec {
             case REDUCE -> TaskKind.REDUCE;
             case PUBLISH -> TaskKind.PUBLISH;
             case ABORT -> TaskKind.ABORT;
+            case CHECK -> TaskKind.CHECK;
             case TASK_STAGE_UNSPECIFIED, UNRECOGNIZED -> throw new MalformedMessageException("a task names no stage");
         };
     }

@@ -1,6 +1,7 @@
 package dev.jangada.master.codec;
 
 import dev.jangada.core.Limits;
+import dev.jangada.core.command.HoldPolicy;
 import dev.jangada.core.command.JobOrigin;
 import dev.jangada.core.command.JobSpec;
 import dev.jangada.protocol.v1.Argument;
@@ -66,6 +67,7 @@ public final class SpecCodec {
     public static JobOptions encode(JobSpec.Options options) {
         JobOptions.Builder encoded = JobOptions.newBuilder()
                 .setReducers(options.reducers())
+                .setSplitBytes(options.splitBytes())
                 .setOverwrite(options.overwrite())
                 .setFailureBudget(options.failureBudget())
                 .setLossBudget(options.lossBudget())
@@ -75,6 +77,10 @@ public final class SpecCodec {
                 .setSkippableRecords(options.skippableRecords());
         if (options.checkpointMillis() != JobSpec.Options.CHECKPOINT_MILLIS) {
             encoded.setCheckpointMillis(options.checkpointMillis());
+        }
+        if (!options.hold().equals(HoldPolicy.DEFAULT)) {
+            encoded.setHoldAfterMillis(options.hold().afterMillis())
+                    .setHoldForMillis(options.hold().forMillis());
         }
         return encoded.build();
     }
@@ -109,6 +115,7 @@ public final class SpecCodec {
                 "job options",
                 () -> new JobSpec.Options(
                         options.getReducers(),
+                        options.getSplitBytes(),
                         options.getOverwrite(),
                         options.getFailureBudget() == 0 ? fallback.failureBudget() : options.getFailureBudget(),
                         options.getLossBudget() == 0 ? fallback.lossBudget() : options.getLossBudget(),
@@ -120,6 +127,13 @@ public final class SpecCodec {
                         options.getSkippableRecords(),
                         // The core validates this, because masters that do not know the field must decode the same
                         // commands.
-                        options.hasCheckpointMillis() ? options.getCheckpointMillis() : fallback.checkpointMillis()));
+                        options.hasCheckpointMillis() ? options.getCheckpointMillis() : fallback.checkpointMillis(),
+                        hold(options)));
+    }
+
+    private static HoldPolicy hold(JobOptions options) {
+        return new HoldPolicy(
+                options.hasHoldAfterMillis() ? options.getHoldAfterMillis() : HoldPolicy.DEFAULT.afterMillis(),
+                options.hasHoldForMillis() ? options.getHoldForMillis() : HoldPolicy.DEFAULT.forMillis());
     }
 }

@@ -23,6 +23,7 @@ import dev.jangada.core.value.FetchFailure;
 import dev.jangada.core.value.ForgottenJob;
 import dev.jangada.core.value.Incarnation;
 import dev.jangada.core.value.JobCounts;
+import dev.jangada.core.value.ResumeState;
 import dev.jangada.core.value.RetryRestrictions;
 import dev.jangada.core.value.Revocation;
 import dev.jangada.core.value.TermRecord;
@@ -149,11 +150,15 @@ public final class StateCodec {
                     .setReader(IdCodec.encode(failure.reader()))
                     .setHolder(IdCodec.encode(failure.holder())));
         }
+        SizingCodec.encode(job.shuffle()).ifPresent(saved::setShuffle);
         StepCodec.encode(job.steps(), saved);
+        if (!job.resume().equals(ResumeState.NONE)) {
+            saved.setResume(ResumeCodec.encode(job.resume()));
+        }
         return saved;
     }
 
-    private static SavedVerdict encode(FailureCause verdict) {
+    static SavedVerdict encode(FailureCause verdict) {
         SavedVerdict.Builder saved = SavedVerdict.newBuilder()
                 .setKind(StateEnums.VERDICT.encode(verdict.kind()))
                 .setCount(verdict.count())
@@ -206,6 +211,8 @@ public final class StateCodec {
                 .setBackup(attempt.isSpeculative())
                 .setEndReason(attempt.endReason())
                 .setOutputBytes(attempt.outputBytes())
+                .setStored(attempt.isStored())
+                .setUploadFailures(attempt.uploadFailures())
                 .setConsumedVersion(attempt.consumedVersion())
                 .setRunMillis(attempt.statistics().runMillis())
                 .addAllCounters(attempt.counters());
@@ -323,11 +330,13 @@ public final class StateCodec {
                 failures,
                 history,
                 job.getHistoryDropped(),
+                SizingCodec.decode(job.getShuffle()),
                 unreached,
-                StepCodec.decode(job));
+                StepCodec.decode(job),
+                ResumeCodec.decode(job.getResume()));
     }
 
-    private static FailureCause decode(SavedVerdict verdict) throws MalformedMessageException {
+    static FailureCause decode(SavedVerdict verdict) throws MalformedMessageException {
         return new FailureCause(
                 StateEnums.VERDICT.decode(verdict.getKind()),
                 verdict.hasAttempt() ? Optional.of(IdCodec.decode(verdict.getAttempt())) : Optional.empty(),
@@ -388,7 +397,9 @@ public final class StateCodec {
                 attempt.getConsumedVersion(),
                 attempt.hasPart() ? Optional.of(AttemptCodec.decode(attempt.getPart())) : Optional.empty(),
                 attempt.getCountersList(),
-                AccountingCodec.statistics(attempt.getRunMillis(), attempt.getHotKey()));
+                AccountingCodec.statistics(attempt.getRunMillis(), attempt.getHotKey()),
+                attempt.getStored(),
+                attempt.getUploadFailures());
     }
 
     static Optional<Failure.Kind> decodeFailure(FailureKind kind) throws MalformedMessageException {

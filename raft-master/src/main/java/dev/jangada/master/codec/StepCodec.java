@@ -90,7 +90,7 @@ final class StepCodec {
                         taken.getAttemptsLive()));
     }
 
-    private static List<JobId> ids(List<String> texts) throws MalformedMessageException {
+    static List<JobId> ids(List<String> texts) throws MalformedMessageException {
         List<JobId> ids = new ArrayList<>(texts.size());
         for (String text : texts) {
             ids.add(IdCodec.job(text));

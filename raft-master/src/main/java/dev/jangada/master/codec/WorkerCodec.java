@@ -14,6 +14,8 @@ public final class WorkerCodec {
                 .setDirectory(profile.directory())
                 .setSlots(profile.slots())
                 .setVersion(profile.version())
+                .setCanStore(profile.canStore())
+                .setPreemptible(profile.isPreemptible())
                 .build();
     }
 
@@ -25,6 +27,8 @@ public final class WorkerCodec {
                         details.getMachine(),
                         details.getDirectory(),
                         details.getSlots(),
-                        details.getVersion()));
+                        details.getVersion(),
+                        details.getCanStore(),
+                        details.getPreemptible()));
     }
 }

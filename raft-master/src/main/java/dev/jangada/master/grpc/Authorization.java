@@ -54,7 +54,15 @@ public final class Authorization implements ServerInterceptor {
 
     private static final Logger AUDIT = LoggerFactory.getLogger("dev.jangada.Audit");
     private static final Set<String> AUDITED = Set.of(
-            "SubmitJob", "CancelJob", "DrainWorker", "ResumeWorker", "TransferLeadership", "ChangeMasters", "Revoke");
+            "SubmitJob",
+            "CancelJob",
+            "PauseJob",
+            "ResumeJob",
+            "DrainWorker",
+            "ResumeWorker",
+            "TransferLeadership",
+            "ChangeMasters",
+            "Revoke");
     private static final Context.Key<Identity> CALLER = Context.key("caller");
 
     private final Security security;
@@ -158,10 +166,16 @@ public final class Authorization implements ServerInterceptor {
         }
     }
 
+    private static JobInfo redacted(JobInfo job) {
+        JobInfo.Builder shown = job.toBuilder().clearArguments().clearFailureLogTail();
+        if (job.hasSuspension()) {
+            shown.getSuspensionBuilder().clearArtifacts();
+        }
+        return shown.build();
+    }
+
     private static Object redactFor(Identity caller, Object answer) {
-        UnaryOperator<JobInfo> shown = job -> caller.owns(job.getSubmitter())
-                ? job
-                : job.toBuilder().clearArguments().clearFailureLogTail().build();
+        UnaryOperator<JobInfo> shown = job -> caller.owns(job.getSubmitter()) ? job : redacted(job);
         if (answer instanceof JobResponse one) {
             return one.toBuilder().setJob(shown.apply(one.getJob())).build();
         } else if (answer instanceof ExplainJobResponse explained) {

@@ -19,12 +19,14 @@ import java.util.Set;
 final class AffectedEntities implements Event.Visitor {
     private final Set<WorkerId> workers = new HashSet<>();
     private final Set<WorkerRef> fenced = new HashSet<>();
+    private final Set<WorkerId> retired = new HashSet<>();
     private final Set<JobId> jobs = new HashSet<>();
     private final Set<JobId> moved = new HashSet<>();
     private final Set<JobId> known = new HashSet<>();
     private final Set<JobId> mapped = new HashSet<>();
     private final List<AttemptId> ended = new ArrayList<>();
     private int assigned;
+    private boolean isResultAwaited;
 
     /** Returns the workers that received attempts or changed state. */
     Set<WorkerId> workers() {
@@ -34,6 +36,11 @@ final class AffectedEntities implements Event.Visitor {
     /** Returns the worker epochs that are no longer valid. */
     Set<WorkerRef> fenced() {
         return fenced;
+    }
+
+    /** Returns the workers that were retired. */
+    Set<WorkerId> retired() {
+        return retired;
     }
 
     /** Returns the jobs whose description for clients has changed. */
@@ -64,6 +71,11 @@ final class AffectedEntities implements Event.Visitor {
     /** Returns the number of attempts that were assigned. */
     int assigned() {
         return assigned;
+    }
+
+    /** Returns whether a step began to wait for uploads. */
+    boolean isResultAwaited() {
+        return isResultAwaited;
     }
 
     private void ended(AttemptId attempt) {
@@ -99,6 +111,13 @@ final class AffectedEntities implements Event.Visitor {
     }
 
     @Override
+    public void suspensionChanged(Event.OfSuspension event) {
+        jobs.add(event.job());
+        moved.add(event.job());
+        known.add(event.job());
+    }
+
+    @Override
     public void jobForgotten(Event.JobForgotten event) {
         jobs.add(event.job());
         moved.add(event.job());
@@ -112,6 +131,11 @@ final class AffectedEntities implements Event.Visitor {
 
     @Override
     public void jobPlanned(Event.JobPlanned event) {
+        jobs.add(event.job());
+    }
+
+    @Override
+    public void reducesSized(Event.ReducesSized event) {
         jobs.add(event.job());
     }
 
@@ -212,6 +236,21 @@ final class AffectedEntities implements Event.Visitor {
     }
 
     @Override
+    public void outputStored(Event.OutputStored event) {
+        jobs.add(event.output().task().job());
+    }
+
+    @Override
+    public void uploadFailed(Event.UploadFailed event) {
+        jobs.add(event.output().task().job());
+    }
+
+    @Override
+    public void resultAwaited(Event.ResultAwaited event) {
+        isResultAwaited = true;
+    }
+
+    @Override
     public void checkpointWritten(Event.CheckpointWritten event) {
         jobs.add(event.job());
     }
@@ -273,6 +312,7 @@ final class AffectedEntities implements Event.Visitor {
 
     @Override
     public void workerRetired(Event.WorkerRetired event) {
+        retired.add(event.worker());
         workers.add(event.worker());
     }
 

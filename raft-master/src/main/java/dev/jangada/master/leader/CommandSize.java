@@ -35,6 +35,16 @@ final class CommandSize {
                             .mapToInt(log -> SMALL + of(log.text()))
                             .sum();
         }
+        if (command instanceof Command.ReportUpload upload) {
+            return SMALL + of(upload.cause());
+        }
+        if (command instanceof Command.ResumeJob resume) {
+            return SMALL
+                    + of(resume.request().token())
+                    + resume.request().artifacts().stream()
+                            .mapToInt(CommandSize::of)
+                            .sum();
+        }
         if (command instanceof Command.Revoke revoke) {
             return SMALL + of(revoke.subject());
         }
@@ -52,9 +62,20 @@ final class CommandSize {
     }
 
     private static int of(AttemptResult result) {
-        int counters = 50 * result.counters().values().size();
+        if (result instanceof AttemptResult.Checked checked) {
+            return checked.inputs().size();
+        }
+
+        int counters = 50
+                * (result.counters().values().size()
+                        + result.shuffled().hotPartitions().size());
         return result instanceof AttemptResult.Planned planned
-                ? planned.plan().shared().size() + of(planned.next())
+                ? planned.plan().shared().size()
+                        + of(planned.next())
+                        + planned.plan()
+                                .sizing()
+                                .map(sizing -> SMALL * sizing.merged().size())
+                                .orElse(0)
                 : counters;
     }
 

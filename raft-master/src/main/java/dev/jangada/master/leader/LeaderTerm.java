@@ -112,6 +112,7 @@ public final class LeaderTerm {
             propose(core.read(this::maintenanceCommands));
             propose(core.read(state -> scheduler.atTick(state, now)));
             health.requestProbes(sessions.registered(), now);
+            sessions.markUploaders();
             mayPlace = true;
         }
         if (mayPlace) {
@@ -129,7 +130,7 @@ public final class LeaderTerm {
         }
     }
 
-    /** Returns the cluster-wide commands that are due: raising the log format and starting an incarnation. */
+    /** Returns the cluster-wide commands that are due: raising the log format, starting an incarnation, and completing worker profiles. */
     private List<Command> maintenanceCommands(ClusterState state) {
         List<Command> due = new ArrayList<>();
         Optional<Command.RaiseFormat> raise = FormatUpgrade.due(state, core.knownFormats());
@@ -137,6 +138,14 @@ public final class LeaderTerm {
         int format = raise.map(Command.RaiseFormat::format).orElse(state.format());
         if (format >= LogFormat.V3 && !state.incarnation().isCurrentIn(term)) {
             due.add(new Command.BeginIncarnation(context.incarnation()));
+        }
+        for (WorkerSession session : sessions.registered()) {
+            // An older format has dropped a part of the profile.
+            session.ref()
+                    .flatMap(state::trusted)
+                    .filter(worker -> !worker.profile().equals(session.profile().inFormat(state.format())))
+                    .ifPresent(worker ->
+                            due.add(new Command.RegisterWorker(worker.id(), session.incarnation(), session.profile())));
         }
         due.removeIf(pendingCommands::isProposed);
         return due;
@@ -322,6 +331,7 @@ public final class LeaderTerm {
         private boolean isPlannedWith(Event fact) {
             return fact instanceof Event.AttemptAssigned
                     || fact instanceof Event.AttemptStarted
+                    || fact instanceof Event.OutputStored
                     || fact instanceof Event.AttemptCommitted;
         }
 
@@ -330,6 +340,8 @@ public final class LeaderTerm {
             if (fact instanceof Event.FormatRaised raised) {
                 LOG.info("term={} all masters support log format {}; it is now in use", term, raised.format());
 
+            } else if (fact instanceof Event.UploadFailed failed) {
+                LOG.warn("attempt={} term={} could not store its output: {}", failed.output(), term, failed.cause());
             } else if (fact instanceof Event.WorkerFenced fenced) {
                 LOG.warn("worker={} term={} is fenced: {}", fenced.worker(), term, fenced.reason());
             }

@@ -144,6 +144,7 @@ final class PendingCommands {
 
     private static boolean isOfPolicy(Command command) {
         return command instanceof Command.FenceWorker
+                || command instanceof Command.RegisterWorker
                 || command instanceof Command.RetireWorker
                 || command instanceof Command.ForgetWorker
                 || command instanceof Command.DrainWorker

@@ -3,11 +3,13 @@ package dev.jangada.master.leader;
 import dev.jangada.api.internal.JobId;
 import dev.jangada.core.AttemptId;
 import dev.jangada.core.Limits;
+import dev.jangada.core.TaskId;
 import dev.jangada.core.TaskKind;
 import dev.jangada.core.WorkerId;
 import dev.jangada.core.WorkerRef;
 import dev.jangada.core.command.Command;
 import dev.jangada.core.command.LogTail;
+import dev.jangada.core.lifecycle.JobState;
 import dev.jangada.core.lifecycle.TaskState;
 import dev.jangada.core.lifecycle.WorkerState;
 import dev.jangada.core.policy.Availability;
@@ -26,6 +28,7 @@ import dev.jangada.core.state.Stage;
 import dev.jangada.core.state.Worker;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -206,7 +209,7 @@ final class Scheduler implements WorkerReports.Listener {
         int ready = 0;
         for (Job job : state.liveJobs()) {
             for (Stage stage : job.stages()) {
-                ready += stage.count(TaskState.READY);
+                ready += state.isAssignable(job, stage.kind()) ? stage.count(TaskState.READY) : 0;
             }
         }
         return ready;
@@ -237,12 +240,25 @@ final class Scheduler implements WorkerReports.Listener {
         return open.isEmpty()
                 ? List.of()
                 : List.copyOf(Placement.assign(
-                        state,
-                        open,
-                        pendingCommands.assigning(),
-                        MAX_ASSIGNMENTS_PER_ROUND,
-                        wallClock.getAsLong(),
-                        exclusion));
+                        state, open, withheld(state), MAX_ASSIGNMENTS_PER_ROUND, wallClock.getAsLong(), exclusion));
+    }
+
+    /** Returns the tasks that must not be assigned now. A job's cleanup waits until its uploads have stopped, so that they leave no files behind. */
+    private Set<TaskId> withheld(ClusterState state) {
+        Set<TaskId> tasks = new HashSet<>();
+        for (Job job : state.liveJobs()) {
+            boolean isEnding = job.state() == JobState.PUBLISHING || job.state().isStopping();
+            if (isEnding
+                    && sessions.registered().stream()
+                            .anyMatch(session -> session.uploads().isWritingTo(job.id()))) {
+                tasks.add(new TaskId(job.id(), job.state().isStopping() ? TaskKind.ABORT : TaskKind.PUBLISH, 0));
+            }
+        }
+        if (tasks.isEmpty()) {
+            return pendingCommands.assigning();
+        }
+        tasks.addAll(pendingCommands.assigning());
+        return tasks;
     }
 
     @Override
@@ -269,7 +285,7 @@ final class Scheduler implements WorkerReports.Listener {
         for (Job job : state.liveJobs()) {
             Map<TaskKind, Double> means = meanRunMillis.getOrDefault(job.id(), Map.of());
             for (Stage stage : job.stages()) {
-                if (stage.count(TaskState.READY) > 0) {
+                if (stage.count(TaskState.READY) > 0 && state.isAssignable(job, stage.kind())) {
                     longest = Math.max(longest, means.getOrDefault(stage.kind(), Double.NaN));
                 }
             }

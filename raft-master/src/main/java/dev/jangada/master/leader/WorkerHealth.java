@@ -4,6 +4,7 @@ import dev.jangada.core.Limits;
 import dev.jangada.core.WorkerId;
 import dev.jangada.core.command.Command;
 import dev.jangada.core.policy.Availability;
+import dev.jangada.core.policy.DiskSpace;
 import dev.jangada.core.policy.Endpoint;
 import dev.jangada.core.policy.LinkTable;
 import dev.jangada.core.policy.StorageOutage;
@@ -29,7 +30,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Collects the inputs of {@link Availability}: it asks workers to probe their network links and tracks full disks. The
+ * Collects the inputs of {@link Availability}: it asks workers to probe their network links and tracks their disk space. The
  * result is published in the {@link SoftState}. Owned by the leader loop.
  */
 final class WorkerHealth {
@@ -49,6 +50,7 @@ final class WorkerHealth {
     private final long silenceMillis;
     private final LinkTable links = new LinkTable();
     private final Map<WorkerId, Long> fullDisks = new TreeMap<>();
+    private final Map<WorkerId, Long> freeBytes = new TreeMap<>();
     private final Map<WorkerId, List<StorageOutage>> storageOutages = new TreeMap<>();
 
     /** The last round of each trusted worker that answers probe requests. */
@@ -85,6 +87,11 @@ final class WorkerHealth {
 
     /** Records a worker's disk measurement. */
     void measured(WorkerId worker, Resources resources) {
+        if (resources.getDiskBytes() > 0) {
+            freeBytes.put(worker, resources.getDiskFreeBytes());
+        } else {
+            freeBytes.remove(worker);
+        }
         if (ResourceUse.isDiskFull(resources)) {
             isStale |= fullDisks.put(worker, resources.getDiskFreeBytes()) == null;
         } else {
@@ -97,6 +104,7 @@ final class WorkerHealth {
         rounds.keySet().removeIf(worker -> !isTrusted(state, worker));
         storageOutages.keySet().removeIf(worker -> !isTrusted(state, worker));
         fullDisks.keySet().removeIf(worker -> !isTrusted(state, worker));
+        freeBytes.keySet().removeIf(worker -> !isTrusted(state, worker));
         machines = new LinkedHashMap<>();
         for (WorkerId id : rounds.keySet()) {
             Worker worker = state.worker(id).orElseThrow();
@@ -131,6 +139,7 @@ final class WorkerHealth {
         if (isStale) {
             isStale = false;
             soft.decided(Availability.of(state, links.failedLinks(), fullDisks)
+                    .with(DiskSpace.of(state, freeBytes))
                     .with(storageOutages.values().stream().flatMap(List::stream).toList()));
         }
         return soft.availability();

@@ -3,12 +3,14 @@ package dev.jangada.master.leader;
 import dev.jangada.api.internal.JobId;
 import dev.jangada.core.AttemptId;
 import dev.jangada.core.Blob;
+import dev.jangada.core.Limits;
 import dev.jangada.core.WorkerRef;
 import dev.jangada.core.command.Command;
 import dev.jangada.core.command.Failure;
 import dev.jangada.core.command.FetchErrorKind;
 import dev.jangada.core.command.Refusal;
 import dev.jangada.core.command.Reply;
+import dev.jangada.core.command.UploadResult;
 import dev.jangada.core.decide.Decision;
 import dev.jangada.master.codec.AccountingCodec;
 import dev.jangada.master.codec.AttemptCodec;
@@ -22,8 +24,10 @@ import dev.jangada.protocol.v1.LostOutput;
 import dev.jangada.protocol.v1.Outcome;
 import dev.jangada.protocol.v1.PlanChunk;
 import dev.jangada.protocol.v1.Report;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
@@ -38,6 +42,12 @@ final class WorkerReports {
     private final SoftState soft;
     private final Listener listener;
     private final WorkerHealth health;
+
+    /**
+     * The first refusal of each attempt whose outcome is in flight. If splits are refused, the commit that follows them is
+     * refused too, but only the first message names the limit.
+     */
+    private final Map<AttemptId, String> firstRefusals = new HashMap<>();
 
     WorkerReports(
             CommandBatcher proposals,
@@ -78,6 +88,7 @@ final class WorkerReports {
                 && report.getOutcomesCount() == 0
                 && report.getPlanChunksCount() == 0
                 && report.getLostOutputsCount() == 0
+                && report.getUploadsCount() == 0
                 && !report.getDraining();
     }
 
@@ -100,6 +111,9 @@ final class WorkerReports {
         }
         for (Outcome outcome : report.getOutcomesList()) {
             take(worker, outcome);
+        }
+        for (Outcome upload : report.getUploadsList()) {
+            takeUpload(session, worker, upload);
         }
         for (AttemptProgress progress : report.getProgressList()) {
             AttemptId attempt = IdCodec.decode(progress.getAttempt());
@@ -169,14 +183,35 @@ final class WorkerReports {
         });
     }
 
+    private void takeUpload(WorkerSession session, WorkerRef worker, Outcome upload) throws MalformedMessageException {
+        AttemptId output = IdCodec.decode(upload.getAttempt());
+        if (!session.uploads().isInFlight(output)) {
+            return;
+        }
+        UploadResult result = switch (upload.getFailed().getKind()) {
+            case FETCH -> UploadResult.UNREADABLE;
+            case PERMANENT -> UploadResult.REFUSED;
+            default -> upload.hasCommitted() ? UploadResult.STORED : UploadResult.FAILED;
+        };
+        String cause =
+                upload.hasReleased() ? upload.getReleased() : upload.getFailed().getMessage();
+        proposals.add(
+                new Command.ReportUpload(output, worker, result, Limits.truncate(cause, Limits.REASON_LENGTH)),
+                (decision, applied) -> {
+                    session.uploads().ended(output);
+                    sessions.of(worker).ifPresent(WorkerSession::markDirty);
+                });
+    }
+
     /** Fails the attempt if the core refused its command permanently. Otherwise the attempt would stay live forever. */
     private boolean failIfImpossible(AttemptId attempt, WorkerRef worker, Decision decision) {
         if (!(decision.reply() instanceof Reply.Refused refused)
                 || (refused.code() != Refusal.INVALID && refused.code() != Refusal.LIMIT)) {
             return false;
         }
+        String message = firstRefusals.computeIfAbsent(attempt, first -> refused.message());
         if (!pendingCommands.isEnding(attempt)) {
-            Failure failure = new Failure(Failure.Kind.PERMANENT, refused.message(), "");
+            Failure failure = new Failure(Failure.Kind.PERMANENT, message, "");
             proposals.add(
                     new Command.FailAttempt(attempt, worker, failure),
                     (next, applied) -> settle(attempt, worker, next));
@@ -185,6 +220,7 @@ final class WorkerReports {
     }
 
     private void settle(AttemptId attempt, WorkerRef worker, Decision decision) {
+        firstRefusals.remove(attempt);
         if (isOfAnotherTerm(decision)) {
             return; // the worker resends the outcome to the next leader
         }

@@ -55,6 +55,8 @@ final class WorkerSession {
     private final Set<WorkerToken> located = new HashSet<>();
     private final List<AttemptRef> settled = new ArrayList<>();
     private final List<AttemptRef> settledLosses = new ArrayList<>();
+    private final UploadRequests uploads = new UploadRequests();
+    private final List<WorkerToken> departed = new ArrayList<>();
     private Optional<WorkerRef> ref = Optional.empty();
     private boolean isDirty;
     private boolean hasAskedForDrain;
@@ -64,6 +66,7 @@ final class WorkerSession {
     private static final class KnownJob {
         private boolean isDescribed;
         private boolean hasPlan;
+        private int version;
         /** Whether the worker was assigned a reduce attempt, and so needs changes to the map outputs. */
         private boolean isReduced;
 
@@ -80,6 +83,9 @@ final class WorkerSession {
         this.resources = hello.getResources();
         for (AttemptRef held : hello.getHeldList()) {
             given.add(IdCodec.decode(held));
+        }
+        for (AttemptRef output : hello.getUploadingList()) {
+            uploads.adopt(IdCodec.decode(output));
         }
         for (JobVersion known : hello.getKnownJobsList()) {
             KnownJob job = new KnownJob();
@@ -152,6 +158,7 @@ final class WorkerSession {
             given.forEach(attempt -> stops.stop(IdCodec.encode(attempt)));
             stops.finish().forEach(channel::send);
             given.clear();
+            uploads.clear();
             jobs.values().forEach(job -> {
                 job.isDescribed = false;
                 job.mapOutputs = 0;
@@ -163,6 +170,7 @@ final class WorkerSession {
     void fenced(long term) {
         ref = Optional.empty();
         given.clear();
+        uploads.clear();
         jobs.clear();
         settled.clear();
         settledLosses.clear();
@@ -201,6 +209,18 @@ final class WorkerSession {
         isDirty = true;
     }
 
+    UploadRequests uploads() {
+        return uploads;
+    }
+
+    /** Queues the news that workers have left, so that readers go to the storage without waiting for them. */
+    void departed(List<WorkerToken> workers) {
+        if (!jobs.isEmpty()) {
+            departed.addAll(workers);
+            isDirty = true;
+        }
+    }
+
     /** Records a drain request, and returns whether it is the first one on this stream. */
     boolean askForDrain() {
         boolean isFirst = !hasAskedForDrain;
@@ -233,9 +253,13 @@ final class WorkerSession {
      * @param isDeciding tests whether an attempt has an outcome in flight
      */
     List<LeaderMessage> directives(
-            ClusterState state, MapOutputLists outputs, Predicate<AttemptId> isDeciding, LeaderIdentity terms) {
+            ClusterState state,
+            MapOutputLists outputs,
+            Predicate<AttemptId> isDeciding,
+            LeaderIdentity terms,
+            long nowMillis) {
         DirectiveBuilder out = new DirectiveBuilder(terms.term());
-        // A drained worker keeps its epoch, and must still delete files when their jobs end.
+        // A drained worker keeps its epoch, and must still delete its files.
         Optional<Worker> me =
                 state.worker(worker).filter(known -> is(known.ref()) && (known.isTrusted() || known.isDrained()));
         isDirty = false;
@@ -265,7 +289,9 @@ final class WorkerSession {
         settled.clear();
         settledLosses.forEach(out::settledLoss);
         settledLosses.clear();
-        forgetJobs(state, out);
+        uploads.update(state, me.get(), given::contains, nowMillis, out);
+        addDepartures(state, out);
+        forgetJobs(state, me.get(), out);
         return out.finish();
     }
 
@@ -281,7 +307,9 @@ final class WorkerSession {
         Job job = state.job(attempt.id().task().job()).orElseThrow();
         KnownJob known = jobs.computeIfAbsent(job.id(), id -> new KnownJob());
         boolean isPlanned = job.plan().isPresent();
-        if (!known.isDescribed || (isPlanned && !known.hasPlan)) {
+        int version = state.firstStep(job).resume().version();
+        if (!known.isDescribed || (isPlanned && !known.hasPlan) || known.version != version) {
+            known.version = version;
             known.isDescribed = true;
             known.hasPlan = isPlanned;
             out.describe(JobMessages.describe(job, state, terms.clusterId()));
@@ -331,11 +359,27 @@ final class WorkerSession {
         }
     }
 
-    private void forgetJobs(ClusterState state, DirectiveBuilder out) {
+    private void addDepartures(ClusterState state, DirectiveBuilder out) {
+        if (departed.isEmpty()) {
+            return;
+        }
+        for (Job step : state.liveJobs()) {
+            if (knows(step.id())
+                    && step.state().isWorking()
+                    && state.firstStep(step).steps().checkpoints().lastStep() > 0) {
+                out.departed(step.id().value(), departed);
+            }
+        }
+        departed.clear();
+    }
+
+    /** A drained worker holds nothing that is needed. It forgets all jobs, which lets its process exit. */
+    private void forgetJobs(ClusterState state, Worker me, DirectiveBuilder out) {
         jobs.keySet().removeIf(id -> {
-            boolean isOver = state.job(id)
-                    .map(job -> job.isEnded() || StepResult.isReleased(job))
-                    .orElse(true);
+            boolean isOver = me.isDrained()
+                    || state.job(id)
+                            .map(job -> job.isEnded() || StepResult.isReleased(job))
+                            .orElse(true);
             if (isOver) {
                 out.forget(id.value());
             }

@@ -2,11 +2,14 @@ package dev.jangada.master.leader;
 
 import dev.jangada.core.WorkerId;
 import dev.jangada.core.WorkerRef;
+import dev.jangada.core.state.Worker;
+import dev.jangada.master.codec.IdCodec;
 import dev.jangada.master.leader.message.MapOutputLists;
 import dev.jangada.master.replication.ReplicatedCore;
 import dev.jangada.protocol.Errors;
 import dev.jangada.protocol.v1.ErrorCode;
 import dev.jangada.protocol.v1.LeaderMessage;
+import dev.jangada.protocol.v1.WorkerToken;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
@@ -16,6 +19,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** The worker sessions of one term, indexed by stream and, after registration, by worker. Owned by the leader loop. */
 final class WorkerSessions {
@@ -24,6 +28,7 @@ final class WorkerSessions {
     private final PendingCommands pendingCommands;
     private final Map<WorkerChannel, WorkerSession> byChannel = new LinkedHashMap<>();
     private final Map<WorkerId, WorkerSession> byWorker = new HashMap<>();
+    private final SendBudget budget = new SendBudget();
     /**
      * Whether any session may have pending directives. This avoids scanning thousands of sessions after each heartbeat.
      */
@@ -103,6 +108,12 @@ final class WorkerSessions {
 
     /** Marks the sessions that the events of a batch may affect. */
     void markDirty(AffectedEntities touched) {
+        if (touched.isResultAwaited()) {
+            markUploaders();
+        }
+        if (!touched.fenced().isEmpty() || !touched.retired().isEmpty()) {
+            announceDepartures(touched);
+        }
         touched.workers().forEach(worker -> of(worker).ifPresent(WorkerSession::markDirty));
         if (touched.known().isEmpty() && touched.mapped().isEmpty()) {
             return;
@@ -114,6 +125,31 @@ final class WorkerSessions {
                 mayHaveDirectives = true;
             }
         }
+    }
+
+    private void announceDepartures(AffectedEntities touched) {
+        List<WorkerToken> departed = core.read(state -> Stream.concat(
+                        touched.fenced().stream(),
+                        touched.retired().stream()
+                                .flatMap(id -> state.worker(id).stream())
+                                .filter(Worker::isDrained)
+                                .map(Worker::ref))
+                .sorted()
+                .map(IdCodec::encode)
+                .toList());
+        byWorker.values().forEach(session -> session.departed(departed));
+        mayHaveDirectives = true;
+    }
+
+    /** Marks the sessions whose workers have uploads to start, retry or stop. */
+    void markUploaders() {
+        List<WorkerSession> uploaders = core.read(state -> byWorker.values().stream()
+                .filter(session -> state.worker(session.worker())
+                        .filter(worker -> session.uploads().hasWork(state, worker))
+                        .isPresent())
+                .toList());
+        uploaders.forEach(WorkerSession::markDirty);
+        mayHaveDirectives |= !uploaders.isEmpty();
     }
 
     /** Sends the pending directives to all workers. Returns the sessions whose streams are blocked. */
@@ -137,18 +173,27 @@ final class WorkerSessions {
         }
         mayHaveDirectives = !unreadable.isEmpty();
         if (!ready.isEmpty()) {
-            sendDirectives(ready);
+            sendDirectives(ready, nowMillis);
         }
         return unreadable;
     }
 
-    private void sendDirectives(List<WorkerSession> ready) {
+    /** Serves sessions until the budget is used up. The others stay dirty for a later round. */
+    private void sendDirectives(List<WorkerSession> ready, long nowMillis) {
+        long available = budget.available(nowMillis);
         List<List<LeaderMessage>> messages = core.read(state -> {
             MapOutputLists outputs = new MapOutputLists(state);
-            return ready.stream()
-                    .map(session -> session.directives(state, outputs, pendingCommands::isEnding, terms))
-                    .toList();
+            List<List<LeaderMessage>> built = new ArrayList<>();
+            for (long left = available; left > 0 && built.size() < ready.size(); ) {
+                WorkerSession session = ready.get(built.size());
+                List<LeaderMessage> directives =
+                        session.directives(state, outputs, pendingCommands::isEnding, terms, nowMillis);
+                left -= budget.charge(session.channel(), directives, nowMillis);
+                built.add(directives);
+            }
+            return built;
         });
+        mayHaveDirectives |= messages.size() < ready.size();
         for (int i = 0; i < messages.size(); i++) {
             messages.get(i).forEach(ready.get(i).channel()::send);
         }

@@ -176,6 +176,10 @@ public final class MasterMetrics implements MonitoringEndpoints {
                 "Tasks that are waiting for a slot.",
                 () -> replica.read(ClusterDiagnosis::readyTasks));
         text.add(
+                "jangada_tasks_runnable",
+                "Tasks that are running or waiting for a slot. Scale the workers on this metric.",
+                () -> replica.read(ClusterDiagnosis::runnableTasks));
+        text.add(
                 "jangada_attempts_live",
                 "Task attempts that are assigned or running.",
                 () -> workers.stream().mapToLong(WorkerInfo::getLiveAttempts).sum());

@@ -7,12 +7,15 @@ import dev.jangada.core.lifecycle.JobState;
 import dev.jangada.core.lifecycle.TaskState;
 import dev.jangada.core.state.ClusterState;
 import dev.jangada.core.state.Job;
+import dev.jangada.core.state.ResumePoint;
 import dev.jangada.core.state.Stage;
+import dev.jangada.core.state.StoredOutputs;
 import dev.jangada.core.state.Task;
 import dev.jangada.core.value.JobCounts;
 import dev.jangada.core.value.Step;
 import dev.jangada.master.codec.AttemptCodec;
 import dev.jangada.master.codec.IdCodec;
+import dev.jangada.master.codec.ResumeCodec;
 import dev.jangada.master.leader.SoftState;
 import dev.jangada.protocol.TraceIds;
 import dev.jangada.protocol.v1.Argument;
@@ -22,6 +25,7 @@ import dev.jangada.protocol.v1.JobPhase;
 import dev.jangada.protocol.v1.ListJobsRequest;
 import dev.jangada.protocol.v1.ListJobsResponse;
 import dev.jangada.protocol.v1.StageInfo;
+import dev.jangada.protocol.v1.SuspensionInfo;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -76,7 +80,7 @@ public final class JobView {
         return state.isEmpty()
                 || (state.equalsIgnoreCase("LIVE")
                         ? !job.isEnded()
-                        : state.equalsIgnoreCase(phase(job.state()).name()));
+                        : state.equalsIgnoreCase(phase(job).name()));
     }
 
     private static boolean has(Job job, String word) {
@@ -99,7 +103,7 @@ public final class JobView {
         JobWithSteps whole = JobWithSteps.of(job, state);
         JobInfo.Builder info = JobInfo.newBuilder()
                 .setId(job.id().value())
-                .setState(phase(job.state()))
+                .setState(phase(job))
                 .setSubmittedAtMillis(job.submittedMillis())
                 .setStartedAtMillis(job.startedMillis())
                 .setFinishedAtMillis(job.endedMillis())
@@ -117,7 +121,17 @@ public final class JobView {
         }
         info.setProgress(progress(job, info.getStagesList()));
         job.plan().ifPresent(plan -> info.setInputFiles(plan.inputFiles()).setInputBytes(plan.inputBytes()));
+        job.resume().outcome().map(ResumeCodec::encode).ifPresent(info::setLastResume);
+        job.resume()
+                .suspension()
+                .ifPresent(suspension -> info.setSuspension(SuspensionInfo.newBuilder()
+                        .setSinceMillis(suspension.sinceMillis())
+                        .setHeldUntilMillis(job.heldUntilMillis().orElse(0L))
+                        .setKept(ResumePoint.describeKept(state, job))
+                        .setUnstoredOutputs(StoredOutputs.unstored(state, job))
+                        .addAllArtifacts(job.spec().artifacts())));
         job.failureCause()
+                .or(job.resume()::heldFailure)
                 .ifPresent(verdict -> info.setReason(verdict.describe()).setFailureLogTail(verdict.logTail()));
         return info.build();
     }
@@ -126,7 +140,13 @@ public final class JobView {
      * Maps a job state to the phase that clients see. A job with several steps is RUNNING until it publishes its
      * output.
      */
-    private static JobPhase phase(JobState state) {
+    private static JobPhase phase(Job job) {
+        if (job.resume().pending().isPresent()) {
+            return JobPhase.RESUMING;
+        } else if (job.resume().suspension().isPresent()) {
+            return job.resume().heldFailure().isPresent() ? JobPhase.HELD : JobPhase.PAUSED;
+        }
+        JobState state = job.state();
         return state == JobState.STEPPING ? JobPhase.RUNNING : JobPhase.valueOf(state.name());
     }
 

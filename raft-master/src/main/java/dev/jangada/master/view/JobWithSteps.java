@@ -68,6 +68,8 @@ public record JobWithSteps(ClusterState state, Job job, Job step) {
             job.stage(TaskKind.PUBLISH).ifPresent(stages::add);
             job.stage(TaskKind.ABORT).ifPresent(stages::add);
         }
+        stages.removeIf(stage -> stage.kind() == TaskKind.CHECK);
+        job.resume().pending().flatMap(pending -> job.stage(TaskKind.CHECK)).ifPresent(stages::add);
         return stages;
     }
 

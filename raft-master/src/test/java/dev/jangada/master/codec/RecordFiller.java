@@ -11,6 +11,7 @@ import java.lang.reflect.Type;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
@@ -23,6 +24,9 @@ final class RecordFiller {
     Object fill(Type type) {
         if (type instanceof ParameterizedType generic) {
             Type element = generic.getActualTypeArguments()[0];
+            if (generic.getRawType() == SortedMap.class) {
+                return new TreeMap<>(Map.of(fill(element), fill(generic.getActualTypeArguments()[1])));
+            }
             return generic.getRawType() == Optional.class
                     ? Optional.of(fill(element))
                     : List.of(fill(element), fill(element), fill(element));

@@ -16,13 +16,16 @@ import dev.jangada.core.command.Command;
 import dev.jangada.core.command.EventKind;
 import dev.jangada.core.command.Failure;
 import dev.jangada.core.command.FetchErrorKind;
+import dev.jangada.core.command.HoldPolicy;
 import dev.jangada.core.command.JobOrigin;
 import dev.jangada.core.command.JobSpec;
 import dev.jangada.core.command.LogTail;
 import dev.jangada.core.command.NextStep;
 import dev.jangada.core.command.PartMetadata;
 import dev.jangada.core.command.PlanSummary;
+import dev.jangada.core.command.ResumeRequest;
 import dev.jangada.core.command.StepLabel;
+import dev.jangada.core.command.UploadResult;
 import dev.jangada.core.command.WorkerProfile;
 import java.util.List;
 import java.util.Map;
@@ -53,7 +56,7 @@ public final class SampleCommands {
                 List.of(new JobSpec.Argument("k", "v"), new JobSpec.Argument("k", "")),
                 List.of(new JobSpec.Input("/data/in*", "in*")),
                 Optional.of("/data/out"),
-                new JobSpec.Options(3, true, 5, 50, false, 60_000, 3_600_000, 7, 90_000));
+                new JobSpec.Options(3, 0, true, 5, 50, false, 60_000, 3_600_000, 7, 90_000, HoldPolicy.DEFAULT));
     }
 
     /** Returns a sample worker profile. */
@@ -73,6 +76,7 @@ public final class SampleCommands {
                         Optional.of(new NextStep(Blob.copyOf(new byte[] {3}), List.of(JOB, new JobId("job-7-2")))),
                         COUNTERS),
                 new AttemptResult.Kept(COUNTERS, 88, 6),
+                new AttemptResult.Checked(Blob.copyOf(new byte[] {4})),
                 new AttemptResult.Cleaned(true),
                 new AttemptResult.Cleaned(false),
                 new AttemptResult.Done());
@@ -92,6 +96,8 @@ public final class SampleCommands {
                 new Command.CancelJob(JOB, "it hangs", true),
                 new Command.TimeOutAttempt(MAP_ATTEMPT, REF, 600_001, "about to wait"),
                 new Command.ExpireJob(JOB),
+                new Command.PauseJob(JOB),
+                new Command.ResumeJob(JOB, new ResumeRequest("token", List.of("ef".repeat(32)), Optional.of(3), 2)),
                 new Command.AssignAttempt(MAP_ATTEMPT.task(), REF, "slow", true),
                 new Command.StartAttempt(MAP_ATTEMPT, REF),
                 new Command.AddSplits(MAP_ATTEMPT, REF, 4, List.of(Blob.copyOf(new byte[] {9}), Blob.EMPTY)),
@@ -99,6 +105,7 @@ public final class SampleCommands {
                 new Command.ReportOutputLost(REDUCE_ATTEMPT, REF, MAP_ATTEMPT, FetchErrorKind.MISSING, "404"),
                 new Command.ReportOutputLost(REDUCE_ATTEMPT, REF, MAP_ATTEMPT, FetchErrorKind.CORRUPT, "crc"),
                 new Command.ReportOutputLost(REDUCE_ATTEMPT, REF, MAP_ATTEMPT, FetchErrorKind.UNREACHABLE, "refused"),
+                new Command.ReportUpload(MAP_ATTEMPT, REF, UploadResult.FAILED, "full"),
                 new Command.BeginTerm("m1", 800),
                 new Command.RaiseFormat(LogFormat.LATEST),
                 new Command.BeginIncarnation("3f9a0c"),

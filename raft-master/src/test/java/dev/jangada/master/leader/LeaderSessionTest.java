@@ -331,6 +331,22 @@ class LeaderSessionTest {
     }
 
     @Test
+    void refusedSplitsAreTheCauseEvenIfTheCommitIsAlreadyInFlight() throws Exception {
+        FakeWorker worker = attached("w1", 2);
+        JobId job = submit("job");
+        Report.Builder report = FakeWorker.success(worker.next(), 6, 1, 0).toBuilder();
+        leader.reportReceived(
+                worker,
+                report.setPlanChunks(0, report.getPlanChunks(0).toBuilder().setFirstIndex(3))
+                        .build());
+        await().until(() -> stateOf(job) == JobState.FAILING || stateOf(job) == JobState.FAILED);
+
+        String cause = core.read(state ->
+                state.job(job).orElseThrow().failureCause().orElseThrow().describe());
+        assertThat(cause).contains("splits are added at index 3");
+    }
+
+    @Test
     void silentWorkerIsFencedAfterItsLeaseAndComesBackInTheNextEpoch() throws Exception {
         FakeWorker worker = workerWithTwoMaps();
         clock.addAndGet(300);

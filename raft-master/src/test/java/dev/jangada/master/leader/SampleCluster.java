@@ -15,6 +15,7 @@ import dev.jangada.core.WorkerRef;
 import dev.jangada.core.command.AttemptResult;
 import dev.jangada.core.command.AttemptStatistics;
 import dev.jangada.core.command.Command;
+import dev.jangada.core.command.HoldPolicy;
 import dev.jangada.core.command.JobOrigin;
 import dev.jangada.core.command.JobSpec;
 import dev.jangada.core.command.PartMetadata;
@@ -93,7 +94,7 @@ public final class SampleCluster {
     public Job job(String submitter, Map<String, String> labels, int reduces) {
         JobId id = state().nextJobId();
         TaskId plan = new TaskId(id, TaskKind.PLAN, 0);
-        JobSpec.Options options = new JobSpec.Options(0, false, 2, 9, true, 0, 0, 0, 0);
+        JobSpec.Options options = new JobSpec.Options(0, 0, false, 2, 9, true, 0, 0, 0, 0, HoldPolicy.DEFAULT);
         JobSpec spec = new JobSpec("count", "d", List.of(), List.of(), List.of(), Optional.empty(), options);
         apply(
                 new Command.SubmitJob(id.value(), spec.with(new JobOrigin(submitter, new TreeMap<>(labels)))),

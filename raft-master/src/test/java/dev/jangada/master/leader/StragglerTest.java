@@ -3,6 +3,7 @@ package dev.jangada.master.leader;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.jangada.core.command.Command;
+import dev.jangada.core.command.HoldPolicy;
 import dev.jangada.core.command.JobSpec;
 import dev.jangada.core.state.Attempt;
 import dev.jangada.core.state.Job;
@@ -27,7 +28,8 @@ import org.junit.jupiter.api.Test;
 class StragglerTest {
     private static final int TICK_MILLIS = 200;
     private static final long BACK_OFF_MILLIS = 60_000;
-    private static final JobSpec.Options HASTY = new JobSpec.Options(0, false, 4, 100, false, 3_000, 0, 0, 0);
+    private static final JobSpec.Options HASTY =
+            new JobSpec.Options(0, 0, false, 4, 100, false, 3_000, 0, 0, 0, HoldPolicy.DEFAULT);
 
     private final FakeReplicatedCore core = new FakeReplicatedCore();
     private final List<LeaderEvent> inbox = new ArrayList<>();

@@ -84,6 +84,8 @@ class WorkerHealthTest {
     private boolean holdsReduces;
     private boolean missesMasters;
     private int jobs;
+    private Resources space = Resources.getDefaultInstance();
+    private long mapOutputBytes = 1;
 
     private void attach(String... ids) {
         for (String id : ids) {
@@ -96,7 +98,7 @@ class WorkerHealthTest {
     }
 
     private Resources disk(String worker) {
-        return full.contains(worker) ? FULL : Resources.getDefaultInstance();
+        return full.contains(worker) ? FULL : space;
     }
 
     private void take(LeaderEvent event) {
@@ -163,7 +165,15 @@ class WorkerHealthTest {
                         .build();
             }
         }
-        return FakeWorker.success(work, MAPS, REDUCES, worker.version());
+        Report.Builder success = FakeWorker.success(work, MAPS, REDUCES, worker.version()).toBuilder();
+        if (attempt.getStage() == TaskStage.MAP) {
+            success.getOutcomesBuilder(0)
+                    .setRunMillis(mapOutputBytes / 100_000)
+                    .getCommittedBuilder()
+                    .getMappedBuilder()
+                    .setOutputBytes(mapOutputBytes);
+        }
+        return success.build();
     }
 
     private static Report.Builder failed(AttemptRef attempt, FailureKind kind, String message) {
@@ -319,5 +329,31 @@ class WorkerHealthTest {
         assertThat(problems().get(0))
                 .startsWith("DEGRADED job/job-1")
                 .contains("has made no progress for", "The last failure, on w1: s3://in: no route.");
+    }
+
+    @Test
+    void jobWaitsForDiskSpaceAndSaysSo() {
+        space = Resources.newBuilder()
+                .setDiskBytes(900_000_000_000L)
+                .setDiskFreeBytes(2_000_000_000L)
+                .build();
+        mapOutputBytes = 5_000_000_000L;
+        attach("w1");
+        pass(2);
+        Job job = submit(4);
+        for (int i = 0; i < 2; i++) { // The plan and the first map task finish.
+            FakeWorker worker = Objects.requireNonNull(workers.get("w1"));
+            worker.drain().forEach(work -> take(new LeaderEvent.ReportReceived(worker, run("w1", worker, work))));
+        }
+        frozen = Set.of("w1");
+        pass(2);
+        frozen = Set.of();
+        pass(15);
+        String shortage = "a task needs about 5,000 MB of local disk, and worker w1 has only 2,000 MB free";
+        assertThat(problems()).singleElement().asString().contains("is waiting for disk space: " + shortage);
+
+        space = space.toBuilder().setDiskFreeBytes(100_000_000_000L).build();
+        pass(10);
+        assertThat(job.state()).isEqualTo(JobState.SUCCEEDED);
     }
 }

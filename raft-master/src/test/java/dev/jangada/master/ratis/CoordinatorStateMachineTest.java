@@ -80,7 +80,7 @@ class CoordinatorStateMachineTest {
     @Tag("scenario:input-unappliable-command")
     void applyFailureHaltsTheMasterWithoutAdvancingTheIndex() {
         LogEntry newer = LogBytes.entry(2, TestGroup.registration("w1")).toBuilder()
-                .setFormat(9)
+                .setFormat(LogFormat.LATEST + 1)
                 .build();
         assertThat(machine.applyTransaction(committed(2, 1, LogBytes.entry(2, TestGroup.registration("w1")))))
                 .isCompleted();

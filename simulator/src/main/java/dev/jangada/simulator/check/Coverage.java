@@ -89,8 +89,14 @@ public enum Coverage {
     FORMAT_RAISED,
     /** A job started a later step. */
     STEP_BEGAN,
+    /** A reduce task got several partitions. */
+    PARTITIONS_COALESCED,
     /** A job was rolled back because a result was lost. */
     STEPS_UNDONE,
+    /** A reader used the stored copy of an output. */
+    STORED_OUTPUT_READ,
+    /** A stored output was missing, damaged or unreachable, and was recomputed. */
+    STORED_OUTPUT_LOST,
     /** A checkpoint was completed. */
     CHECKPOINT_WRITTEN,
     /** A checkpoint could not be written, and its job continued. */
@@ -103,6 +109,16 @@ public enum Coverage {
     RESULT_RECOMPUTED,
     /** A job failed because results of its steps were lost too often. */
     RESULTS_LOST_TOO_OFTEN,
+    /** A job was paused. */
+    JOB_PAUSED,
+    /** A job was held after a failure. */
+    JOB_HELD,
+    /** A request to resume a job was refused by its check. */
+    RESUME_REFUSED,
+    /** A job was resumed with a fixed jar. */
+    RESUMED_WITH_FIX,
+    /** A resume discarded the results of steps. */
+    STEPS_DISCARDED,
     /** Two masters acted as leader at the same time. */
     TWO_LEADERS,
     /** The leader changed while a job was running. */
@@ -122,6 +138,7 @@ public enum Coverage {
                     ATTEMPT_RELEASED,
                     RESULT_RECOMPUTED,
                     CHECKPOINT_LOST,
+                    STORED_OUTPUT_LOST,
                     RESULTS_LOST_TOO_OFTEN -> true;
             default -> false;
         };

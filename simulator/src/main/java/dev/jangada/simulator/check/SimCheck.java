@@ -84,7 +84,7 @@ public enum SimCheck {
     FORMAT_IS_AGREED,
     /** A multi-step job has one running step, with a step number that was not used before. */
     ONE_LIVE_STEP,
-    /** All parts of the results that a running step may read are on workers with a valid epoch. */
+    /** All parts of the results that a running step may read are stored, or on workers with a valid epoch. */
     STEPS_READ_WHOLE_RESULTS,
     /** A step reads only results of its own job, and each part from its committed attempt. */
     RESULTS_ARE_OF_ONE_JOB,
@@ -96,10 +96,16 @@ public enum SimCheck {
     RESULTS_ARE_KEPT,
     /** A step receives the counters of the preceding step, which may end a loop. */
     STEPS_KNOW_THE_LAST_COUNTERS,
-    /** A checkpoint is written between two steps if, and only if, the checkpoint interval has passed. */
+    /** A checkpoint is written between two steps if the checkpoint interval has passed. A step on ordinary workers waits for no other one. */
     CHECKPOINTS_ARE_ON_TIME,
     /** Every file of a job's checkpoint was written, and no attempt has deleted it. */
     CHECKPOINTS_ARE_WHOLE,
+    /** The file of a stored output exists for as long as the output is needed. */
+    STORED_OUTPUTS_EXIST,
+    /** A stored output is lost only if a reader reports it, and never with its worker. */
+    STORED_OUTLIVES_WORKER,
+    /** A step does not end with a part on a preemptible worker only, unless uploads keep failing. */
+    PREEMPTIBLE_RESULTS_ARE_STORED,
     /** A job rolls back to its latest checkpoint, and further only if that is unreadable. */
     BACK_TO_THE_CHECKPOINT,
     /** In a run without faults, superseded checkpoint files are deleted by the time the next step is planned. */
@@ -124,10 +130,18 @@ public enum SimCheck {
     CUT_IS_AVOIDED,
     /** A worker id never gets an epoch twice, even if the worker was forgotten in between. */
     EPOCHS_ARE_NEW,
+    /** A step of a deterministic job gets the same reduce tasks whatever fails. */
+    REDUCES_IGNORE_FAULTS,
     /** A job that is stopped while publishing succeeds if its output is published, and warns if that is unknown. */
     OUTCOME_IS_TRUE,
     /** A forced cancellation ends every job. */
     FORCE_ENDS_JOB,
+    /** A paused or held job runs no task except the check of a request to resume it. */
+    SUSPENDED_RUNS_NOTHING,
+    /** Tasks run the jar of the last accepted request, and no request is accepted with a jar that its check refuses. */
+    RESUMED_RUNS_CHECKED_CODE,
+    /** A resume discards exactly the steps that the request names. */
+    RESUME_KEEPS_FINISHED_STEPS,
     /** Production code throws no exception. */
     NO_CRASH,
     /** The Raft model itself is safe: a term has one leader, and committed entries never change. */

@@ -165,8 +165,9 @@ public final class DataPlane {
      *
      * @param output all output records, sorted
      * @param read the number of result records that later steps read
+     * @param shuffled the number of records that enter the shuffle of each step
      */
-    public record Reference(List<Pair> output, long read) {}
+    public record Reference(List<Pair> output, long read, List<Integer> shuffled) {}
 
     /** Computes the expected result by running all steps sequentially. */
     public static Reference reference(SimJobPlan job) {
@@ -178,17 +179,19 @@ public final class DataPlane {
         List<Pair> first = job.reduces() == 0 ? all : reduce(job, all);
         List<Pair> last = first;
         long read = 0;
+        List<Integer> shuffled = new ArrayList<>(List.of(all.size()));
         for (int step = 2; step <= job.steps(); step++) {
             List<Pair> records = new ArrayList<>(last);
             if (step == job.steps() && job.keepsFirst()) {
                 records.addAll(first);
             }
             read += records.size();
+            shuffled.add(records.size());
             List<Pair> mapped = job.hasMaps(step) ? mapAgain(job, records, any) : records;
             last = job.reduces() == 0 ? mapped : reduce(job, mapped);
         }
         List<Pair> out = new ArrayList<>(last);
         out.sort(null);
-        return new Reference(out, read);
+        return new Reference(out, read, shuffled);
     }
 }

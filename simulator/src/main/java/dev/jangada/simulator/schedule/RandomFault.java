@@ -55,12 +55,18 @@ public enum RandomFault {
     KEEP_UNSYNCED,
     /** A publishing attempt fails halfway. */
     BREAK_PUBLISH,
-    /** The storage fails while a checkpoint file is written or read. */
+    /** The storage fails while a stored output is written or read. */
     FAIL_CHECKPOINT,
-    /** A checkpoint file disappears. */
+    /** A stored output disappears. */
     LOSE_CHECKPOINT,
-    /** A bit of a checkpoint file is flipped. */
+    /** A bit of a stored output is flipped. */
     CORRUPT_CHECKPOINT,
-    /** A write or deletion of checkpoint files is repeated seconds later, as by an abandoned attempt. */
-    LATE_CHECKPOINT
+    /** A write or deletion of stored outputs is repeated seconds later, as by an abandoned attempt. */
+    LATE_CHECKPOINT,
+    /** A worker process starts as preemptible. */
+    PREEMPTIBLE_WORKER,
+    /** An upload takes 20 times as long. */
+    SLOW_UPLOAD,
+    /** A worker is killed shortly after an upload, before or after it is reported. */
+    KILL_AFTER_UPLOAD
 }

@@ -51,6 +51,7 @@ public final class ScheduleGenerator {
         faults = withUpgrade(faults, masters, new SplittableRandom(~seed));
         faults = isFaultFree ? faults : new ScheduleGenerator(seed + 0x511E).withLastingFault(faults, masters, workers);
         faults = isFaultFree ? faults : new ScheduleGenerator(seed + 0x5B11).withSplitWorkers(faults, machines);
+        faults = isFaultFree ? faults : new ScheduleGenerator(seed + 0x4E5E).withSuspensions(faults, jobs);
         return new Schedule(seed, mode, masters, slots, machines, snapshotEvery, jobs, faults, rates, Map.of(), false);
     }
 
@@ -109,6 +110,8 @@ public final class ScheduleGenerator {
         for (SimFault.Kind kind : SimFault.Kind.values()) {
             if (kind != SimFault.Kind.UPGRADE_MASTER
                     && kind != SimFault.Kind.REST_WORKER
+                    && kind != SimFault.Kind.PAUSE_JOB
+                    && kind != SimFault.Kind.BUG_IN_JOB
                     && !kind.isLasting()
                     && random.nextInt(3) == 0) {
                 kinds.add(kind);
@@ -187,6 +190,21 @@ public final class ScheduleGenerator {
         return all;
     }
 
+    /** Pauses one job in twelve, and gives as many a bug. Both are more frequent among jobs with several steps. */
+    private List<SimFault> withSuspensions(List<SimFault> faults, List<SimJobPlan> jobs) {
+        List<SimFault> all = new ArrayList<>(faults);
+        for (SimJobPlan job : jobs) {
+            for (SimFault.Kind kind : List.of(SimFault.Kind.PAUSE_JOB, SimFault.Kind.BUG_IN_JOB)) {
+                if (random.nextInt(job.steps() > 1 ? 5 : 12) == 0) {
+                    long at = job.submitAt() + random.nextLong(2 * EventQueue.SECOND);
+                    all.add(new SimFault(at, kind, job.number(), any(0, 0, 0, 1, job.steps() - 1, job.steps()), 0));
+                }
+            }
+        }
+        all.sort(Comparator.comparingLong(SimFault::at));
+        return all;
+    }
+
     private SimFault fault(SimFault.Kind kind, int masters, int workers) {
         long at = random.nextLong(FAULTS_UNTIL);
         long length = any(50, 300, 1_500, 3_000, 7_000) * EventQueue.MILLI;
@@ -197,7 +215,7 @@ public final class ScheduleGenerator {
             case CRASH_MASTER, UPGRADE_MASTER, PAUSE_MASTER, ELECT -> new SimFault(at, kind, master, 0, length);
             case SPLIT_MASTERS -> new SimFault(at, kind, 1 + random.nextInt(masters), 0, length);
             case JUMP_CLOCK -> new SimFault(at, kind, master, 0, any(-3_600, -5, 5, 3_600) * EventQueue.SECOND);
-            case CRASH_ALL_MASTERS -> new SimFault(at, kind, 0, 0, length);
+            case CRASH_ALL_MASTERS, PAUSE_JOB, BUG_IN_JOB -> new SimFault(at, kind, 0, 0, length);
             case CRASH_WORKER, FORGET_WORKER, KILL_WORKER, PAUSE_WORKER, DOUBLE_WORKER, DRAIN_WORKER, REST_WORKER ->
                 new SimFault(at, kind, worker, 0, length);
             case FREEZE_LEADER, UNPLUG_LEADER, CUT_LEADER_FROM_WORKERS -> new SimFault(at, kind, master, 0, 0);
@@ -215,7 +233,7 @@ public final class ScheduleGenerator {
         Map<RandomFault, Double> rates = new TreeMap<>();
         for (RandomFault choice : RandomFault.values()) {
             if (random.nextInt(4) == 0) {
-                rates.put(choice, baseRate(choice) * any(1, 1, 3));
+                rates.put(choice, (choice == RandomFault.PREEMPTIBLE_WORKER ? 1 : any(1, 1, 3)) * baseRate(choice));
             }
         }
         return rates;
@@ -242,6 +260,9 @@ public final class ScheduleGenerator {
             case FAIL_CHECKPOINT -> 0.25;
             case LOSE_CHECKPOINT, CORRUPT_CHECKPOINT -> 0.1;
             case LATE_CHECKPOINT -> 0.3;
+            case PREEMPTIBLE_WORKER -> 0.8;
+            case SLOW_UPLOAD -> 0.2;
+            case KILL_AFTER_UPLOAD -> 0.1;
         };
     }
 

@@ -38,6 +38,10 @@ public record SimFault(long at, Kind kind, int target, int other, long length) {
         DRAIN_WORKER,
         /** An operator drains a worker and resumes it later. Both operations are recorded in the journal. */
         REST_WORKER,
+        /** A job is paused, and later resumed from step {@code other}, or with all of its results if that is 0. */
+        PAUSE_JOB,
+        /** A job has a bug in its last step. It is held, and resumed from step {@code other} with a wrong and a fixed jar. */
+        BUG_IN_JOB,
         /** All messages from one node to another are lost. */
         CUT,
         /** A node is cut off from all other nodes, in both directions. */

@@ -1,5 +1,6 @@
 package dev.jangada.simulator.schedule;
 
+import dev.jangada.core.command.HoldPolicy;
 import dev.jangada.core.command.JobOrigin;
 import dev.jangada.core.command.JobSpec;
 import java.util.List;
@@ -101,6 +102,7 @@ public record SimJobPlan(
                 publishes ? Optional.of("/out/" + number) : Optional.empty(),
                 new JobSpec.Options(
                         reduces,
+                        0,
                         false,
                         limits.failureBudget,
                         limits.lossBudget,
@@ -108,7 +110,8 @@ public record SimJobPlan(
                         limits.attemptTimeoutMillis,
                         limits.deadlineMillis,
                         limits.skippableRecords,
-                        checkpointMillis),
+                        checkpointMillis,
+                        HoldPolicy.DEFAULT),
                 new JobOrigin("user" + (number + maps) % 3, new TreeMap<>()));
     }
 

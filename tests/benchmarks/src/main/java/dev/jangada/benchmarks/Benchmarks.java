@@ -2,6 +2,8 @@ package dev.jangada.benchmarks;
 
 import dev.jangada.benchmarks.kernels.Kernels;
 import dev.jangada.benchmarks.load.LoadBenchmark;
+import dev.jangada.benchmarks.load.PlanningBenchmark;
+import dev.jangada.benchmarks.load.ScaleBenchmark;
 import dev.jangada.benchmarks.suite.DataSetBenchmark;
 import dev.jangada.benchmarks.suite.IterationBenchmark;
 import dev.jangada.benchmarks.suite.Programs;
@@ -14,6 +16,7 @@ import java.io.PrintWriter;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.Callable;
@@ -118,6 +121,12 @@ public final class Benchmarks implements Callable<Integer> {
                 Files.exists(module.resolve("pom.xml")) ? module : clone.resolve("benchmarks"));
     }
 
+    private static Programs ownPrograms() {
+        return programs(
+                System.getProperty("jangada.launcher", "bin/jangada"),
+                Path.of(System.getProperty("jangada.benchmarks", "tests/benchmarks")));
+    }
+
     private static Programs programs(String launcher, Path module) {
         return new Programs(
                 launcher,
@@ -146,12 +155,7 @@ public final class Benchmarks implements Callable<Integer> {
                     int size,
             @Option(names = "--dir", description = "working directory (default: a temporary one)") @Nullable Path dir)
             throws Exception {
-        new DataSetBenchmark(workDirectory(dir), out)
-                .run(
-                        size,
-                        programs(
-                                System.getProperty("jangada.launcher", "bin/jangada"),
-                                Path.of(System.getProperty("jangada.benchmarks", "tests/benchmarks"))));
+        new DataSetBenchmark(workDirectory(dir), out).run(size, ownPrograms());
         return 0;
     }
 
@@ -170,6 +174,27 @@ public final class Benchmarks implements Callable<Integer> {
             throws Exception {
         new TableBenchmark(workDirectory(dir), out).run(scale, rounds, memory);
         return 0;
+    }
+
+    @Command(
+            name = "shuffle",
+            description = "Measure the bytes read and the CPU time of shuffles with up to 2,000 x 1,000 tasks.")
+    int shuffle(
+            @Option(names = "--workers", defaultValue = "2", description = "workers (default: ${DEFAULT-VALUE})")
+                    int workers,
+            @Option(
+                            names = "--megabytes",
+                            defaultValue = "100",
+                            description = "size of the records (default: ${DEFAULT-VALUE})")
+                    int size,
+            @Option(
+                            names = "--tasks",
+                            split = ",",
+                            defaultValue = "20x10,2000x250,2000x1000",
+                            description = "map and reduce tasks of each job (default: ${DEFAULT-VALUE})")
+                    List<String> shapes)
+            throws Exception {
+        return new ShuffleBenchmark(workDirectory(directory), out, ownPrograms()).run(workers, size, shapes) ? 0 : 1;
     }
 
     @Command(name = "failover", description = "Measure the time from killing the leader to the next task assignment.")
@@ -261,6 +286,41 @@ public final class Benchmarks implements Callable<Integer> {
             throws Exception {
         new LoadBenchmark(workDirectory(dir), out, new LoadBenchmark.Size(workers, maps, reduces)).run();
         return 0;
+    }
+
+    @Command(
+            name = "scale",
+            description = "Simulate a sort of sparse files on many workers, with 400 MB of heap for each master.")
+    int scale(
+            @Option(
+                            names = "--terabytes",
+                            defaultValue = "100",
+                            description = "size of the input (default: ${DEFAULT-VALUE})")
+                    int terabytes,
+            @Option(
+                            names = "--workers",
+                            defaultValue = "1000",
+                            description = "simulated workers (default: ${DEFAULT-VALUE})")
+                    int workers,
+            @Option(names = "--masters", defaultValue = "3", description = "masters (default: ${DEFAULT-VALUE})")
+                    int masters,
+            @Option(names = "--no-certificates", description = "run without TLS") boolean isPlain)
+            throws Exception {
+        new ScaleBenchmark(workDirectory(directory), out).run(terabytes, workers, masters, !isPlain);
+        return 0;
+    }
+
+    @Command(
+            name = "planning",
+            description = "Measure the planning of a job on a simulated S3 bucket with a latency of 30 ms.")
+    int planning(
+            @Option(
+                            names = "--objects",
+                            defaultValue = "40000",
+                            description = "number of 256 MB objects (default: ${DEFAULT-VALUE})")
+                    int objects)
+            throws Exception {
+        return new PlanningBenchmark(objects).run(workDirectory(directory), out) ? 0 : 1;
     }
 
     @Command(

@@ -22,6 +22,9 @@ public final class TaskHistory {
     /** The job's restart count when the earliest recorded attempt started. */
     private int restarts = Integer.MAX_VALUE;
 
+    /** The oldest version of the job among the recorded attempts. A later version may have other code. */
+    private int version = Integer.MAX_VALUE;
+
     private record Task(TaskStage stage, int index) {
         static Task of(AttemptRef attempt) {
             return new Task(attempt.getStage(), attempt.getIndex());
@@ -30,6 +33,7 @@ public final class TaskHistory {
 
     /** Records that an attempt is starting. */
     public void add(AttemptRef attempt, JobDescription step) {
+        version = Math.min(version, step.getVersion());
         restarts = Math.min(restarts, step.getStep().getRestarts());
         tasks.computeIfAbsent(attempt.getJob(), job -> new HashSet<>()).add(Task.of(attempt));
     }
@@ -42,6 +46,7 @@ public final class TaskHistory {
     /** Returns whether user code may already have seen the records of an attempt's task. */
     public boolean hasSeen(AttemptRef attempt, JobDescription step) {
         return restarts < step.getStep().getRestarts()
+                || version < step.getVersion()
                 || sampled.contains(attempt.getJob())
                 || tasks.getOrDefault(attempt.getJob(), Set.of()).contains(Task.of(attempt));
     }
@@ -56,6 +61,7 @@ public final class TaskHistory {
     public void clear() {
         tasks.clear();
         sampled.clear();
+        version = Integer.MAX_VALUE;
         restarts = Integer.MAX_VALUE;
     }
 }

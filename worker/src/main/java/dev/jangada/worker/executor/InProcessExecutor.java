@@ -14,6 +14,7 @@ import dev.jangada.worker.attempt.Outcomes;
 import dev.jangada.worker.job.JobRuntime;
 import dev.jangada.worker.job.JobRuntimes;
 import dev.jangada.worker.task.AttemptRunner;
+import dev.jangada.worker.task.OutputUpload;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -42,9 +43,13 @@ public final class InProcessExecutor implements Executor {
     /** The limit on abandoned threads. Beyond it, a hung thread keeps its slot. */
     private static final int MAX_ABANDONED_THREADS = 1_000;
 
+    /** Each upload to an object store buffers 8 MiB or more. */
+    private static final int MAX_UPLOAD_THREADS = 4;
+
     private final AttemptListener listener;
     private final OutOfMemoryPolicy outOfMemory;
     private final ThreadPoolExecutor slots;
+    private final ThreadPoolExecutor uploads;
     private final ScheduledThreadPoolExecutor timer;
     private final JobRuntimes jobs;
     /** Guarded by the lock of {@link #slots}. */
@@ -86,6 +91,10 @@ public final class InProcessExecutor implements Executor {
                 new LinkedBlockingQueue<>(),
                 DaemonThreads.named("slot"));
         slots.allowCoreThreadTimeOut(true);
+        int uploaders = Math.min(MAX_UPLOAD_THREADS, count + 1);
+        this.uploads = new ThreadPoolExecutor(
+                uploaders, uploaders, 1, TimeUnit.SECONDS, new LinkedBlockingQueue<>(), DaemonThreads.named("upload"));
+        uploads.allowCoreThreadTimeOut(true);
         this.timer = new ScheduledThreadPoolExecutor(1, DaemonThreads.named("executor-timer"));
         timer.setRemoveOnCancelPolicy(true);
         timer.setExecuteExistingDelayedTasksAfterShutdownPolicy(true);
@@ -118,7 +127,7 @@ public final class InProcessExecutor implements Executor {
         slots.setKeepAliveTime(SLOT_REST_MILLIS, TimeUnit.MILLISECONDS);
         Running started = new Running(job, assignment);
         if (running.putIfAbsent(attempt, started) == null) {
-            slots.execute(started);
+            started.pool().execute(started);
         }
     }
 
@@ -168,30 +177,31 @@ public final class InProcessExecutor implements Executor {
             // The remaining attempts run in daemon threads, which are abandoned.
         }
         jobs.closeAll();
+        uploads.shutdown();
         slots.shutdown(); // All attempts were interrupted. Interrupting again here could block on hung storage.
         ClassLoaderHandoff.clear();
         timer.shutdownNow();
     }
 
     /** Adds a thread to replace a hung one. Returns false if too many threads are already hung. */
-    private boolean addThread() {
+    private boolean addThread(ThreadPoolExecutor pool) {
         synchronized (slots) {
             if (abandonedThreads == MAX_ABANDONED_THREADS) {
                 return false;
             }
             abandonedThreads++;
-            slots.setMaximumPoolSize(slots.getMaximumPoolSize() + 1);
-            slots.setCorePoolSize(slots.getCorePoolSize() + 1);
+            pool.setMaximumPoolSize(pool.getMaximumPoolSize() + 1);
+            pool.setCorePoolSize(pool.getCorePoolSize() + 1);
             return true;
         }
     }
 
     /** Shrinks the pool after an abandoned thread has returned. */
-    private void removeThread() {
+    private void removeThread(ThreadPoolExecutor pool) {
         synchronized (slots) {
             abandonedThreads--;
-            slots.setCorePoolSize(slots.getCorePoolSize() - 1);
-            slots.setMaximumPoolSize(slots.getMaximumPoolSize() - 1);
+            pool.setCorePoolSize(pool.getCorePoolSize() - 1);
+            pool.setMaximumPoolSize(pool.getMaximumPoolSize() - 1);
         }
     }
 
@@ -206,6 +216,7 @@ public final class InProcessExecutor implements Executor {
         private final AtomicBoolean ended = new AtomicBoolean();
         private final CompletableFuture<Void> end = new CompletableFuture<>();
         private long pulse; // Owned by the timer thread.
+        private long silentMillis; // Owned by the timer thread.
         private boolean isReplaced; // Guarded by this.
 
         Running(JobRuntime job, Assignment assignment) {
@@ -221,23 +232,35 @@ public final class InProcessExecutor implements Executor {
             }
             Outcome outcome;
             try {
-                outcome = new AttemptRunner(job, assignment, control, listener).run();
+                outcome = assignment.getUpload()
+                        ? OutputUpload.run(job, attempt, control)
+                        : new AttemptRunner(job, assignment, control, listener).run();
             } catch (OutOfMemoryError e) {
                 outcome = outOfMemory.outOfMemory(attempt, e);
             }
             returned(outcome);
         }
 
+        ThreadPoolExecutor pool() {
+            return assignment.getUpload() ? uploads : slots;
+        }
+
         private synchronized void returned(Outcome outcome) {
             finish(outcome);
             if (isReplaced) {
-                removeThread();
+                removeThread(pool());
             }
         }
 
         void reportIfAlive() {
             long now = control.pulse();
-            if (now != pulse) {
+            if (assignment.getUpload()) { // The leader times out only attempts.
+                silentMillis = now == pulse && begun.get() ? silentMillis + LIVENESS_INTERVAL_MILLIS : 0;
+                pulse = now;
+                if (silentMillis > OutputUpload.TIMEOUT.toMillis()) {
+                    stop();
+                }
+            } else if (now != pulse) {
                 pulse = now;
                 listener.alive(attempt);
             }
@@ -262,11 +285,14 @@ public final class InProcessExecutor implements Executor {
             if (ended.get()) {
                 return;
             }
-            isReplaced = addThread();
-            finish(Outcomes.released(
-                    attempt,
-                    AttemptNames.text(attempt) + " does not stop, so its thread was abandoned: "
-                            + "make user code return when it is interrupted"));
+            isReplaced = addThread(pool());
+            finish(
+                    assignment.getUpload()
+                            ? OutputUpload.stopped(attempt)
+                            : Outcomes.released(
+                                    attempt,
+                                    AttemptNames.text(attempt) + " does not stop, so its thread was abandoned: "
+                                            + "make user code return when it is interrupted"));
         }
 
         private synchronized void finish(Outcome outcome) {

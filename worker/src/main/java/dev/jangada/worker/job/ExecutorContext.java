@@ -6,6 +6,7 @@ import dev.jangada.worker.local.LogDirectory;
 import dev.jangada.worker.local.MapOutputMemory;
 import dev.jangada.worker.local.WorkerDirectory;
 import java.nio.file.Path;
+import java.util.List;
 
 /**
  * The identity and settings of the worker in which an executor runs attempts.
@@ -17,6 +18,7 @@ import java.nio.file.Path;
  * @param attemptMemoryBytes the approximate heap that one attempt's buffers may use
  * @param memory the memory directory for finished map outputs
  * @param cacheBytes the disk space for caching named data sets
+ * @param disks the directories on additional disks for the files of attempts; empty to use {@code directory}
  */
 public record ExecutorContext(
         WorkerToken worker,
@@ -25,11 +27,12 @@ public record ExecutorContext(
         int slots,
         long attemptMemoryBytes,
         MapOutputMemory memory,
-        long cacheBytes) {
+        long cacheBytes,
+        List<Path> disks) {
 
     /** Creates a context with all map outputs on disk and no data set cache. */
     public ExecutorContext(WorkerToken worker, String machine, Path directory, int slots, long attemptMemoryBytes) {
-        this(worker, machine, directory, slots, attemptMemoryBytes, MapOutputMemory.NONE, 0);
+        this(worker, machine, directory, slots, attemptMemoryBytes, MapOutputMemory.NONE, 0, List.of());
     }
 
     /** Returns the log directory. */

@@ -40,6 +40,7 @@ public final class JobClasses implements Closeable {
     /** The current class loader. Earlier ones are garbage collected after their attempts finish. */
     private @Nullable UserClassLoader loader;
 
+    private int version;
     private volatile boolean isReloaded;
     /** The fingerprint of the last graph that the definition built, or 0 before the first. */
     private volatile int fingerprint;
@@ -52,6 +53,10 @@ public final class JobClasses implements Closeable {
     public synchronized Class<?> definition(JobDescription step, AttemptRef attempt) throws IOException {
         JobRequest request = step.getRequest();
         Class<?> known = definition;
+        if (step.getVersion() > version) {
+            version = step.getVersion();
+            fingerprint = 0; // A CHECK task compares new code with the old, and explains a difference.
+        }
         if (known == null || (loader != null && seen.hasSeen(attempt, step))) {
             isReloaded = known != null;
             known = JobLoader.load(request, newLoader(request));

@@ -46,8 +46,9 @@ public record JobInputs(List<InputPattern> patterns, Storage storage) {
      *
      * @param files the input files
      * @param dataSets the version of each input data set, by name
+     * @param byName the files of each named input; the unnamed inputs have an empty name
      */
-    public record Listing(List<InputFile> files, Map<String, Version> dataSets) {
+    public record Listing(List<InputFile> files, Map<String, Version> dataSets, Map<String, List<InputFile>> byName) {
         /** Returns the number of files, including the parts of data sets. */
         public int count() {
             return files.size()
@@ -63,7 +64,7 @@ public record JobInputs(List<InputPattern> patterns, Storage storage) {
         public Listing distinct() {
             Map<String, InputFile> once = new TreeMap<>();
             files.forEach(file -> once.putIfAbsent(file.identity(), file));
-            return new Listing(List.copyOf(once.values()), dataSets);
+            return new Listing(List.copyOf(once.values()), dataSets, byName);
         }
 
         /** Returns the initial plan cursor of a job with these inputs. */
@@ -77,7 +78,8 @@ public record JobInputs(List<InputPattern> patterns, Storage storage) {
     }
 
     public Listing list() throws StorageException {
-        return new Listing(files(), dataSets());
+        Map<String, List<InputFile>> byName = new TreeMap<>();
+        return new Listing(files(byName), dataSets(), byName);
     }
 
     /** Returns the inputs that name files rather than data sets. */
@@ -85,10 +87,12 @@ public record JobInputs(List<InputPattern> patterns, Storage storage) {
         return patterns.stream().filter(input -> input.dataSet().isEmpty()).toList();
     }
 
-    private List<InputFile> files() throws StorageException {
+    private List<InputFile> files(Map<String, List<InputFile>> byName) throws StorageException {
         List<InputFile> files = new ArrayList<>();
         for (InputPattern input : ofFiles()) {
-            files.addAll(storage.list(input.pattern(), input.displayName()));
+            List<InputFile> listed = storage.list(input.pattern(), input.displayName());
+            files.addAll(listed);
+            byName.computeIfAbsent(input.name(), name -> new ArrayList<>()).addAll(listed);
         }
         return files;
     }
@@ -106,7 +110,7 @@ public record JobInputs(List<InputPattern> patterns, Storage storage) {
 
     /** Throws if the input files have changed since the job started. */
     public void checkUnchanged(PlanCursor at) throws StorageException {
-        if (!InputFile.isSameState(at.inputFingerprint(), InputFile.state(files()))) {
+        if (!InputFile.isSameState(at.inputFingerprint(), InputFile.state(files(new TreeMap<>())))) {
             throw StorageException.permanent(
                     "The inputs have changed since the job began, and a step of it reads them again: run it again when no other program is writing there.");
         }

@@ -2,6 +2,7 @@ package dev.jangada.worker.job;
 
 import dev.jangada.planner.JobGraph;
 import dev.jangada.planner.physical.PlanCursor;
+import dev.jangada.protocol.v1.CheckedInputs;
 import dev.jangada.protocol.v1.JobRequest;
 import dev.jangada.protocol.v1.TaskStage;
 import dev.jangada.storage.Storage;
@@ -71,6 +72,9 @@ public final class JobPaths {
     }
 
     private static Optional<PathFingerprints> elsewhere(JobRuntime job) {
-        return PathFingerprints.in(job.description()).filter(view -> !view.isOfMachine(job.context()));
+        CheckedInputs checked = job.checkedInputs();
+        return PathFingerprints.in(job.description())
+                .map(planned -> checked.hasPaths() ? new PathFingerprints(checked.getPaths()) : planned)
+                .filter(view -> !view.isOfMachine(job.context()));
     }
 }

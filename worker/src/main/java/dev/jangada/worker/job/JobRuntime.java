@@ -1,19 +1,26 @@
 package dev.jangada.worker.job;
 
+import com.google.protobuf.InvalidProtocolBufferException;
 import dev.jangada.engine.collect.KeyRanges;
 import dev.jangada.planner.graph.JobTraits;
 import dev.jangada.planner.physical.PlanCursor;
 import dev.jangada.protocol.v1.AttemptRef;
+import dev.jangada.protocol.v1.CheckedInputs;
 import dev.jangada.protocol.v1.JobDescription;
 import dev.jangada.protocol.v1.JobRequest;
+import dev.jangada.protocol.v1.MapOutputs;
 import dev.jangada.protocol.v1.Plan;
 import dev.jangada.protocol.v1.ResultDescription;
+import dev.jangada.protocol.v1.StoredResult;
 import dev.jangada.storage.JobIdentity;
 import dev.jangada.storage.Principal;
+import dev.jangada.storage.StorageException;
+import dev.jangada.storage.StoredFiles;
+import dev.jangada.worker.attempt.StoredNames;
 import dev.jangada.worker.local.JobDirectory;
+import dev.jangada.worker.local.LocalDisks;
 import dev.jangada.worker.shuffle.LocalSegments;
 import dev.jangada.worker.shuffle.MapOutputTracker;
-import dev.jangada.worker.shuffle.RunFileCache;
 import dev.jangada.worker.shuffle.SegmentFetcher;
 import dev.jangada.worker.shuffle.ShuffleClientTls;
 import java.io.Closeable;
@@ -22,6 +29,7 @@ import java.nio.file.Path;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The state that the attempts of one job or step share in one JVM: its description, classes and map output locations.
@@ -40,16 +48,16 @@ public final class JobRuntime implements Closeable {
     private final Map<String, Result> results = new ConcurrentHashMap<>();
     private volatile StepPlan stepPlan = new StepPlan(KeyRanges.NONE, PlanCursor.START);
     private final JobClasses classes;
-    private final JobPaths paths;
+    private volatile JobPaths paths;
+    private volatile @Nullable StoredFiles storedFiles;
 
     /**
      * The resources that all jobs in an executor share.
      *
      * @param context the worker's identity and settings
      * @param artifacts the source of job jars
-     * @param files the cache of local run file footers
      */
-    public record SharedResources(ExecutorContext context, ArtifactPaths artifacts, RunFileCache files) {}
+    public record SharedResources(ExecutorContext context, ArtifactPaths artifacts) {}
 
     /** Creates the runtime of a job, with its own classes. */
     public JobRuntime(JobDescription description, SharedResources shared) {
@@ -65,8 +73,8 @@ public final class JobRuntime implements Closeable {
         this.classes = classes;
         this.paths = new JobPaths(description.getRequest(), shared.artifacts());
         ExecutorContext context = shared.context();
-        this.local = new LocalSegments(
-                context.machine(), description.getClusterId(), shared.files(), context.worker(), context.directory());
+        this.local =
+                new LocalSegments(context.machine(), description.getClusterId(), context.worker(), context.directory());
         this.directory = JobDirectory.of(context.directory(), context.worker().getEpoch(), job);
         describe(description);
     }
@@ -76,7 +84,26 @@ public final class JobRuntime implements Closeable {
         if (newer.hasPlan() && !newer.getPlan().getShared().isEmpty()) {
             stepPlan = StepPlan.decode(newer.getPlan().getShared().toByteArray());
         }
+        if (newer.getVersion() != description.getVersion()) {
+            paths = new JobPaths(newer.getRequest(), shared.artifacts());
+        }
+
         description = newer;
+    }
+
+    /** Returns the inputs as they were when the job was last resumed. All fields are empty if it never was. */
+    public CheckedInputs checkedInputs() {
+        try {
+            return CheckedInputs.parseFrom(description.getCheckedInputs());
+        } catch (InvalidProtocolBufferException e) {
+            throw new IllegalArgumentException("the checked inputs of " + job + " are damaged", e);
+        }
+    }
+
+    /** Returns the suffix of write-once entries. A job that discards all of its work must not see the old entries. */
+    public String writeOnceSuffix() {
+        int generation = checkedInputs().getGeneration();
+        return generation == 0 ? "" : "g" + generation;
     }
 
     /** Returns the job's id. */
@@ -115,7 +142,26 @@ public final class JobRuntime implements Closeable {
     }
 
     public SegmentFetcher.Access segments() {
-        return new SegmentFetcher.Access(description.getClusterId(), outputs, local, tls);
+        return access(outputs);
+    }
+
+    private SegmentFetcher.Access access(MapOutputTracker locations) {
+        return new SegmentFetcher.Access(
+                description.getClusterId(),
+                locations,
+                local,
+                tls,
+                outputs,
+                name -> storedFiles().open(name));
+    }
+
+    private StoredFiles storedFiles() throws StorageException {
+        StoredFiles files = storedFiles;
+        if (files == null) {
+            files = output().area().storedFiles();
+            storedFiles = files;
+        }
+        return files;
     }
 
     /**
@@ -134,12 +180,42 @@ public final class JobRuntime implements Closeable {
     private Result findResult(String step) {
         for (ResultDescription result : description.getStep().getResultsList()) {
             if (result.getParts().getJob().equals(step)) {
-                MapOutputTracker parts = new MapOutputTracker(result);
-                return new Result(
-                        new SegmentFetcher.Access(description.getClusterId(), parts, local, tls), result.getCount());
+                return open(result);
+            }
+        }
+        for (StoredResult result : description.getStep().getStoredList()) {
+            if (result.getStep().equals(step)) {
+                return open(StoredNames.describe(result));
             }
         }
         throw new IllegalStateException(job + " has no description of the result of " + step);
+    }
+
+    /** Creates an attempt's scratch directory on one of the worker's disks. Skips disks that cannot be written. */
+    public Path makeWork(AttemptRef attempt) throws IOException {
+        IOException failure = null;
+        for (Path disk : LocalDisks.inOrderOfUse(context().disks())) {
+            try {
+                return directoryOn(disk).makeWork(attempt);
+            } catch (IOException e) {
+                failure = e;
+            }
+        }
+        if (failure != null) {
+            throw failure;
+        }
+        return directory.makeWork(attempt);
+    }
+
+    private JobDirectory directoryOn(Path disk) {
+        return JobDirectory.of(disk, context().worker().getEpoch(), job);
+    }
+
+    private Result open(ResultDescription result) {
+        outputs.apply(MapOutputs.newBuilder()
+                .addAllDeparted(result.getParts().getDepartedList())
+                .build());
+        return new Result(access(new MapOutputTracker(result)), result.getCount());
     }
 
     /** Stores a finished attempt's run file, on disk or in memory, for other tasks to read. */
@@ -147,8 +223,11 @@ public final class JobRuntime implements Closeable {
         Optional<Path> inMemory = context().memory().isForAll() || traits.inMemory()
                 ? context().memory().take(run, context().worker(), attempt)
                 : Optional.empty();
+        Optional<Path> disk = context().disks().stream().filter(run::startsWith).findFirst();
         if (inMemory.isPresent()) {
             directory.link(inMemory.get(), attempt);
+        } else if (disk.isPresent()) {
+            directory.link(directoryOn(disk.get()).keep(run, attempt), attempt);
         } else {
             directory.keep(run, attempt);
         }

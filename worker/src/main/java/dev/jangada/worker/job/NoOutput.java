@@ -1,11 +1,11 @@
 package dev.jangada.worker.job;
 
-import dev.jangada.storage.CheckpointFiles;
 import dev.jangada.storage.Manifest;
 import dev.jangada.storage.OutputArea;
 import dev.jangada.storage.PartFiles;
 import dev.jangada.storage.PartWriter;
 import dev.jangada.storage.StorageException;
+import dev.jangada.storage.StoredFiles;
 import java.util.Optional;
 
 /** The output area of a job that writes no output. Any attempt to write fails. */
@@ -51,8 +51,8 @@ public final class NoOutput implements OutputArea {
     }
 
     @Override
-    public CheckpointFiles checkpoints() throws StorageException {
-        throw StorageException.permanent("a job without output cannot store checkpoints");
+    public StoredFiles storedFiles() throws StorageException {
+        throw StorageException.permanent("a job without output cannot store outputs");
     }
 
     @Override

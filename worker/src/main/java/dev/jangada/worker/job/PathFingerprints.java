@@ -3,6 +3,10 @@ package dev.jangada.worker.job;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.InvalidProtocolBufferException;
 import dev.jangada.engine.source.InputPattern;
+import dev.jangada.planner.GraphSignature;
+import dev.jangada.planner.JobGraph;
+import dev.jangada.planner.physical.MapBranch;
+import dev.jangada.protocol.v1.InputState;
 import dev.jangada.protocol.v1.JobDescription;
 import dev.jangada.protocol.v1.PlannerPaths;
 import dev.jangada.storage.HostName;
@@ -11,11 +15,13 @@ import dev.jangada.storage.StorageException;
 import dev.jangada.storage.fingerprint.InputFingerprint;
 import dev.jangada.storage.routing.Storages;
 import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
+import java.util.zip.CRC32C;
 
 /**
  * The fingerprints of a job's paths, as the planning worker saw them. A worker on another host compares them with its
@@ -61,7 +67,32 @@ public record PathFingerprints(PlannerPaths paths) {
                     .map(address -> listing.dataSets().get(address.name()))
                     .ifPresent(version -> paths.putDataSets(index, version.id()));
         }
+        listing.byName().forEach((name, files) -> paths.putInputStates(name, state(files)));
         return new PathFingerprints(paths.build());
+    }
+
+    private static InputState state(List<InputFile> files) {
+        CRC32C names = new CRC32C();
+        // No split refers to an empty file.
+        files.forEach(file ->
+                names.update((file.path() + (file.length() == 0 ? "\0\0" : "\0")).getBytes(StandardCharsets.UTF_8)));
+        return InputState.newBuilder()
+                .setVersions(InputFile.state(files))
+                .setNames((int) names.getValue())
+                .build();
+    }
+
+    /** Returns a copy that records the job's graph and the inputs that a step reads, for a later resume. */
+    public PathFingerprints afterPlanning(JobGraph graph, List<MapBranch> branches) {
+        PlannerPaths.Builder next = paths.toBuilder();
+        if (paths.getOperatorsCount() == 0) {
+            next.addAllOperators(GraphSignature.of(graph));
+        }
+        paths.getInputStatesMap().keySet().stream()
+                .filter(name -> !paths.getReadInputsList().contains(name)
+                        && branches.stream().anyMatch(branch -> branch.reads(name)))
+                .forEach(next::addReadInputs);
+        return new PathFingerprints(next.build());
     }
 
     /**
@@ -72,6 +103,11 @@ public record PathFingerprints(PlannerPaths paths) {
         ByteString bytes = step.getPlan().getShared().isEmpty()
                 ? step.getStep().getFrom()
                 : step.getPlan().getShared();
+        return in(bytes);
+    }
+
+    /** Returns the fingerprints at the start of a plan's shared data or of a step's position. */
+    public static Optional<PathFingerprints> in(ByteString bytes) {
         int end = end(bytes.substring(0, Math.min(HEADER, bytes.size())).toByteArray(), bytes.size());
         try {
             return end == 0

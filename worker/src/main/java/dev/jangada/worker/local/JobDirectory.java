@@ -61,7 +61,7 @@ public record JobDirectory(Path path) {
         return Files.move(runFile, kept);
     }
 
-    /** Creates a link from a map output's final path to its file in memory. */
+    /** Creates a link from a map output's final path to its file in memory or on another disk. */
     public void link(Path runFile, AttemptRef map) throws IOException {
         Files.createDirectories(path.resolve("out"));
         Files.createSymbolicLink(mapOutput(map), runFile);

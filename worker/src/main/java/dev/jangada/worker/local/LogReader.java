@@ -30,7 +30,7 @@ import java.util.stream.Stream;
  */
 public final class LogReader {
     private static final Pattern NAME =
-            Pattern.compile("(plan|map|reduce|publish|abort)-([0-9]{1,9})-([0-9]{1,9})\\.log");
+            Pattern.compile("(plan|map|reduce|publish|abort|check)-([0-9]{1,9})-([0-9]{1,9})\\.log");
     private static final int MAX_BYTES = 1 << 20;
     private static final int MIN_BYTES_EACH = 2_048;
 

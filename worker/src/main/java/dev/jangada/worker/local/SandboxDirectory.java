@@ -11,6 +11,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -22,7 +23,7 @@ import org.slf4j.LoggerFactory;
  * <pre>
  * sandboxes/ID/job.writable   acts as the worker's directory for the executors: epochs, logs
  * sandboxes/ID/jars           the job's artifacts, read-only
- * sandboxes/ID/memory         a link to a directory in memory with another job.writable, for map outputs
+ * sandboxes/ID/root-N         a link to another job.writable, in memory or on another disk; N counts from 0
  * jobs/JOB                    a link to sandboxes/ID, through which the worker finds the job's files
  * </pre>
  *
@@ -33,7 +34,7 @@ public final class SandboxDirectory {
 
     private static final String SANDBOXES = "sandboxes";
     private static final String JOBS = "jobs";
-    private static final String MEMORY = "memory";
+    private static final String ROOT = "root-";
     private static final String LOGS = "logs";
 
     /** Guards the links in {@code jobs}. Executors of two epochs can overlap in time and run the same job. */
@@ -42,26 +43,37 @@ public final class SandboxDirectory {
     private final Path worker;
     private final Path path;
     private final @Nullable Path memory;
+    private final List<Path> disks;
+    private final List<Path> ofAllWorkers;
     private int references = 1;
 
-    private SandboxDirectory(Path worker, Path path, @Nullable Path memory) {
+    private SandboxDirectory(Path worker, String id, MapOutputMemory outputs, List<Path> workerDisks) {
         this.worker = worker;
-        this.path = path;
-        this.memory = memory;
+        this.path = worker.resolve(SANDBOXES).resolve(id);
+        Optional<Path> workerMemory =
+                outputs.directory().isEmpty() ? Optional.empty() : Optional.of(Path.of(outputs.directory()));
+        this.memory = workerMemory.flatMap(root -> createRoot(root, id)).orElse(null);
+        this.disks = workerDisks.stream()
+                .flatMap(root -> createRoot(root, id).stream())
+                .toList();
+        // A disk that is too full for this sandbox still holds the files of other jobs.
+        this.ofAllWorkers = Stream.concat(workerMemory.stream(), workerDisks.stream())
+                .map(Path::getParent)
+                .toList();
     }
 
     /** Creates an empty sandbox directory in a worker's directory. The caller holds one reference. */
-    public static SandboxDirectory create(Path workerDirectory, MapOutputMemory outputs) throws IOException {
-        Path worker = workerDirectory.toRealPath();
-        String id = UUID.randomUUID().toString();
-        Path path = worker.resolve(SANDBOXES).resolve(id);
-        SandboxDirectory made = new SandboxDirectory(worker, path, createMemory(outputs, id));
+    public static SandboxDirectory create(Path workerDirectory, MapOutputMemory outputs, List<Path> disks)
+            throws IOException {
+        SandboxDirectory made = new SandboxDirectory(
+                workerDirectory.toRealPath(), UUID.randomUUID().toString(), outputs, disks);
         try {
             for (Path directory : List.of(made.logs(), made.jars(), made.sharedCache(), made.warmUpSignals())) {
                 Files.createDirectories(directory);
             }
-            if (made.memory != null) {
-                Files.createSymbolicLink(path.resolve(MEMORY), made.memory);
+            List<Path> roots = made.otherRoots();
+            for (int i = 0; i < roots.size(); i++) {
+                Files.createSymbolicLink(made.path.resolve(ROOT + i), roots.get(i));
             }
             return made;
         } catch (IOException e) {
@@ -70,17 +82,14 @@ public final class SandboxDirectory {
         }
     }
 
-    private static @Nullable Path createMemory(MapOutputMemory outputs, String id) {
-        if (outputs.directory().isEmpty()) {
-            return null;
-        }
+    private static Optional<Path> createRoot(Path parent, String id) {
         try {
-            Path directory = Path.of(outputs.directory(), id);
-            PrivateDirectories.create(directory.resolve(SandboxFiles.WRITABLE));
-            return directory.toRealPath();
+            Path root = parent.resolve(id).resolve(SandboxFiles.WRITABLE);
+            PrivateDirectories.create(root);
+            return Optional.of(root.toRealPath());
         } catch (IOException e) {
-            LOG.warn("an executor keeps its map outputs on disk: {}", e.toString());
-            return null;
+            LOG.warn("an executor does not use {}: {}", parent, e.toString());
+            return Optional.empty();
         }
     }
 
@@ -91,7 +100,7 @@ public final class SandboxDirectory {
 
     /**
      * Returns the directories, on disk and in memory, that hold the files of a job or one of its steps. Each has the
-     * layout of a worker's directory, and the second need not exist. The list is empty if the job has no sandbox on
+     * layout of a worker's directory, and the first is in the worker's directory. The list is empty if the job has no sandbox on
      * this worker.
      *
      * @param step an id from the masters, or one that {@link AttemptNames#checkJob} has accepted
@@ -101,11 +110,18 @@ public final class SandboxDirectory {
         if (!Files.isSymbolicLink(link) && step.contains("-")) {
             link = link.resolveSibling(step.substring(0, step.lastIndexOf('-'))); // Step job-7-81 belongs to job-7.
         }
-        return Files.isSymbolicLink(link)
-                ? List.of(
-                        link.resolve(SandboxFiles.WRITABLE),
-                        link.resolve(MEMORY).resolve(SandboxFiles.WRITABLE))
-                : List.of();
+        if (!Files.isSymbolicLink(link)) {
+            return List.of();
+        }
+        List<Path> roots = new ArrayList<>(List.of(link.resolve(SandboxFiles.WRITABLE)));
+        try {
+            for (int i = 0; Files.exists(link.resolve(ROOT + i), LinkOption.NOFOLLOW_LINKS); i++) {
+                roots.add(Files.readSymbolicLink(link.resolve(ROOT + i)));
+            }
+        } catch (IOException e) {
+            LOG.debug("the sandbox of {} is being deleted: {}", step, e.toString());
+        }
+        return roots;
     }
 
     /**
@@ -144,15 +160,27 @@ public final class SandboxDirectory {
 
     /** Returns the directory for map outputs in memory, or empty if they stay on disk. */
     public Optional<Path> writableMemory() {
-        return Optional.ofNullable(memory).map(directory -> directory.resolve(SandboxFiles.WRITABLE));
+        return Optional.ofNullable(memory);
     }
 
-    /**
-     * Returns the memory directory that all workers of this operating system user share, or empty if this worker uses
-     * none.
-     */
-    public Optional<Path> memoryOfAllWorkers() {
-        return Optional.ofNullable(memory).map(Path::getParent).map(Path::getParent);
+    /** Returns the executors' directory on each additional disk that was usable when the sandbox was created. */
+    public List<Path> writableDisks() {
+        return disks;
+    }
+
+    /** Returns the directories outside the worker's directory to which the executors can write. */
+    public List<Path> otherRoots() {
+        return Stream.concat(writableMemory().stream(), disks.stream()).toList();
+    }
+
+    /** Returns the directories, in memory and on additional disks, that all workers of this operating system user share. */
+    public List<Path> directoriesOfAllWorkers() {
+        return ofAllWorkers;
+    }
+
+    /** Returns whether the sandbox has a directory on each of the worker's disks. */
+    public boolean hasAllOf(List<Path> workerDisks) {
+        return disks.size() == workerDisks.size();
     }
 
     /** Returns the directory of the job's artifacts. Executors must not be able to write to it. */
@@ -207,8 +235,8 @@ public final class SandboxDirectory {
         UntrustedFiles.deleteTree(writable().resolve(WorkerDirectory.EPOCHS));
         UntrustedFiles.deleteTree(logs());
         Files.createDirectory(logs());
-        if (memory != null) {
-            UntrustedFiles.deleteTree(memory.resolve(SandboxFiles.WRITABLE).resolve(WorkerDirectory.EPOCHS));
+        for (Path root : otherRoots()) {
+            UntrustedFiles.deleteTree(root.resolve(WorkerDirectory.EPOCHS));
         }
     }
 
@@ -272,9 +300,7 @@ public final class SandboxDirectory {
                 return;
             }
         }
-        if (memory != null) {
-            delete(memory);
-        }
+        otherRoots().stream().map(Path::getParent).forEach(SandboxDirectory::delete);
         delete(path);
     }
 

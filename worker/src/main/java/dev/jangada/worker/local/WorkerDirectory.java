@@ -1,17 +1,20 @@
 package dev.jangada.worker.local;
 
+import dev.jangada.protocol.ResourceUse;
+import dev.jangada.protocol.v1.Resources;
 import java.io.Closeable;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.channels.FileLock;
 import java.nio.channels.OverlappingFileLockException;
 import java.nio.file.Files;
-import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.UserPrincipal;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -34,6 +37,7 @@ public final class WorkerDirectory implements Closeable {
     private final FileChannel lock;
     private @Nullable ProcessDirectory share;
     private MapOutputMemory memory = MapOutputMemory.NONE;
+    private volatile LocalDisks disks = LocalDisks.NONE;
     private String clusterId;
 
     private WorkerDirectory(Path path, WorkerMarker marker, FileChannel lock) {
@@ -95,7 +99,7 @@ public final class WorkerDirectory implements Closeable {
             if (!Files.getFileStore(fileSystem).type().equals("tmpfs")) {
                 throw new IOException(fileSystem + " is not in memory");
             }
-            share = ProcessDirectory.take(memoryOfThisUser(fileSystem));
+            share = ProcessDirectory.take(PrivateDirectories.ofWorkers(fileSystem, user()));
             memory = new MapOutputMemory(share.path().toString(), forAllJobs);
         } catch (IOException e) {
             throw new WorkerDirectoryException(
@@ -106,17 +110,30 @@ public final class WorkerDirectory implements Closeable {
     }
 
     /**
-     * Returns the parent directory that all workers of an operating system user share. A sandbox hides it, and so also
-     * hides workers that start later.
+     * Keeps the files of attempts on other disks instead of in this directory.
+     *
+     * @throws WorkerDirectoryException if a path does not exist, or no disk is usable
      */
-    private Path memoryOfThisUser(Path fileSystem) throws IOException {
-        UserPrincipal self = Files.getOwner(artifacts()); // This process has just created it.
-        Path directory = fileSystem.resolve("jangada-workers-" + self.getName());
-        PrivateDirectories.create(directory);
-        if (!Files.getOwner(directory, LinkOption.NOFOLLOW_LINKS).equals(self) || Files.isSymbolicLink(directory)) {
-            throw new IOException(directory + " is a link, or belongs to another user");
+    public void useDisks(List<Path> paths) throws WorkerDirectoryException {
+        try {
+            disks = paths.isEmpty() ? LocalDisks.NONE : LocalDisks.open(paths, user());
+        } catch (IOException e) {
+            throw new WorkerDirectoryException("Cannot read " + path + " (" + e + "): check its disk.", e);
         }
-        return directory;
+    }
+
+    private UserPrincipal user() throws IOException {
+        return Files.getOwner(artifacts()); // This process has just created it.
+    }
+
+    /** Returns the worker's directory on each additional disk. */
+    public List<Path> disks() {
+        return disks.directories().stream().map(ProcessDirectory::path).toList();
+    }
+
+    /** Measures the heap, and the disk space that attempts can use. Blocks if a disk hangs. */
+    public Resources measure() {
+        return disks.measure(ResourceUse.of(path));
     }
 
     private static FileChannel lock(Path path) throws IOException, WorkerDirectoryException {
@@ -202,23 +219,46 @@ public final class WorkerDirectory implements Closeable {
 
     /** Deletes a job's files in an epoch, except for its logs. */
     public void forgetJob(long epoch, String job) throws IOException {
-        for (Path root : roots()) {
-            UntrustedFiles.deleteTree(JobDirectory.of(root, epoch, job).path());
-        }
-        for (Path root : SandboxDirectory.rootsOf(path, job)) {
-            UntrustedFiles.deleteTree(JobDirectory.of(root, epoch, job).path());
-        }
+        List<Path> roots = new ArrayList<>(roots());
+        roots.addAll(SandboxDirectory.rootsOf(path, job));
+        cleanEach(
+                roots,
+                root -> UntrustedFiles.deleteTree(
+                        JobDirectory.of(root, epoch, job).path()));
     }
 
     /** Deletes all files of an epoch, except for logs. */
     public void forgetEpoch(long epoch) throws IOException {
-        for (Path root : roots()) {
-            UntrustedFiles.deleteTree(JobDirectory.epoch(root, epoch));
-        }
+        cleanEach(roots(), root -> UntrustedFiles.deleteTree(JobDirectory.epoch(root, epoch)));
     }
 
-    private synchronized List<Path> roots() {
-        return share == null ? List.of(path) : List.of(path, share.path());
+    private List<Path> roots() {
+        return Stream.concat(Stream.of(path), otherDirectories().stream().map(ProcessDirectory::path))
+                .toList();
+    }
+
+    private synchronized List<ProcessDirectory> otherDirectories() {
+        return Stream.concat(Stream.ofNullable(share), disks.directories().stream())
+                .toList();
+    }
+
+    private interface Cleanup<T> {
+        void run(T directory) throws IOException;
+    }
+
+    /** Continues after a failure, so that a broken disk does not let the others fill up. Throws the last failure. */
+    private static <T> void cleanEach(List<T> directories, Cleanup<T> cleanup) throws IOException {
+        IOException failure = null;
+        for (T directory : directories) {
+            try {
+                cleanup.run(directory);
+            } catch (IOException e) {
+                failure = e;
+            }
+        }
+        if (failure != null) {
+            throw failure;
+        }
     }
 
     /** Deletes the memory directories of dead workers. */
@@ -231,9 +271,7 @@ public final class WorkerDirectory implements Closeable {
     @Override
     public synchronized void close() throws IOException {
         try (lock) {
-            if (share != null) {
-                share.close();
-            }
+            cleanEach(otherDirectories(), ProcessDirectory::close);
         }
     }
 }

@@ -63,7 +63,9 @@ final class InboxReporter implements AttemptListener {
     @Override
     public void finished(Outcome outcome) {
         inbox.add(() -> {
-            observer.accept(outcome);
+            if (!core.isUploading(outcome.getAttempt())) {
+                observer.accept(outcome);
+            }
             core.finished(outcome).forEach(starter);
         });
     }

@@ -42,7 +42,7 @@ public sealed interface Instruction {
         }
     }
 
-    /** Start an attempt. */
+    /** Start an attempt or an upload. */
     record Start(Assignment assignment) implements Instruction {
         @Override
         public void accept(Visitor visitor) {
@@ -50,7 +50,7 @@ public sealed interface Instruction {
         }
     }
 
-    /** Stop an attempt. Its outcome will not be reported. */
+    /** Stop an attempt, whose outcome will not be reported, or an upload. */
     record Stop(AttemptRef attempt) implements Instruction {
         @Override
         public void accept(Visitor visitor) {

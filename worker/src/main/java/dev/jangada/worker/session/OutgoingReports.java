@@ -29,6 +29,7 @@ final class OutgoingReports {
 
     private final Map<AttemptRef, HeldAttempt> changed = new LinkedHashMap<>();
     private final Set<AttemptRef> losses = new LinkedHashSet<>();
+    private final Map<AttemptRef, Outcome> uploads = new LinkedHashMap<>();
     private boolean isSlotFreed;
     private boolean isUrgent;
 
@@ -61,6 +62,15 @@ final class OutgoingReports {
         losses.add(loss.getLost());
     }
 
+    void addUpload(Outcome upload) {
+        uploads.put(upload.getAttempt(), upload);
+    }
+
+    /** Returns a view of the outputs whose finished upload is not reported yet. They are kept for the next stream. */
+    Set<AttemptRef> uploads() {
+        return uploads.keySet();
+    }
+
     void drop(AttemptRef attempt) {
         changed.remove(attempt);
     }
@@ -70,7 +80,7 @@ final class OutgoingReports {
     }
 
     boolean hasUpdates() {
-        return isSlotFreed || isUrgent || !losses.isEmpty();
+        return isSlotFreed || isUrgent || !losses.isEmpty() || !uploads.isEmpty();
     }
 
     /** Returns the number of attempts with unreported updates. */
@@ -84,7 +94,8 @@ final class OutgoingReports {
 
     /** Returns the next report, with as many updates as fit. */
     Report.Builder next(Map<AttemptRef, LostOutput> lost) {
-        Report.Builder report = Report.newBuilder();
+        Report.Builder report = Report.newBuilder().addAllUploads(uploads.values());
+        uploads.clear();
         isSlotFreed = false;
         int bytes = 0;
         for (AttemptRef loss : losses) {

@@ -98,7 +98,7 @@ public final class Telemetry implements AutoCloseable {
 
     /** An embedded cluster has no operator to free disk space, so its jobs fail on a full disk instead of waiting. */
     private Resources measureResources() {
-        return isEmbedded ? ResourceUse.ofHeap() : ResourceUse.of(directory.path());
+        return isEmbedded ? ResourceUse.ofHeap() : directory.measure();
     }
 
     private void measure() {

@@ -53,6 +53,10 @@ public final class WorkerCore {
     private final Map<AttemptRef, Assignment> waiting = new LinkedHashMap<>();
 
     private final Map<AttemptRef, LostOutput> losses = new LinkedHashMap<>();
+
+    /** The outputs that are being uploaded. The leader asks for only a few at a time. */
+    private final Set<AttemptRef> uploading = new LinkedHashSet<>();
+
     /** The version of the map output table for each known job. */
     private final Map<String, Long> jobs = new LinkedHashMap<>();
 
@@ -130,6 +134,8 @@ public final class WorkerCore {
                 .setEpoch(epoch)
                 .setDetails(self.details())
                 .addAllHeld(held.keySet())
+                .addAllUploading(uploading)
+                .addAllUploading(reports.uploads())
                 .setLastTerm(term)
                 .setSeenIndex(seenIndex)
                 .setSeenTerm(seenTerm);
@@ -227,6 +233,8 @@ public final class WorkerCore {
         stopping.clear();
         waiting.clear();
         losses.clear();
+        uploading.clear();
+        reports.uploads().clear();
         jobs.clear();
         locations.clear();
         reports.clear();
@@ -255,6 +263,10 @@ public final class WorkerCore {
         directive.getStopList().forEach(attempt -> stop(attempt, out));
         directive.getSettledList().forEach(attempt -> settle(attempt, out));
         directive.getSettledLossesList().forEach(losses::remove);
+        directive.getStopList().stream()
+                .filter(uploading::contains)
+                .forEach(output -> out.add(new Instruction.Stop(output)));
+        directive.getUploadList().forEach(output -> upload(output, out));
         directive.getForgetJobsList().forEach(job -> forget(job, out));
     }
 
@@ -277,6 +289,9 @@ public final class WorkerCore {
             }
         }
         Long known = jobs.get(changes.getJob());
+        if (known != null && changes.getToVersion() == 0 && changes.getDepartedCount() > 0) {
+            out.add(new Instruction.UpdateMapOutputs(changes));
+        }
         if (known == null || changes.getToVersion() <= known) {
             return true;
         }
@@ -319,6 +334,18 @@ public final class WorkerCore {
         } else {
             out.add(new Instruction.Start(assignment));
         }
+    }
+
+    private void upload(AttemptRef output, List<Instruction> out) {
+        if (uploading.add(AttemptNames.check(output))) {
+            out.add(new Instruction.Start(
+                    Assignment.newBuilder().setAttempt(output).setUpload(true).build()));
+        }
+    }
+
+    /** Returns whether the output of a finished attempt is being uploaded. */
+    boolean isUploading(AttemptRef output) {
+        return uploading.contains(output);
     }
 
     private boolean isPlanning(String job) {
@@ -408,11 +435,15 @@ public final class WorkerCore {
     }
 
     /**
-     * Records an attempt's outcome.
+     * Records the outcome of an attempt or an upload.
      *
      * @return the assignments that were waiting for this attempt and must now be started
      */
     public List<Assignment> finished(Outcome outcome) {
+        if (uploading.remove(outcome.getAttempt())) {
+            reports.addUpload(outcome);
+            return List.of();
+        }
         HeldAttempt known = held.get(outcome.getAttempt());
         if (known == null) {
             if (stopping.remove(outcome.getAttempt())) {

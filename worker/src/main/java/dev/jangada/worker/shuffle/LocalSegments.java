@@ -9,7 +9,7 @@ import dev.jangada.worker.local.SandboxDirectory;
 import dev.jangada.worker.local.WorkerMarker;
 import dev.jangada.worker.shuffle.MapOutputTable.Location;
 import java.io.IOException;
-import java.nio.file.Files;
+import java.nio.channels.FileChannel;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.Optional;
@@ -20,7 +20,6 @@ public final class LocalSegments {
 
     private final String machine;
     private final String clusterId;
-    private final RunFileCache files;
     /** Caches whether the directory of each worker on this host has the expected marker file. */
     private final Map<WorkerLocation, Boolean> holders = new ConcurrentHashMap<>();
 
@@ -31,29 +30,28 @@ public final class LocalSegments {
     private final Map<WorkerToken, Path> sandbox;
 
     /** Creates an instance for an unsandboxed process. */
-    public LocalSegments(String machine, String clusterId, RunFileCache files) {
-        this(machine, clusterId, files, Map.of());
+    public LocalSegments(String machine, String clusterId) {
+        this(machine, clusterId, Map.of());
     }
 
     /**
      * Creates an instance for an executor of the worker {@code self}. Its {@code directory} may be a sandbox directory.
      */
-    public LocalSegments(String machine, String clusterId, RunFileCache files, WorkerToken self, Path directory) {
-        this(machine, clusterId, files, SandboxDirectory.contains(directory) ? Map.of(self, directory) : Map.of());
+    public LocalSegments(String machine, String clusterId, WorkerToken self, Path directory) {
+        this(machine, clusterId, SandboxDirectory.contains(directory) ? Map.of(self, directory) : Map.of());
     }
 
-    private LocalSegments(String machine, String clusterId, RunFileCache files, Map<WorkerToken, Path> sandbox) {
+    private LocalSegments(String machine, String clusterId, Map<WorkerToken, Path> sandbox) {
         this.sandbox = sandbox;
         this.machine = machine;
         this.clusterId = clusterId;
-        this.files = files;
     }
 
     /**
      * Returns a segment as a range of a local file. Returns empty if the output is on another host or unreadable here,
      * so that it must be fetched.
      */
-    public Optional<Segment> find(Location place, int partition) {
+    public Optional<Segment> find(Location place, int partition, int partitions) {
         WorkerLocation holder = place.holder();
         if (!isHere(holder)) {
             return Optional.empty();
@@ -61,13 +59,14 @@ public final class LocalSegments {
         try {
             Path directory = sandbox.getOrDefault(holder.getWorker(), Path.of(holder.getDirectory()));
             Path file = JobDirectory.mapOutput(directory, holder.getWorker(), place.attempt());
-            if (!Files.isReadable(file)) {
-                return Optional.empty();
+            try (FileChannel channel = FileChannel.open(file)) {
+                Extent extent = SegmentLocator.locate(channel, file, partition, partitions);
+                return Optional.of(
+                        new Segment.InFile(place.attempt().getIndex(), file, extent.offset(), extent.length()));
             }
-            Extent extent = files.extent(file, partition);
-            return Optional.of(new Segment.InFile(place.attempt().getIndex(), file, extent.offset(), extent.length()));
         } catch (IOException | IllegalArgumentException e) {
-            return Optional.empty(); // Fetch it instead; its worker gives a better error message.
+            // Fetch it instead. Its worker gives a better error message, and may run a release with another format.
+            return Optional.empty();
         }
     }
 

@@ -11,8 +11,10 @@ import dev.jangada.worker.attempt.AttemptNames;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -23,6 +25,9 @@ public final class MapOutputTable {
 
     /** The maximum number of map tasks in a job. A larger index is invalid. */
     private static final int MAX_MAPS = 1_000_000;
+
+    /** Further departures are ignored, which only makes readers try those workers first. */
+    private static final int MAX_DEPARTED = 100_000;
 
     private final String job;
     private final TaskStage stage;
@@ -36,6 +41,7 @@ public final class MapOutputTable {
     private final Map<AttemptRef, Long> ended = new HashMap<>();
 
     private final Map<WorkerToken, WorkerLocation> workers = new LinkedHashMap<>();
+    private final Set<WorkerToken> departed = new LinkedHashSet<>();
     private long version;
 
     /** Creates an empty table for the map tasks of a job. */
@@ -74,6 +80,9 @@ public final class MapOutputTable {
         }
         for (WorkerLocation worker : changes.getWorkersList()) {
             workers.put(worker.getWorker(), worker);
+        }
+        if (departed.size() < MAX_DEPARTED) {
+            departed.addAll(changes.getDepartedList());
         }
         if (changes.getToVersion() <= version) {
             return;
@@ -118,6 +127,16 @@ public final class MapOutputTable {
         return ended.getOrDefault(map, version);
     }
 
+    /** Returns whether the leader has said that a worker has left. A drained worker may have returned since. */
+    public boolean hasDeparted(WorkerToken worker) {
+        return departed.contains(worker);
+    }
+
+    /** Returns the number of workers that have left. */
+    public int departures() {
+        return departed.size();
+    }
+
     /** Returns the whole table as a change from version 0. */
     public MapOutputs snapshot() {
         Map<WorkerToken, HeldOutputsCodec.Encoder> held = new LinkedHashMap<>();
@@ -129,7 +148,7 @@ public final class MapOutputTable {
         }
         MapOutputs.Builder all = MapOutputs.newBuilder().setJob(job).setToVersion(version);
         held.values().forEach(packer -> all.addHeld(packer.encode()));
-        return all.addAllWorkers(workers.values()).build();
+        return all.addAllWorkers(workers.values()).addAllDeparted(departed).build();
     }
 
     private AttemptRef attempt(int map) {

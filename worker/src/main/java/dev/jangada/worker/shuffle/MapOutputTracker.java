@@ -3,6 +3,7 @@ package dev.jangada.worker.shuffle;
 import dev.jangada.protocol.v1.AttemptRef;
 import dev.jangada.protocol.v1.MapOutputs;
 import dev.jangada.protocol.v1.ResultDescription;
+import dev.jangada.protocol.v1.WorkerToken;
 import dev.jangada.worker.shuffle.MapOutputTable.Location;
 import java.util.Collection;
 import java.util.Optional;
@@ -28,6 +29,16 @@ public final class MapOutputTracker {
     public synchronized void apply(MapOutputs changes) {
         table.apply(changes);
         notifyAll();
+    }
+
+    /** Returns whether the leader has said that a worker has left. A drained worker may have returned since. */
+    public synchronized boolean hasDeparted(WorkerToken worker) {
+        return table.hasDeparted(worker);
+    }
+
+    /** Returns the number of workers that have left. */
+    public synchronized int departures() {
+        return table.departures();
     }
 
     /** Returns the whole table as a change from version 0. */

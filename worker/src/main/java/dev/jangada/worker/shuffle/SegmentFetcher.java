@@ -2,8 +2,10 @@ package dev.jangada.worker.shuffle;
 
 import dev.jangada.engine.task.CancellationCheck;
 import dev.jangada.engine.task.Segment;
+import dev.jangada.engine.task.SegmentSource;
 import dev.jangada.engine.task.SegmentUnavailableException;
 import dev.jangada.engine.task.TaskException;
+import dev.jangada.protocol.HeldOutputsCodec;
 import dev.jangada.protocol.v1.AttemptRef;
 import dev.jangada.protocol.v1.FetchErrorKind;
 import dev.jangada.protocol.v1.FetchRequest;
@@ -13,23 +15,30 @@ import dev.jangada.protocol.v1.WorkerToken;
 import dev.jangada.worker.attempt.AttemptNames;
 import dev.jangada.worker.attempt.Outcomes;
 import dev.jangada.worker.shuffle.MapOutputTable.Location;
+import java.io.Closeable;
 import java.io.IOException;
+import java.io.InputStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.IntStream;
 
 /**
  * Supplies one attempt with its shuffle segments. Reads local files directly, and fetches the others from a few workers
- * in turn. Used by the attempt's thread.
+ * in turn. If a worker has left or fails, reads the stored copies of its outputs. Used by the attempt's thread.
  */
-public final class SegmentFetcher implements SegmentSupplier {
+public final class SegmentFetcher implements SegmentSource, Closeable {
 
     /** The number of workers read round-robin. While one is read, the others fill their socket buffers. */
     private static final int HOLDERS_AT_ONCE = 4;
@@ -49,6 +58,16 @@ public final class SegmentFetcher implements SegmentSupplier {
 
     private final Map<WorkerLocation, Deque<Location>> remoteSegments = new LinkedHashMap<>();
     private long known = -1;
+    private int knownDepartures;
+
+    private final StoredSegments stored;
+    private final Deque<Location> storedSegments = new ArrayDeque<>();
+    private final Map<Integer, Path> localFiles = new HashMap<>();
+
+    /** The workers that have failed this attempt, and the outputs that were not found in the storage. */
+    private final Set<WorkerToken> failedHolders = new HashSet<>();
+
+    private final Set<AttemptRef> notStored = new HashSet<>();
 
     /** The clients with outstanding requests, in round-robin order. */
     private final Map<WorkerLocation, ShuffleClient> readers = new LinkedHashMap<>();
@@ -57,16 +76,17 @@ public final class SegmentFetcher implements SegmentSupplier {
      * The segments to fetch.
      *
      * @param reader the attempt that reads them
-     * @param partition the partition to read from each output
+     * @param partition the first partition to read from each output
+     * @param partitions the number of partitions to read
      * @param from the index of the first map task
      * @param maps the number of map tasks
      * @param requiredVersion the version of the map output table to wait for
      */
-    public record Request(AttemptRef reader, int partition, int from, int maps, long requiredVersion) {
+    public record Request(AttemptRef reader, int partition, int partitions, int from, int maps, long requiredVersion) {
 
         /** Creates the request of a reduce attempt for its partition of all map outputs. */
         public Request(AttemptRef reader, int maps, long requiredVersion) {
-            this(reader, reader.getIndex(), 0, maps, requiredVersion);
+            this(reader, reader.getIndex(), 1, 0, maps, requiredVersion);
         }
     }
 
@@ -77,14 +97,23 @@ public final class SegmentFetcher implements SegmentSupplier {
      * @param outputs the locations of the job's outputs
      * @param local the outputs on this host
      * @param tls the TLS setup for connections to other workers
+     * @param step the tracker of the reader's own step, which learns of workers that have left
+     * @param stored the job's stored outputs
      */
-    public record Access(String clusterId, MapOutputTracker outputs, LocalSegments local, ShuffleClientTls tls) {}
+    public record Access(
+            String clusterId,
+            MapOutputTracker outputs,
+            LocalSegments local,
+            ShuffleClientTls tls,
+            MapOutputTracker step,
+            StoredSegments.Source stored) {}
 
     /** Creates a fetcher for one attempt. */
     public SegmentFetcher(Request request, Access access, CancellationCheck cancellation) {
         this.request = request;
         this.access = access;
         this.cancellation = cancellation;
+        this.stored = new StoredSegments(access.stored(), request.partition(), request.partitions());
     }
 
     @Override
@@ -98,12 +127,20 @@ public final class SegmentFetcher implements SegmentSupplier {
                 if (!readers.isEmpty()) {
                     return nextInTurn();
                 }
-                awaitOutputs();
+                if (stored.asked() == 0) {
+                    awaitOutputs();
+                    continue;
+                }
+                Optional<Segment.Streamed> copy = nextStored();
+                if (copy.isPresent()) {
+                    return copy.get();
+                }
                 continue;
             }
-            Optional<Segment> local = access.local().find(place, request.partition());
+            Optional<Segment> local = access.local().find(place, request.partition(), request.partitions());
             if (local.isPresent()) {
                 consumed.put(place.attempt().getIndex(), place);
+                localFiles.put(place.attempt().getIndex(), ((Segment.InFile) local.get()).file());
                 return local.get();
             }
             leaveToHolder(place);
@@ -113,9 +150,12 @@ public final class SegmentFetcher implements SegmentSupplier {
     /** Looks up the locations of the remaining segments, if the table has changed. */
     private void locate() {
         long version = access.outputs().version();
-        if (version == known) {
+        int departures = access.step().departures();
+        if (version == known && departures == knownDepartures) {
             return;
         }
+        knownDepartures = departures;
+        storedSegments.clear();
         known = version;
         localSegments.clear();
         remoteSegments.clear();
@@ -123,7 +163,7 @@ public final class SegmentFetcher implements SegmentSupplier {
             return;
         }
         // Reduce tasks start at different map tasks, so that they do not all contact the same worker first.
-        int first = request.partition() % request.maps();
+        int first = request.partition() / request.partitions() % request.maps();
         for (int i = 0; i < request.maps(); i++) {
             int map = request.from() + (int) ((first + (long) i) % request.maps());
             if (!consumed.containsKey(map)) {
@@ -132,8 +172,15 @@ public final class SegmentFetcher implements SegmentSupplier {
         }
     }
 
+    private boolean prefersStorage(WorkerLocation holder, AttemptRef output) {
+        return (access.step().hasDeparted(holder.getWorker()) || failedHolders.contains(holder.getWorker()))
+                && !notStored.contains(output);
+    }
+
     private void sort(Location place) {
-        if (access.local().isHere(place.holder())) {
+        if (prefersStorage(place.holder(), place.attempt())) {
+            storedSegments.add(place);
+        } else if (access.local().isHere(place.holder())) {
             localSegments.add(place);
         } else {
             leaveToHolder(place);
@@ -148,6 +195,11 @@ public final class SegmentFetcher implements SegmentSupplier {
 
     /** Keeps requests outstanding with a few workers, and disconnects from the workers that have sent everything. */
     private void prefetch() {
+        while (!storedSegments.isEmpty() && stored.asked() < StoredSegments.REQUESTS_AHEAD) {
+            Location place = storedSegments.remove();
+            consumed.put(place.attempt().getIndex(), place);
+            stored.ask(place);
+        }
         readers.forEach(this::askMore);
         readers.values().stream().filter(reader -> reader.asked() == 0).forEach(ShuffleClient::close);
         readers.values().removeIf(reader -> reader.asked() == 0);
@@ -158,7 +210,10 @@ public final class SegmentFetcher implements SegmentSupplier {
             if (next.isEmpty()) {
                 return;
             }
-            ShuffleClient reader = new ShuffleClient(next.get().getAddress(), access.tls(), access.outputs()::isLost);
+            ShuffleClient reader = new ShuffleClient(
+                    next.get().getAddress(),
+                    access.tls(),
+                    output -> access.outputs().isLost(output) || prefersStorage(next.get(), output));
             readers.put(next.get(), reader);
             askMore(next.get(), reader);
         }
@@ -178,6 +233,7 @@ public final class SegmentFetcher implements SegmentSupplier {
                     .setHolder(holder.getWorker())
                     .setMap(place.attempt())
                     .setPartition(request.partition())
+                    .setMorePartitions(request.partitions() - 1)
                     .build());
         }
         if (places.isEmpty()) {
@@ -192,7 +248,58 @@ public final class SegmentFetcher implements SegmentSupplier {
         Map.Entry<WorkerLocation, ShuffleClient> first = inTurn.next();
         inTurn.remove();
         readers.put(first.getKey(), first.getValue());
-        return first.getValue().next();
+        WorkerLocation holder = first.getKey();
+        try {
+            Segment.Streamed segment = first.getValue().next();
+            return new Segment.Streamed(
+                    segment.mapIndex(), segment.length(), new FailoverStream(holder, segment.stream()));
+        } catch (SegmentUnavailableException e) {
+            if (!(e.getCause() instanceof FetchException failure)) {
+                throw e;
+            }
+            try {
+                return failOver(holder, 0, failure);
+            } catch (FetchException last) {
+                throw new SegmentUnavailableException(e.mapIndex(), last);
+            }
+        }
+    }
+
+    /** Returns the rest of a failed worker's current segment from the storage, and looks there for its other segments too. */
+    private Segment.Streamed failOver(WorkerLocation holder, long delivered, FetchException failure)
+            throws FetchException {
+        ShuffleClient reader = Objects.requireNonNull(readers.get(holder));
+        List<Integer> maps = reader.outstanding();
+        Location place = Objects.requireNonNull(consumed.get(maps.get(0)));
+        Segment.Streamed rest = stored.read(place, delivered)
+                .orElseThrow(() -> access.step().hasDeparted(holder.getWorker()) ? missing(place) : failure);
+        reader.close();
+        readers.remove(holder);
+        maps.subList(1, maps.size()).forEach(consumed::remove);
+        failedHolders.add(holder.getWorker());
+        known = -1;
+        return rest;
+    }
+
+    /** Returns the next segment from the storage. If it is not there, returns empty and leaves it to a worker. */
+    private Optional<Segment.Streamed> nextStored() throws SegmentUnavailableException, InterruptedException {
+        Location place = stored.oldest();
+        Optional<Segment.Streamed> segment = stored.next();
+        if (segment.isEmpty()) {
+            int map = place.attempt().getIndex();
+            if (place.holder().getAddress().equals(HeldOutputsCodec.NO_ADDRESS)) {
+                throw new SegmentUnavailableException(map, missing(place));
+            }
+            notStored.add(place.attempt());
+            consumed.remove(map);
+            access.outputs().location(map).ifPresent(this::sort);
+        }
+        return segment;
+    }
+
+    private static FetchException missing(Location place) {
+        return FetchException.gone(
+                "its worker has left, and there is no stored file " + StoredSegments.name(place), null);
     }
 
     private void awaitOutputs() throws InterruptedException, OutputMissingException {
@@ -212,17 +319,21 @@ public final class SegmentFetcher implements SegmentSupplier {
                         consumed.values().stream().map(Location::attempt).toList());
     }
 
-    @Override
+    /** Returns the report for an unreadable segment. It is empty if the segment was never requested, or if a retry will find a stored copy. */
     public Optional<LostOutput> lost(int map, FetchErrorKind problem, String cause) {
         Location place = consumed.get(map);
-        return place == null ? Optional.empty() : Optional.of(lost(place, problem, cause));
+        Path file = localFiles.get(map);
+        // A drained worker on this host deletes its files, even if they are being read.
+        if (place == null || (file != null && Files.notExists(file) && stored.has(place))) {
+            return Optional.empty();
+        }
+        return Optional.of(lost(place, problem, cause));
     }
 
     /**
      * Probes workers other than the holder of a map output, and returns one lost output for each that is unreachable.
      * Probes at most {@link #HOLDERS_TRIED} workers, each for at most {@link DataPortProbe#TIMEOUT_MILLIS}.
      */
-    @Override
     public List<LostOutput> unreachableOthers(int map) {
         Map<WorkerLocation, Location> others = new LinkedHashMap<>();
         for (int other = request.from(); other < request.from() + request.maps(); other++) {
@@ -232,11 +343,14 @@ public final class SegmentFetcher implements SegmentSupplier {
         if (asked != null) {
             others.remove(asked.holder());
         }
-        others.values().removeIf(place -> access.local().isHere(place.holder()));
+        others.values()
+                .removeIf(place ->
+                        access.local().isHere(place.holder()) || prefersStorage(place.holder(), place.attempt()));
         List<LostOutput> unreachable = new ArrayList<>();
         others.values().stream()
                 .limit(HOLDERS_TRIED)
                 .forEach(place -> DataPortProbe.failure(place.holder().getAddress())
+                        .filter(reason -> !stored.has(place))
                         .ifPresent(reason ->
                                 unreachable.add(lost(place, FetchErrorKind.FETCH_ERROR_KIND_UNREACHABLE, reason))));
         return unreachable;
@@ -244,8 +358,10 @@ public final class SegmentFetcher implements SegmentSupplier {
 
     private LostOutput lost(Location place, FetchErrorKind problem, String cause) {
         WorkerToken holder = place.holder().getWorker();
-        String message = AttemptNames.text(request.reader()) + " could not read it from worker " + holder.getWorker()
-                + " (epoch " + holder.getEpoch() + "): " + cause;
+        String from = prefersStorage(place.holder(), place.attempt())
+                ? "the storage"
+                : "worker " + holder.getWorker() + " (epoch " + holder.getEpoch() + ")";
+        String message = AttemptNames.text(request.reader()) + " could not read it from " + from + ": " + cause;
         return LostOutput.newBuilder()
                 .setReader(request.reader())
                 .setLost(place.attempt())
@@ -258,5 +374,46 @@ public final class SegmentFetcher implements SegmentSupplier {
     public void close() {
         readers.values().forEach(ShuffleClient::close);
         readers.clear();
+        stored.close();
+    }
+
+    /** A segment from a worker. It continues in the stored copy if that worker fails. */
+    private final class FailoverStream extends InputStream {
+        private final WorkerLocation holder;
+        private InputStream in;
+        private long delivered;
+        private boolean isStored;
+
+        FailoverStream(WorkerLocation holder, InputStream in) {
+            this.holder = holder;
+            this.in = in;
+        }
+
+        @Override
+        public int read() throws IOException {
+            byte[] one = new byte[1];
+            return read(one, 0, 1) < 0 ? -1 : Byte.toUnsignedInt(one[0]);
+        }
+
+        @Override
+        public int read(byte[] bytes, int offset, int length) throws IOException {
+            try {
+                int count = in.read(bytes, offset, length);
+                delivered += Math.max(0, count);
+                return count;
+            } catch (FetchException e) {
+                if (isStored) {
+                    throw e;
+                }
+                in = failOver(holder, delivered, e).stream();
+                isStored = true;
+                return in.read(bytes, offset, length);
+            }
+        }
+
+        @Override
+        public void close() throws IOException {
+            in.close();
+        }
     }
 }

@@ -67,6 +67,11 @@ final class ShuffleClient implements Closeable {
         return asked.size();
     }
 
+    /** Returns the map tasks of the outstanding requests. The first is the current one. */
+    List<Integer> outstanding() {
+        return asked.stream().map(request -> request.getMap().getIndex()).toList();
+    }
+
     /** Requests more segments without waiting for them. */
     void ask(List<FetchRequest> requests) {
         asked.addAll(requests);

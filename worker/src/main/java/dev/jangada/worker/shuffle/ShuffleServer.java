@@ -23,8 +23,11 @@ import java.util.concurrent.TimeUnit;
  */
 public final class ShuffleServer implements Closeable {
 
-    /** A thread that sends an uncached file blocks on the disk, which stalls its other connections. */
-    private static final int THREADS = 4;
+    /**
+     * One thread per core, because TLS encrypts in these threads. Small hosts get more, because a thread that sends an uncached file blocks on the disk, which stalls its other connections.
+     */
+    private static final int THREADS =
+            Math.max(4, Math.min(64, Runtime.getRuntime().availableProcessors()));
 
     private static final int IDLE_SECONDS = 300;
     private static final int WAITING_CONNECTIONS = 1024;

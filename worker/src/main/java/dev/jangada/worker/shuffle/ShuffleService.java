@@ -1,6 +1,7 @@
 package dev.jangada.worker.shuffle;
 
 import dev.jangada.engine.run.Extent;
+import dev.jangada.protocol.v1.AttemptRef;
 import dev.jangada.protocol.v1.FetchRequest;
 import dev.jangada.protocol.v1.TaskStage;
 import dev.jangada.protocol.v1.WorkerToken;
@@ -21,7 +22,6 @@ import java.util.function.Supplier;
 public final class ShuffleService {
 
     private final Path directory;
-    private final RunFileCache files;
     private final DataPortAuthorizer guard;
     private final Supplier<Identity> identity;
     private final AtomicLong bytesServed = new AtomicLong();
@@ -45,10 +45,9 @@ public final class ShuffleService {
     record Found(FileChannel file, long position, long length, long total) {}
 
     /** Creates a service for the run files in a worker's directory. */
-    public ShuffleService(Path directory, RunFileCache files, Supplier<Identity> identity, DataPortAuthorizer guard) {
+    public ShuffleService(Path directory, Supplier<Identity> identity, DataPortAuthorizer guard) {
         this.guard = guard;
         this.directory = directory;
-        this.files = files;
         this.identity = identity;
     }
 
@@ -72,15 +71,12 @@ public final class ShuffleService {
      */
     Found find(FetchRequest request) throws IOException {
         Path path = locate(request);
-        FileChannel file = open(path); // Open first, to reject links that reading the footer would follow.
+        FileChannel file = open(path);
         try {
-            Extent extent = files.extent(path, request.getPartition());
+            Extent extent = SegmentLocator.locate(file, path, request.getPartition(), request.getMorePartitions() + 1);
             long offset = request.getOffset();
             if (offset < 0 || offset > extent.length()) {
                 throw FetchException.gone("the segment has " + extent.length() + " bytes, and no byte " + offset, null);
-            }
-            if (file.size() < extent.offset() + extent.length()) {
-                throw FetchException.gone(path + " is shorter than its footer said", null);
             }
             return new Found(file, extent.offset() + offset, extent.length() - offset, extent.length());
         } catch (IOException | RuntimeException e) {
@@ -89,10 +85,19 @@ public final class ShuffleService {
         }
     }
 
+    /**
+     * Opens an output of this worker, wherever it is kept. Does not follow links that a job has planted.
+     *
+     * @throws FetchException if the output is missing
+     */
+    public FileChannel open(WorkerToken holder, AttemptRef output) throws IOException {
+        return open(locate(holder, output));
+    }
+
     private static FileChannel open(Path path) throws IOException {
         try {
-            // An output in memory is a link to a file with the same name. Any other link may be a job's attempt to read
-            // a file that it cannot see.
+            // An output in memory or on another disk is a link to a file with the same name. Any other link may be a
+            // job's attempt to read a file that it cannot see.
             Path file = !SandboxDirectory.contains(path) && Files.isSymbolicLink(path) ? path.toRealPath() : path;
             if (!file.endsWith(path.getFileName())) {
                 throw FetchException.gone(path + " is not a run file", null);
@@ -112,7 +117,7 @@ public final class ShuffleService {
         return probe.getHolder().getWorker().equals(me.self().getWorker()) ? "" : "another worker answers there";
     }
 
-    private Path locate(FetchRequest request) throws FetchException {
+    private Path locate(FetchRequest request) throws IOException {
         Identity me = identity.get();
         if (!request.getClusterId().equals(me.clusterId())) {
             throw FetchException.gone(
@@ -127,22 +132,30 @@ public final class ShuffleService {
                             + request.getHolder().getEpoch(),
                     null);
         }
+        return locate(me.self(), request.getMap());
+    }
+
+    private Path locate(WorkerToken holder, AttemptRef output) throws IOException {
         try {
-            TaskStage stage = AttemptNames.check(request.getMap()).getStage();
+            TaskStage stage = AttemptNames.check(output).getStage();
             if (stage != TaskStage.MAP && stage != TaskStage.REDUCE) {
                 throw new IllegalArgumentException("only map and reduce tasks have outputs to fetch");
             }
-            List<Path> roots =
-                    SandboxDirectory.rootsOf(directory, request.getMap().getJob());
+            List<Path> roots = SandboxDirectory.rootsOf(directory, output.getJob());
             if (roots.isEmpty()) {
-                return JobDirectory.mapOutput(directory, me.self(), request.getMap());
+                return JobDirectory.mapOutput(directory, holder, output);
             }
-            // In a sandbox, a link means only that the output is in memory. The job controls its target, so the target
-            // is ignored.
-            Path onDisk = JobDirectory.mapOutput(roots.get(0), me.self(), request.getMap());
-            return Files.isSymbolicLink(onDisk)
-                    ? JobDirectory.mapOutput(roots.get(1), me.self(), request.getMap())
-                    : onDisk;
+            Path file = JobDirectory.mapOutput(roots.get(0), holder, output);
+            if (!Files.isSymbolicLink(file)) {
+                return file;
+            }
+            // The job controls the link's target, so the target may only select one of the job's own directories.
+            Path target = Files.readSymbolicLink(file);
+            return roots.stream()
+                    .map(root -> JobDirectory.mapOutput(root, holder, output))
+                    .filter(target::equals)
+                    .findFirst()
+                    .orElseThrow(() -> FetchException.gone(file + " is not a run file", null));
         } catch (IllegalArgumentException e) {
             throw FetchException.gone(String.valueOf(e.getMessage()), e);
         }

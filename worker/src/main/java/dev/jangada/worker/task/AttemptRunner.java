@@ -25,6 +25,7 @@ import dev.jangada.storage.MountNamespace;
 import dev.jangada.storage.PartSummary;
 import dev.jangada.storage.StorageException;
 import dev.jangada.storage.StorageRetries;
+import dev.jangada.storage.support.CachedListings;
 import dev.jangada.worker.attempt.AttemptControl;
 import dev.jangada.worker.attempt.AttemptListener;
 import dev.jangada.worker.attempt.Outcomes;
@@ -119,11 +120,14 @@ public final class AttemptRunner {
         return switch (attempt.getStage()) {
             case PLAN, MAP, REDUCE -> {
                 job.paths().checkOutput(job);
-                yield CheckpointAttempt.isFor(job)
-                        ? new CheckpointAttempt(job, attempt, control).run(sources)
-                        : runStep(graphs());
+                if (job.description().getStep().getCopiesCount() > 0) {
+                    throw StorageException.permanent(
+                            "Checkpoints resume once all masters and workers run this release: finish the upgrade.");
+                }
+                yield runStep(graphs());
             }
             case PUBLISH -> publish();
+            case CHECK -> new CheckAttempt(job, assignment.getKept(), control).run(graphs().get());
             case ABORT -> abort();
             case TASK_STAGE_UNSPECIFIED, UNRECOGNIZED ->
                 throw new IllegalArgumentException("no known stage: " + attempt);
@@ -134,8 +138,7 @@ public final class AttemptRunner {
         JobGraph graph = graphs.get();
         control.check();
         boolean needsFiles = !graph.isMapOnly() && (!graph.isOneStep() || attempt.getStage() != TaskStage.PLAN);
-        Path work =
-                needsFiles ? job.directory().makeWork(attempt) : job.directory().makeIdleWork();
+        Path work = needsFiles ? job.makeWork(attempt) : job.directory().makeIdleWork();
         try (RecordSkipping skips = RecordSkipping.of(job, assignment)) {
             TaskEnvironment environment = new TaskEnvironment(
                     work,
@@ -157,24 +160,30 @@ public final class AttemptRunner {
 
     private AttemptOutcome runStep(JobGraph graph, Supplier<JobGraph> graphs, TaskEnvironment environment)
             throws TaskException, IOException {
-        BroadcastReader shared = new BroadcastReader(environment);
+        BroadcastReader shared = new BroadcastReader(environment, job.writeOnceSuffix());
         try {
             if (attempt.getStage() == TaskStage.PLAN) {
-                CheckpointAttempt.prune(job);
-                return new PlanAttempt(job, assignment, listener).run(graph, environment, shared);
+                OutputUpload.prune(job);
+                return new PlanAttempt(job, assignment, listener)
+                        .run(graph, environment.with(new CachedListings(environment.storage())), shared);
             }
             PlanCursor position = job.stepPlan().position();
             if (job.stepPlan().isWhole()) {
                 job.paths().checkInputs(job, graph, attempt.getStage());
                 JobInputs inputs = JobInputs.of(job.request(), graph.inputNames(), position, environment.storage());
                 int number = job.privateNumber(attempt.getNumber());
-                return SingleTaskJob.run(
+                AttemptOutcome outcome = SingleTaskJob.run(
                         graphs,
                         inputs,
                         position,
                         environment,
                         number,
-                        job.outputs().version());
+                        job.outputs().version(),
+                        job.planned().getTentative());
+                if (outcome.hasKept()) {
+                    PlanAttempt.agreed(job, position, graph, environment);
+                }
+                return outcome;
             }
 
             graph.bind(position, shared);

@@ -1,5 +1,6 @@
 package dev.jangada.worker.task;
 
+import dev.jangada.engine.shuffle.ReduceInput;
 import dev.jangada.engine.task.CorruptSegmentException;
 import dev.jangada.engine.task.Segment;
 import dev.jangada.engine.task.SegmentUnavailableException;
@@ -8,19 +9,15 @@ import dev.jangada.engine.task.TaskException;
 import dev.jangada.planner.PhysicalStep;
 import dev.jangada.protocol.v1.AttemptRef;
 import dev.jangada.protocol.v1.FetchErrorKind;
-import dev.jangada.protocol.v1.StoredResult;
 import dev.jangada.worker.attempt.AttemptControl;
 import dev.jangada.worker.attempt.AttemptListener;
-import dev.jangada.worker.attempt.CheckpointPart;
 import dev.jangada.worker.job.JobRuntime;
 import dev.jangada.worker.shuffle.FetchException;
-import dev.jangada.worker.shuffle.RunFileCache;
 import dev.jangada.worker.shuffle.SegmentFetcher;
-import dev.jangada.worker.shuffle.SegmentSupplier;
 import java.io.IOException;
 import java.nio.file.NoSuchFileException;
+import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import java.util.OptionalInt;
 import org.jspecify.annotations.Nullable;
 
@@ -36,7 +33,7 @@ final class AttemptSegments implements StepResultParts {
     /** The most recently opened segments, to which a read failure is attributed. */
     private @Nullable CompositeSegments opened;
 
-    private @Nullable SegmentFetcher ofMaps;
+    private final List<SegmentFetcher> ofMaps = new ArrayList<>();
 
     AttemptSegments(JobRuntime job, AttemptRef attempt, AttemptControl control, AttemptListener listener) {
         this.job = job;
@@ -46,18 +43,23 @@ final class AttemptSegments implements StepResultParts {
     }
 
     /** Opens the segments of a reduce task. */
-    CompositeSegments ofReduce(PhysicalStep plan, long requiredVersion) {
+    CompositeSegments ofReduce(PhysicalStep plan, ReduceInput input, long requiredVersion) {
         CompositeSegments segments = new CompositeSegments();
-        int maps = job.planned().getMaps();
-        if (maps > 0) {
-            SegmentFetcher.Request wanted = new SegmentFetcher.Request(attempt, maps, requiredVersion);
-            ofMaps = new SegmentFetcher(wanted, job.segments(), control);
-            segments.add(ofMaps, 0, maps);
-        }
-        for (String step : plan.mergedSteps()) {
-            int parts = count(step);
-            if (parts > 0) {
-                segments.add(fetcher(step, attempt.getIndex(), 0, parts), 0, parts);
+        int probeOutputs = job.planned().getSizing().getProbeOutputs();
+        for (ReduceInput.Outputs some : input.outputs(plan, job.planned().getMaps(), probeOutputs, this)) {
+            if (some.step().isPresent()) {
+                segments.add(fetcher(some.step().get(), input, some.from(), some.count()), some.from(), some.count());
+            } else {
+                SegmentFetcher.Request wanted = new SegmentFetcher.Request(
+                        attempt,
+                        input.firstPartition(),
+                        input.partitions(),
+                        some.from(),
+                        some.count(),
+                        requiredVersion);
+                SegmentFetcher fetcher = new SegmentFetcher(wanted, job.segments(), control);
+                ofMaps.add(fetcher);
+                segments.add(fetcher, some.from(), some.count());
             }
         }
         opened = segments;
@@ -66,39 +68,24 @@ final class AttemptSegments implements StepResultParts {
 
     /** Returns the version of the map output table that the reduce task has read. */
     long consumedVersion() {
-        return ofMaps == null ? job.outputs().version() : ofMaps.consumedVersion();
+        return ofMaps.stream().mapToLong(SegmentFetcher::consumedVersion).min().orElseGet(job.outputs()::version);
     }
 
-    private SegmentSupplier fetcher(String step, int partition, int from, int parts) {
-        SegmentFetcher.Request wanted = new SegmentFetcher.Request(attempt, partition, from, parts, 1);
-        return stored(step).isPresent()
-                ? new CheckpointSegments(job, step, wanted)
-                : new SegmentFetcher(wanted, job.result(step).segments(), control);
-    }
-
-    /** Returns the number of parts in a step's result, if that result is read from a checkpoint. */
-    private Optional<Integer> stored(String step) {
-        return job.description().getStep().getStoredList().stream()
-                .filter(result -> result.getStep().equals(step))
-                .map(StoredResult::getParts)
-                .findFirst();
-    }
-
-    /** Opens the whole run file of a part as one segment. */
-    CompositeSegments whole(CheckpointPart part) {
-        opened = new CompositeSegments().add(fetcher(part.step(), RunFileCache.WHOLE, part.part(), 1), part.part(), 1);
-        return opened;
+    private SegmentFetcher fetcher(String step, ReduceInput input, int from, int parts) {
+        SegmentFetcher.Request wanted =
+                new SegmentFetcher.Request(attempt, input.firstPartition(), input.partitions(), from, parts, 1);
+        return new SegmentFetcher(wanted, job.result(step).segments(), control);
     }
 
     @Override
     public int count(String step) {
-        return stored(step).orElseGet(() -> job.result(step).parts());
+        return job.result(step).parts();
     }
 
     @Override
-    public Opened open(List<String> steps, int part) {
+    public Opened open(List<Part> parts) {
         CompositeSegments segments = new CompositeSegments();
-        steps.forEach(step -> segments.add(fetcher(step, 0, part, 1), part, 1));
+        parts.forEach(part -> segments.add(fetcher(part.step(), ReduceInput.of(0), part.index(), 1), part.index(), 1));
         opened = segments;
         return new Opened() {
             @Override

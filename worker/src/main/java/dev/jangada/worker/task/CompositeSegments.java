@@ -6,7 +6,7 @@ import dev.jangada.engine.task.SegmentUnavailableException;
 import dev.jangada.engine.task.TaskException;
 import dev.jangada.protocol.v1.FetchErrorKind;
 import dev.jangada.protocol.v1.LostOutput;
-import dev.jangada.worker.shuffle.SegmentSupplier;
+import dev.jangada.worker.shuffle.SegmentFetcher;
 import java.io.Closeable;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -27,7 +27,7 @@ final class CompositeSegments implements SegmentSource, Closeable {
      * @param first the combined number of its first segment
      * @param from the supplier's own index for that segment
      */
-    private record Part(SegmentSupplier fetcher, int first, int from, int count) {
+    private record Part(SegmentFetcher fetcher, int first, int from, int count) {
         int number(int index) {
             return index - from + first;
         }
@@ -38,7 +38,7 @@ final class CompositeSegments implements SegmentSource, Closeable {
     }
 
     /** Adds the segments of consecutive tasks, starting at index {@code from}. */
-    CompositeSegments add(SegmentSupplier fetcher, int from, int segments) {
+    CompositeSegments add(SegmentFetcher fetcher, int from, int segments) {
         parts.add(new Part(fetcher, count, from, segments));
         count += segments;
         return this;

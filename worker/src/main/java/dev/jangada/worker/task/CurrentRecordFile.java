@@ -70,7 +70,7 @@ public final class CurrentRecordFile implements SkipMode.Listener, Closeable {
             byte[] text = name.getBytes(StandardCharsets.UTF_8);
             text(text, text.length);
         }
-        mark.putLong(OFFSET, place.offset());
+        mark.putLong(OFFSET, place.isOffsetKnown() ? place.offset() : -1);
         mark.putLong(LINE, place.lineNumber());
         mark.putLong(POSITION, number);
         mark.putInt(0, RECORD);
@@ -114,6 +114,9 @@ public final class CurrentRecordFile implements SkipMode.Listener, Closeable {
         long offset = mark.getLong(OFFSET);
         if (name.isEmpty()) {
             return "record " + offset + " of the generated source";
+        }
+        if (offset < 0) {
+            return "file " + name + ", record " + mark.getLong(POSITION) + " of the split";
         }
         long line = mark.getLong(LINE);
         return "file " + name + ", byte offset " + offset + (line == 0 ? "" : ", line " + line);

@@ -94,12 +94,13 @@ final class FailureClassifier {
      */
     private static @Nullable String diskProblem(Throwable thrown, ExecutorContext context) {
         String worker = context.worker().getWorker();
+        String where = (context.disks().isEmpty() ? "" : "one of its --disks, or ") + context.directory();
         if (mentions(thrown, "no space left") || mentions(thrown, "quota exceeded")) {
-            return "the disk of worker " + worker + " is full (" + context.directory()
+            return "the disk of worker " + worker + " is full (" + where
                     + "): free some space there, or give the worker a larger disk";
         }
         if (mentions(thrown, "read-only file system")) {
-            return "the disk of worker " + worker + " is read-only (" + context.directory()
+            return "the disk of worker " + worker + " is read-only (" + where
                     + "): check the disk and mount it writable, or stop the worker";
         }
         return null;

@@ -28,7 +28,8 @@ final class MapAttempt {
 
     AttemptOutcome run(PhysicalStep plan, TaskEnvironment environment) throws TaskException, IOException {
         AttemptRef attempt = assignment.getAttempt();
-        Split split = Split.decode(assignment.getSplit().toByteArray());
+        Split split = RepairedFiles.in(job.checkedInputs(), job.job())
+                .applyTo(SplitStore.resolve(assignment.getSplit().toByteArray(), environment.output()));
         MapTask task = new MapTask(
                 attempt.getIndex(),
                 job.privateNumber(attempt.getNumber()),
@@ -43,6 +44,8 @@ final class MapAttempt {
             mapped.setOutputBytes(run.bytes());
         }
         result.part().ifPresent(part -> mapped.setPart(ResultMessages.part(part)));
-        return ResultMessages.counted(result.counters()).setMapped(mapped).build();
+        return ResultMessages.measured(result.counters(), result.shuffled())
+                .setMapped(mapped)
+                .build();
     }
 }

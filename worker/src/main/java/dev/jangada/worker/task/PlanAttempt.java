@@ -5,6 +5,7 @@ import dev.jangada.engine.input.Split;
 import dev.jangada.engine.source.SplitRequest;
 import dev.jangada.engine.split.SplitPlan;
 import dev.jangada.engine.split.SplitPlanner;
+import dev.jangada.engine.split.SplitSizing;
 import dev.jangada.engine.task.Counter;
 import dev.jangada.engine.task.Counters;
 import dev.jangada.engine.task.TaskEnvironment;
@@ -17,10 +18,12 @@ import dev.jangada.planner.physical.PlanCursor;
 import dev.jangada.protocol.v1.Assignment;
 import dev.jangada.protocol.v1.AttemptOutcome;
 import dev.jangada.protocol.v1.AttemptRef;
+import dev.jangada.protocol.v1.CheckedInputs;
 import dev.jangada.protocol.v1.FollowingStep;
 import dev.jangada.protocol.v1.JobRequest;
 import dev.jangada.protocol.v1.Plan;
 import dev.jangada.protocol.v1.PlanChunk;
+import dev.jangada.protocol.v1.SizingPlan;
 import dev.jangada.protocol.v1.StepDescription;
 import dev.jangada.protocol.v1.StepLabel;
 import dev.jangada.protocol.v1.TaskStage;
@@ -40,11 +43,6 @@ final class PlanAttempt {
     /** The size limit of a chunk of splits. A single larger split gets its own chunk. */
     static final int CHUNK_BYTES = 256 << 10;
 
-    /** The approximate input size per reduce task, if the user does not set the number of reducers. */
-    private static final long BYTES_PER_REDUCE = 128L << 20;
-
-    private static final int REDUCES_PER_SLOT = 4;
-
     /** The write-once key of the job's initial state. It cannot collide with user keys, which are stored as digests. */
     private static final String START_NOTE = "start";
 
@@ -53,6 +51,7 @@ final class PlanAttempt {
     /** The number of slots in the whole cluster. The input is split so that all of them get work. */
     private final int slots;
 
+    private final boolean isAdaptive;
     private final AttemptListener listener;
 
     /** The fingerprints that the planner of the job's first step recorded; empty for a job without paths. */
@@ -62,6 +61,7 @@ final class PlanAttempt {
         this.job = job;
         this.attempt = assignment.getAttempt();
         this.slots = Math.max(job.context().slots(), assignment.getClusterSlots());
+        this.isAdaptive = assignment.getAdaptive() && job.request().getOptions().getReducers() == 0;
         this.listener = listener;
         this.view = PathFingerprints.in(job.description());
     }
@@ -77,15 +77,21 @@ final class PlanAttempt {
             JobInputs.Listing listing = begin(graph, environment.storage());
             wholeInput = listing.distinct();
             long bytes = listing.bytes();
-            if (!job.description().hasStep() && SingleTaskJob.appliesTo(graph, job.request(), bytes)) {
+            PlanCursor start =
+                    listing.start(reduces(job.request(), bytes, slots), graph).adaptive(isAdaptive ? slots : 0);
+            if (step.getRestarts() == 0 && SingleTaskJob.appliesTo(graph, job.request(), bytes)) {
+                view = view.map(seen -> seen.afterPlanning(graph, List.of()));
                 return AttemptOutcome.newBuilder()
-                        .setPlanned(planned(graph, 0, 1, StepPlan.whole(listing.start(1, graph)))
+                        .setPlanned(planned(graph, 0, 1, StepPlan.whole(start))
+                                .setTentative(isAdaptive
+                                        && !job.description().hasStep()
+                                        && SingleTaskJob.canStartAgain(job.request()))
                                 .setInputFiles(wholeInput.count())
                                 .setInputBytes(wholeInput.bytes())
                                 .setLabel(StepLabel.newBuilder().setCall("all").setLeft(0)))
                         .build();
             }
-            position = agreed(listing.start(reduces(job.request(), bytes, slots), graph), graph, environment);
+            position = agreed(job, start, graph, environment);
         }
         JobInputs inputs = JobInputs.of(job.request(), graph.inputNames(), position, environment.storage());
         environment.cancellation().check();
@@ -95,18 +101,10 @@ final class PlanAttempt {
         PhysicalStep plan = graph.step(position, job.job());
         if (plan.readsInputs() && job.description().hasStep()) {
             job.paths().checkInputs(job, graph, TaskStage.PLAN);
-            inputs.checkUnchanged(position);
+            inputs.checkUnchanged(withCheckedInputs(position));
         }
-        int reduces = plan.reduces(position.partitions());
-        SplitPlan result = SplitPlanner.plan(plan, new SplitRequest(inputs.patterns(), reduces, 0, slots), environment);
-        if (result.ranges().partitions() > 1) {
-            job.classes().sampled(job.job());
-        }
-        sendSplits(result.splits());
-        PlanCursor sent = graph.isOneStep() ? PlanCursor.START : position;
-        Plan.Builder planned = planned(graph, result.splits().size(), reduces, new StepPlan(result.ranges(), sent))
-                .setInputFiles(result.files())
-                .setInputBytes(result.inputBytes());
+        view = view.map(seen -> seen.afterPlanning(graph, plan.branches()));
+        Plan.Builder planned = divide(plan, position, inputs, environment);
         if (!graph.isOneStep()) {
             planned.setLabel(label(graph, plan, position));
             if (wholeInput != null) { // Masters report the numbers of the first step as those of the job.
@@ -117,6 +115,32 @@ final class PlanAttempt {
         return outcome(ResultMessages.counted(counters), planned.build(), plan.next());
     }
 
+    /** Divides a step into splits and partitions, and sends the splits. */
+    private Plan.Builder divide(PhysicalStep plan, PlanCursor position, JobInputs inputs, TaskEnvironment environment)
+            throws TaskException, IOException {
+        int reduces = AdaptivePlan.partitions(plan, position, environment.steps());
+        // The measured size depends on the splits, so they must be the same after a rollback.
+        int plannedSlots = position.isAdaptive() ? position.slots() : slots;
+        SplitPlan result = SplitPlanner.plan(
+                plan,
+                new SplitRequest(
+                        inputs.patterns(), reduces, job.request().getOptions().getSplitBytes(), plannedSlots),
+                environment);
+        if (result.ranges().partitions() > 1) {
+            job.classes().sampled(job.job());
+        }
+        sendSplits(result.splits());
+        Optional<SizingPlan> sizing =
+                AdaptivePlan.sizing(plan, position, job.request(), result.splits(), environment.steps());
+        PlanCursor sent = plan.graph().isOneStep() && sizing.isEmpty() ? PlanCursor.START : position;
+        Plan.Builder planned = planned(
+                        plan.graph(), result.splits().size(), reduces, new StepPlan(result.ranges(), sent))
+                .setInputFiles(result.files())
+                .setInputBytes(result.inputBytes());
+        sizing.ifPresent(planned::setSizing);
+        return planned;
+    }
+
     private Plan.Builder planned(JobGraph graph, int maps, int reduces, StepPlan sent) {
         return Plan.newBuilder()
                 .setMaps(maps)
@@ -124,6 +148,14 @@ final class PlanAttempt {
                 .setDeterministic(graph.deterministic())
                 .setPublishes(graph.writes())
                 .setShared(withView(sent.encode()));
+    }
+
+    /** Returns the cursor with the state of the inputs that the last resume accepted, if they had changed. */
+    private PlanCursor withCheckedInputs(PlanCursor position) {
+        CheckedInputs checked = job.checkedInputs();
+        return checked.hasPaths()
+                ? position.started(position.partitions(), checked.getState(), position.fingerprint())
+                : position;
     }
 
     private ByteString withView(byte[] bytes) {
@@ -162,7 +194,7 @@ final class PlanAttempt {
         job.output().prepare(graph, inputs, listing);
         // List the data sets again. If the job also writes one, it must not read a version older than its transaction's
         // base.
-        return seen(inputs, new JobInputs.Listing(listing.files(), inputs.dataSets()));
+        return seen(inputs, new JobInputs.Listing(listing.files(), inputs.dataSets(), listing.byName()));
     }
 
     private JobInputs.Listing seen(JobInputs inputs, JobInputs.Listing listing) throws IOException {
@@ -176,27 +208,26 @@ final class PlanAttempt {
      * Stores the initial state once and returns the stored one. A job that restarts after data loss must read the same
      * inputs as before.
      */
-    private static PlanCursor agreed(PlanCursor start, JobGraph graph, TaskEnvironment environment) throws IOException {
+    static PlanCursor agreed(JobRuntime job, PlanCursor start, JobGraph graph, TaskEnvironment environment)
+            throws IOException {
         return graph.isOneStep() || !graph.writes()
                 ? start
-                : PlanCursor.decode(environment.output().createWriteOnce(START_NOTE, start.encode()));
+                : PlanCursor.decode(
+                        environment.output().createWriteOnce(START_NOTE + job.writeOnceSuffix(), start.encode()));
     }
 
     /** Returns the default number of reduce tasks per step. */
     static int reduces(JobRequest request, long inputBytes, int slots) {
         int asked = request.getOptions().getReducers();
-        if (asked != 0) {
-            return asked;
-        }
-        long maxCount = (long) REDUCES_PER_SLOT * slots;
-        return (int) Math.max(1, Math.min(maxCount, (inputBytes + BYTES_PER_REDUCE - 1) / BYTES_PER_REDUCE));
+        return asked != 0 ? asked : SplitSizing.reduces(inputBytes, slots);
     }
 
-    private void sendSplits(List<Split> splits) {
+    private void sendSplits(List<Split> planned) throws IOException {
+        List<byte[]> splits = SplitStore.encode(planned, job.output().area());
         PlanChunk.Builder chunk = PlanChunk.newBuilder().setAttempt(attempt);
         int bytes = 0;
         for (int i = 0; i < splits.size(); i++) {
-            byte[] split = splits.get(i).encode();
+            byte[] split = splits.get(i);
             if (bytes > 0 && bytes + split.length > CHUNK_BYTES) {
                 listener.planned(chunk.build());
                 chunk = PlanChunk.newBuilder().setAttempt(attempt).setFirstIndex(i);

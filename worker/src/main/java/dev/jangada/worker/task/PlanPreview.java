@@ -16,6 +16,7 @@ import dev.jangada.planner.physical.NextStep;
 import dev.jangada.planner.physical.PlanCursor;
 import dev.jangada.protocol.v1.JobRequest;
 import dev.jangada.storage.routing.Storages;
+import dev.jangada.storage.support.CachedListings;
 import dev.jangada.worker.job.JobInputs;
 import dev.jangada.worker.job.NoOutput;
 import java.io.IOException;
@@ -45,10 +46,18 @@ public record PlanPreview(int files, long bytes, boolean isSmall, List<Step> ste
      *
      * @param plan the step's plan, which refers to earlier steps by number, from 1
      * @param held the step whose result is broadcast to each task of this one, if any
-     * @param reduces the number of reduce tasks
+     * @param reduces the number of reduce tasks, estimated from the input if {@code isAdaptive}
+     * @param isAdaptive whether the number of reduce tasks will follow the measured size of the shuffle
+     * @param splitsHotKeys whether several reduce tasks can share a key
      * @param forecast the estimates for its map tasks
      */
-    public record Step(PhysicalStep plan, Optional<String> held, int reduces, StepEstimate forecast) {
+    public record Step(
+            PhysicalStep plan,
+            Optional<String> held,
+            int reduces,
+            boolean isAdaptive,
+            boolean splitsHotKeys,
+            StepEstimate forecast) {
 
         /** Returns the earlier steps whose results this step reads. */
         public List<String> reads() {
@@ -67,13 +76,14 @@ public record PlanPreview(int files, long bytes, boolean isSmall, List<Step> ste
      * @throws IOException if an input is missing or unreadable
      */
     public static PlanPreview of(JobGraph graph, JobRequest request, int slots) throws IOException, TaskException {
-        JobInputs inputs = JobInputs.of(request, graph.inputNames(), PlanCursor.START, Storages.byPath());
+        JobInputs inputs =
+                JobInputs.of(request, graph.inputNames(), PlanCursor.START, new CachedListings(Storages.byPath()));
         List<Step> steps = new ArrayList<>();
         PlaceholderResults results = new PlaceholderResults(steps);
         TaskEnvironment environment = new TaskEnvironment(
                         Path.of("."),
                         TaskEnvironment.MIN_MEMORY,
-                        Storages.byPath(),
+                        inputs.storage(),
                         new NoOutput(),
                         ProgressSink.NONE,
                         CancellationCheck.NEVER)
@@ -81,17 +91,28 @@ public record PlanPreview(int files, long bytes, boolean isSmall, List<Step> ste
         JobInputs.Listing listing = inputs.list();
         long bytes = listing.bytes();
         int defaultReduces = PlanAttempt.reduces(request, bytes, slots);
-        Optional<PlanCursor> next = Optional.of(PlanCursor.START.started(defaultReduces, 0, graph.fingerprint()));
+        Optional<PlanCursor> next = Optional.of(PlanCursor.START
+                .started(defaultReduces, 0, graph.fingerprint())
+                .adaptive(request.getOptions().getReducers() == 0 ? Math.max(1, slots) : 0));
         while (next.isPresent()) {
             PlanCursor at = graph.resolveForPreview(next.get(), results);
             PhysicalStep plan = graph.step(at, String.valueOf(steps.size() + 1));
             int reduces = plan.reduces(defaultReduces);
-            StepEstimate forecast =
-                    SplitPlanner.estimate(plan, new SplitRequest(inputs.patterns(), reduces, 0, slots), environment);
+            StepEstimate forecast = SplitPlanner.estimate(
+                    plan,
+                    new SplitRequest(
+                            inputs.patterns(), reduces, request.getOptions().getSplitBytes(), slots),
+                    environment);
             if (graph.preparesBroadcastJoin(at) && forecast.inputBytes() > JobGraph.MAX_BROADCAST_JOIN_BYTES) {
                 next = Optional.of(graph.skip(at));
             } else {
-                steps.add(new Step(plan, graph.broadcastStep(at), reduces, forecast));
+                steps.add(new Step(
+                        plan,
+                        graph.broadcastStep(at),
+                        reduces,
+                        AdaptivePlan.isMeasured(plan, at),
+                        AdaptivePlan.splitsHotKeys(plan, at, request),
+                        forecast));
                 next = plan.next().map(NextStep::cursor);
             }
         }
@@ -121,8 +142,8 @@ public record PlanPreview(int files, long bytes, boolean isSmall, List<Step> ste
         }
 
         @Override
-        public Opened open(List<String> numbers, int part) {
-            throw new IllegalStateException("steps " + numbers + " have not run");
+        public Opened open(List<Part> parts) {
+            throw new IllegalStateException("the steps of " + parts + " have not run");
         }
 
         @Override

@@ -3,6 +3,7 @@ package dev.jangada.worker.task;
 import dev.jangada.engine.ReduceResult;
 import dev.jangada.engine.ReduceRunner;
 import dev.jangada.engine.run.RunFile;
+import dev.jangada.engine.shuffle.ReduceInput;
 import dev.jangada.engine.sink.PartName;
 import dev.jangada.engine.task.ReduceTask;
 import dev.jangada.engine.task.TaskEnvironment;
@@ -15,11 +16,12 @@ import dev.jangada.protocol.v1.HotKey;
 import dev.jangada.protocol.v1.KeptOutcome;
 import dev.jangada.protocol.v1.Part;
 import dev.jangada.protocol.v1.ReduceOutcome;
+import dev.jangada.protocol.v1.ReduceSlice;
 import dev.jangada.worker.job.JobRuntime;
 import java.io.IOException;
 
 /**
- * Runs a reduce task. It turns one partition of every map output into a part of the job's output, or into a result for
+ * Runs a reduce task. It turns a range of partitions of every map output into a part of the job's output, or into a result for
  * later steps.
  */
 final class ReduceAttempt {
@@ -36,14 +38,18 @@ final class ReduceAttempt {
 
     AttemptOutcome run(PhysicalStep plan, TaskEnvironment environment) throws TaskException, IOException {
         AttemptRef attempt = assignment.getAttempt();
-        try (CompositeSegments segments = sources.ofReduce(plan, assignment.getRequiredVersion())) {
-            ReduceTask task = new ReduceTask(
+        ReduceSlice slice = assignment.getSlice();
+        ReduceInput input = assignment.hasSlice()
+                ? new ReduceInput(slice.getFirstPartition(), slice.getPartitions(), slice.getPiece(), slice.getPieces())
+                : ReduceInput.of(attempt.getIndex());
+        try (CompositeSegments segments = sources.ofReduce(plan, input, assignment.getRequiredVersion())) {
+            ReduceTask task = input.task(
                     attempt.getIndex(),
                     job.privateNumber(attempt.getNumber()),
                     segments.count(),
                     job.planned().getReduces());
             ReduceResult result = ReduceRunner.run(plan, task, segments, environment);
-            AttemptOutcome.Builder outcome = ResultMessages.counted(result.counters());
+            AttemptOutcome.Builder outcome = ResultMessages.measured(result.counters(), result.shuffled());
             result.hotKey()
                     .ifPresent(hot -> outcome.setHotKey(
                             HotKey.newBuilder().setKey(hot.key()).setValues(hot.values())));

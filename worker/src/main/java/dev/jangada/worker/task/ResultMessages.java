@@ -1,7 +1,9 @@
 package dev.jangada.worker.task;
 
+import dev.jangada.engine.collect.ShuffleMeasure;
 import dev.jangada.engine.task.Counters;
 import dev.jangada.protocol.v1.AttemptOutcome;
+import dev.jangada.protocol.v1.MeasuredSize;
 import dev.jangada.protocol.v1.Part;
 import dev.jangada.storage.PartSummary;
 
@@ -28,5 +30,15 @@ final class ResultMessages {
                 .setBytes(summary.bytes())
                 .setCrc32C(summary.crc32c())
                 .build();
+    }
+
+    /** Returns an outcome with the given counters and the size of the task's shuffle output. */
+    static AttemptOutcome.Builder measured(Counters counters, ShuffleMeasure size) {
+        return size.equals(ShuffleMeasure.NONE)
+                ? counted(counters)
+                : counted(counters)
+                        .setShuffled(MeasuredSize.newBuilder()
+                                .setBytes(size.bytes())
+                                .putAllHotPartitions(size.hotPartitions()));
     }
 }

@@ -1,12 +1,12 @@
 package dev.jangada.worker.task;
 
-import dev.jangada.storage.CheckpointFiles;
 import dev.jangada.storage.Manifest;
 import dev.jangada.storage.OutputArea;
 import dev.jangada.storage.PartFiles;
 import dev.jangada.storage.PartSummary;
 import dev.jangada.storage.PartWriter;
 import dev.jangada.storage.StorageException;
+import dev.jangada.storage.StoredFiles;
 import java.io.Closeable;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -113,8 +113,8 @@ final class SinglePartOutput implements OutputArea, Closeable {
     }
 
     @Override
-    public CheckpointFiles checkpoints() throws StorageException {
-        return area.checkpoints();
+    public StoredFiles storedFiles() throws StorageException {
+        return area.storedFiles();
     }
 
     @Override

@@ -60,7 +60,6 @@ class DataPortIT {
     private ShuffleService serviceOf(String worker) {
         return new ShuffleService(
                 Path.of(worker),
-                new RunFileCache(),
                 () -> new ShuffleService.Identity("c1", HOLDER),
                 new DataPortAuthorizer(Security.NONE, new RefusalCounter()));
     }
@@ -106,7 +105,7 @@ class DataPortIT {
         Files.createDirectories(file.getParent());
         byte[] value = new byte[1_000];
         Random random = new Random(records);
-        try (RunWriter out = new RunWriter(file)) {
+        try (RunWriter out = new RunWriter(file, 2)) {
             out.endPartition();
             for (int i = 0; i < records; i++) {
                 random.nextBytes(value);

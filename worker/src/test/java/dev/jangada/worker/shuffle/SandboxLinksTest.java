@@ -18,6 +18,7 @@ import dev.jangada.worker.local.WorkerDirectory;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
@@ -41,7 +42,7 @@ class SandboxLinksTest {
     private Path directory;
 
     private SandboxDirectory sandbox(String job) throws IOException {
-        SandboxDirectory sandbox = SandboxDirectory.create(directory, MapOutputMemory.NONE);
+        SandboxDirectory sandbox = SandboxDirectory.create(directory, MapOutputMemory.NONE, List.of());
         sandbox.assign(job);
         return sandbox;
     }
@@ -72,7 +73,6 @@ class SandboxLinksTest {
 
             ShuffleService service = new ShuffleService(
                     directory,
-                    new RunFileCache(),
                     () -> new ShuffleService.Identity("c1", SELF),
                     new DataPortAuthorizer(Security.NONE, new RefusalCounter()));
             FetchRequest fetch = FetchRequest.newBuilder()

@@ -9,6 +9,9 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.jangada.engine.run.Extent;
 import dev.jangada.engine.run.RunFile;
+import dev.jangada.engine.run.RunIndex;
+import dev.jangada.engine.run.RunWriter;
+import dev.jangada.engine.task.CorruptSegmentException;
 import dev.jangada.engine.task.Segment;
 import dev.jangada.engine.task.SegmentUnavailableException;
 import dev.jangada.protocol.HeldOutputsCodec;
@@ -32,11 +35,13 @@ import dev.jangada.storage.routing.Storages;
 import dev.jangada.worker.TestJobs;
 import dev.jangada.worker.attempt.AttemptControl;
 import dev.jangada.worker.attempt.AttemptListener;
+import dev.jangada.worker.attempt.StoredNames;
 import dev.jangada.worker.job.ExecutorContext;
 import dev.jangada.worker.job.JobRuntime;
 import dev.jangada.worker.local.JobDirectory;
 import dev.jangada.worker.local.WorkerDirectory;
 import dev.jangada.worker.task.AttemptRunner;
+import dev.jangada.worker.task.OutputUpload;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.RandomAccessFile;
@@ -50,6 +55,10 @@ import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.Random;
+import java.util.stream.Stream;
+import java.util.zip.CRC32C;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -95,7 +104,6 @@ class ShuffleIT {
         }
         ShuffleService service = new ShuffleService(
                 holder.path(),
-                new RunFileCache(),
                 () -> new ShuffleService.Identity(served, server),
                 new DataPortAuthorizer(Security.NONE, new RefusalCounter()));
         ShuffleServer listening =
@@ -114,8 +122,7 @@ class ShuffleIT {
     private JobRuntime runtime(WorkerToken self, String directory, String machine) {
         ExecutorContext context = new ExecutorContext(self, machine, root.resolve(directory), 2, 4 << 20);
         return new JobRuntime(
-                TestJobs.describe(request, MAPS, 2),
-                new JobRuntime.SharedResources(context, digests -> List.of(), new RunFileCache()));
+                TestJobs.describe(request, MAPS, 2), new JobRuntime.SharedResources(context, digests -> List.of()));
     }
 
     private Outcome run(JobRuntime job, Assignment assignment) {
@@ -163,7 +170,12 @@ class ShuffleIT {
         return new SegmentFetcher(
                 new SegmentFetcher.Request(reduce(0), MAPS, MAPS),
                 new SegmentFetcher.Access(
-                        "c1", known, new LocalSegments(machine, "c1", new RunFileCache()), ShuffleClientTls.NONE),
+                        "c1",
+                        known,
+                        new LocalSegments(machine, "c1"),
+                        ShuffleClientTls.NONE,
+                        known,
+                        name -> Optional.empty()),
                 new AttemptControl());
     }
 
@@ -244,14 +256,18 @@ class ShuffleIT {
     }
 
     private static void truncate(Path file) throws IOException {
-        try (FileChannel channel = FileChannel.open(file, StandardOpenOption.WRITE)) {
-            channel.truncate(20); // within the first block
+        try (FileChannel channel = FileChannel.open(file, StandardOpenOption.READ, StandardOpenOption.WRITE)) {
+            channel.truncate(
+                    RunIndex.read(RunIndex.source(channel), "run", 0, 1).get(0).offset()
+                            + 12); // within the first block
+        } catch (CorruptSegmentException e) {
+            throw new IOException(e);
         }
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"here", "elsewhere"})
-    void fileThatVanishesAfterItsFooterWasReadIsReportedLost(String machine) throws Exception {
+    void fileThatVanishesAfterItsIndexWasReadIsReportedLost(String machine) throws Exception {
         JobRuntime reader = reader(machine);
         assertThat(reduceBy(reader).hasCommitted()).isTrue();
         Files.delete(runFile(1));
@@ -261,7 +277,7 @@ class ShuffleIT {
 
     @ParameterizedTest
     @ValueSource(strings = {"here", "elsewhere"})
-    void fileThatIsTruncatedAfterItsFooterWasReadIsReportedLost(String machine) throws Exception {
+    void fileThatIsTruncatedAfterItsIndexWasReadIsReportedLost(String machine) throws Exception {
         JobRuntime reader = reader(machine);
         assertThat(reduceBy(reader).hasCommitted()).isTrue();
         truncate(runFile(1));
@@ -304,6 +320,103 @@ class ShuffleIT {
         assertThat(losses.get(0).getTrouble()).isEqualTo(FetchErrorKind.FETCH_ERROR_KIND_CORRUPT);
         losses.clear();
         assertLost(reduceOn("elsewhere"), 2, "corrupt");
+    }
+
+    private Outcome upload(int map) {
+        return OutputUpload.run(runtime(HOLDER, "w1", "here"), map(map), new AttemptControl());
+    }
+
+    private void uploadAll() {
+        for (int map = 0; map < MAPS; map++) {
+            assertThat(upload(map).hasCommitted()).isTrue();
+        }
+    }
+
+    private Optional<Path> storedFile(int map) throws IOException {
+        try (Stream<Path> files = Files.walk(root)) {
+            return files.filter(file -> file.getFileName().toString().startsWith(StoredNames.of(map(map), 1)))
+                    .findAny();
+        }
+    }
+
+    private Outcome reduceAfterDeparture() {
+        JobRuntime reader = reader("elsewhere");
+        reader.outputs().apply(MapOutputs.newBuilder().addDeparted(HOLDER).build());
+        return reduceBy(reader);
+    }
+
+    @Test
+    void readerOfADeadHolderUsesTheStoredCopies() throws Exception {
+        Outcome before = reduceOn("elsewhere");
+        uploadAll();
+        closeServer();
+        assertThat(storedFile(0).orElseThrow()).hasSameBinaryContentAs(runFile(0));
+        assertThat(List.of(reduceOn("elsewhere"), reduceAfterDeparture()))
+                .allSatisfy(after -> assertThat(after.getCommitted().getReduced())
+                        .isEqualTo(before.getCommitted().getReduced()));
+        assertThat(losses).isEmpty();
+    }
+
+    @Test
+    void segmentContinuesInTheStoredCopyWhenItsHolderDies() throws Exception {
+        byte[] value = new byte[1 << 20];
+        Random random = new Random(1);
+        Files.delete(runFile(0));
+        try (RunWriter writer = new RunWriter(runFile(0), 1)) {
+            for (int i = 0; i < 32; i++) { // More than the socket buffers hold.
+                random.nextBytes(value);
+                writer.append(value, 0, 1, value, 0, value.length);
+            }
+            writer.endPartition();
+            writer.finish();
+        }
+        uploadAll();
+        SegmentFetcher.Request wanted = new SegmentFetcher.Request(reduce(0), MAPS, MAPS);
+        try (SegmentFetcher segments =
+                new SegmentFetcher(wanted, reader("elsewhere").segments(), new AttemptControl())) {
+            CRC32C crc = new CRC32C();
+            try (InputStream stream = ((Segment.Streamed) segments.next()).stream()) {
+                crc.update(stream.readNBytes(1_001));
+                closeServer();
+                crc.update(stream.readAllBytes());
+            }
+            assertThat((int) crc.getValue())
+                    .isEqualTo(RunFile.open(runFile(0)).extent(0).crc32c());
+            assertThat(List.of(segments.next().mapIndex(), segments.next().mapIndex()))
+                    .containsExactlyInAnyOrder(1, 2);
+        }
+    }
+
+    @Test
+    void holderThatReturnedServesWhatIsNotStored() {
+        assertThat(upload(1).hasCommitted()).isTrue();
+        assertThat(reduceAfterDeparture().hasCommitted()).isTrue();
+    }
+
+    @Test
+    void damagedFileIsNotStored() throws Exception {
+        flipByteOfPartition0(2);
+        assertThat(upload(2).getFailed().getKind()).isEqualTo(FailureKind.FETCH);
+        assertThat(storedFile(2)).isEmpty();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"deleted", "truncated", "flipped"})
+    void badStoredFileIsReportedLost(String damage) throws Exception {
+        uploadAll();
+        closeServer();
+        Path file = storedFile(1).orElseThrow();
+        switch (damage) {
+            case "deleted" -> Files.delete(file);
+            case "truncated" -> truncate(file);
+            default -> {
+                flipByteOfPartition0(1);
+                Files.write(file, Files.readAllBytes(runFile(1)));
+            }
+        }
+        assertThat(reduceAfterDeparture().getFailed().getKind()).isEqualTo(FailureKind.FETCH);
+        assertThat(losses).extracting(LostOutput::getLost).containsExactly(map(1));
+        assertThat(losses.get(0).getTrouble()).isNotEqualTo(FetchErrorKind.FETCH_ERROR_KIND_UNREACHABLE);
     }
 
     private void assertLost(Outcome outcome, int map, String cause) {

@@ -30,7 +30,6 @@ import dev.jangada.worker.attempt.AttemptListener;
 import dev.jangada.worker.job.ArtifactPaths;
 import dev.jangada.worker.job.ExecutorContext;
 import dev.jangada.worker.job.JobRuntime;
-import dev.jangada.worker.shuffle.RunFileCache;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -121,8 +120,7 @@ class PlanAttemptTest {
                 .setClusterIncarnation("c1-life")
                 .setRequest(request)
                 .build();
-        try (JobRuntime job =
-                new JobRuntime(description, new JobRuntime.SharedResources(context, artifacts, new RunFileCache()))) {
+        try (JobRuntime job = new JobRuntime(description, new JobRuntime.SharedResources(context, artifacts))) {
             Assignment assignment = Assignment.newBuilder()
                     .setAttempt(TestJobs.plan())
                     .setClusterSlots(clusterSlots)
@@ -155,6 +153,15 @@ class PlanAttemptTest {
         assertThat(plan.getInputBytes()).isEqualTo(8);
         assertThat(chunks).hasSize(1);
         assertThat(chunks.get(0).getSplitsCount()).isEqualTo(1);
+    }
+
+    @Test
+    void splitSizeIsHonoredUpToTheLimitOfTasks() throws IOException {
+        JobRequest.Builder tiny = copy().setOptions(JobOptions.newBuilder().setSplitBytes(2));
+        assertThat(plan(tiny).getCommitted().getPlanned().getMaps()).isEqualTo(4);
+
+        Files.writeString(root.resolve("in.txt"), "a\n".repeat(1_000_001));
+        assertPermanent(plan(tiny), "at most 1000000 tasks", "raise --split-size");
     }
 
     @Test

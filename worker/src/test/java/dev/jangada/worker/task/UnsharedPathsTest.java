@@ -22,7 +22,6 @@ import dev.jangada.worker.attempt.AttemptControl;
 import dev.jangada.worker.attempt.AttemptListener;
 import dev.jangada.worker.job.ExecutorContext;
 import dev.jangada.worker.job.JobRuntime;
-import dev.jangada.worker.shuffle.RunFileCache;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -97,8 +96,7 @@ class UnsharedPathsTest {
         WorkerToken self =
                 WorkerToken.newBuilder().setWorker(worker).setEpoch(1).build();
         ExecutorContext context = new ExecutorContext(self, machine, root.resolve(worker), 1, 16 << 20);
-        try (JobRuntime runtime = new JobRuntime(
-                job, new JobRuntime.SharedResources(context, digests -> artifacts, new RunFileCache()))) {
+        try (JobRuntime runtime = new JobRuntime(job, new JobRuntime.SharedResources(context, digests -> artifacts))) {
             return new AttemptRunner(runtime, assignment.build(), new AttemptControl(), new Splits(splits)).run();
         }
     }

@@ -12,6 +12,7 @@ import dev.jangada.protocol.v1.StepsInfo;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 
 /**
  * Follows one job until it ends, across leader changes, and never reports an older state after a newer one. If the
@@ -27,6 +28,7 @@ public final class JobWatch {
     private final MasterChannels channels;
     private final ClusterView view;
     private final String job;
+    private final Predicate<JobInfo> isAwaited;
     private final Optional<Duration> limit;
     private final Duration leaderTimeout;
     private final Consumer<JobInfo> onChange;
@@ -38,9 +40,11 @@ public final class JobWatch {
     private long lastIndex;
     private boolean hasHeard;
     private int restarts;
+    private boolean isPaused;
     private Duration nextNotice = FIRST_NOTICE;
 
-    JobWatch(MasterChannels channels, ClusterView view, String job, Options options) {
+    JobWatch(MasterChannels channels, ClusterView view, String job, Options options, Predicate<JobInfo> isAwaited) {
+        this.isAwaited = isAwaited;
         this.channels = channels;
         this.view = view;
         this.job = job;
@@ -63,7 +67,7 @@ public final class JobWatch {
             Optional<Duration> limit, Duration leaderTimeout, Consumer<JobInfo> onChange, Consumer<String> onNotice) {}
 
     /**
-     * Waits until the job ends.
+     * Waits until the job ends or reaches the awaited state.
      *
      * @return the final state of the job
      * @throws WaitTimedOutException if the limit is reached
@@ -127,8 +131,15 @@ public final class JobWatch {
         }
         lastIndex = response.getHeader().getIndex();
         reportRestart(response.getJob().getSteps());
+        boolean wasPaused = isPaused;
+        isPaused = response.getJob().getState() == JobPhase.PAUSED;
+        if (isPaused && !wasPaused) {
+            onNotice.accept("the job is paused until it is resumed");
+        }
         onChange.accept(response.getJob());
-        return isTerminal(response.getJob().getState()) ? Optional.of(response.getJob()) : Optional.empty();
+        return isTerminal(response.getJob().getState()) || isAwaited.test(response.getJob())
+                ? Optional.of(response.getJob())
+                : Optional.empty();
     }
 
     /** Reports a restart, which would otherwise look like unexplained loss of progress. */

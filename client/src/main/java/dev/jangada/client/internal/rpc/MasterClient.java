@@ -17,6 +17,7 @@ import dev.jangada.protocol.v1.DrainWorkerRequest;
 import dev.jangada.protocol.v1.ExplainJobResponse;
 import dev.jangada.protocol.v1.GetJobRequest;
 import dev.jangada.protocol.v1.JobInfo;
+import dev.jangada.protocol.v1.JobPhase;
 import dev.jangada.protocol.v1.JobRequest;
 import dev.jangada.protocol.v1.ListJobsRequest;
 import dev.jangada.protocol.v1.ListMastersRequest;
@@ -24,8 +25,11 @@ import dev.jangada.protocol.v1.ListMastersResponse;
 import dev.jangada.protocol.v1.ListWorkersRequest;
 import dev.jangada.protocol.v1.MasterInfo;
 import dev.jangada.protocol.v1.NewMaster;
+import dev.jangada.protocol.v1.PauseJobRequest;
 import dev.jangada.protocol.v1.RequestHeader;
 import dev.jangada.protocol.v1.ResponseHeader;
+import dev.jangada.protocol.v1.ResumeChanges;
+import dev.jangada.protocol.v1.ResumeJobRequest;
 import dev.jangada.protocol.v1.SubmitJobRequest;
 import dev.jangada.protocol.v1.TransferLeadershipRequest;
 import dev.jangada.protocol.v1.WorkerInfo;
@@ -43,6 +47,7 @@ import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
+import java.util.function.Predicate;
 
 /**
  * Makes the calls of the client gRPC service and routes each to the leader. Thread-safe.
@@ -307,9 +312,30 @@ public final class MasterClient implements AutoCloseable {
                 response -> response.getHeader());
     }
 
-    /** Follows a job until it ends, and returns its final state. */
+    /** Follows a job until it ends or is held, and returns that state. */
     public JobInfo watch(String job, JobWatch.Options options) {
-        return new JobWatch(channels, view, job, options).follow();
+        return watch(job, options, info -> info.getState() == JobPhase.HELD);
+    }
+
+    /** Follows a job until it ends or a condition holds, and returns that state. */
+    public JobInfo watch(String job, JobWatch.Options options, Predicate<JobInfo> isAwaited) {
+        return new JobWatch(channels, view, job, options, isAwaited).follow();
+    }
+
+    /** Pauses a job and returns its new state. */
+    public JobInfo pause(String job) {
+        return ask(
+                        ClientGrpc.getPauseJobMethod(),
+                        PauseJobRequest.newBuilder().setJob(job).build())
+                .getJob();
+    }
+
+    /** Uploads any missing artifacts and requests that a job resume. The answer appears in the job's state. */
+    public void resume(String job, ResumeChanges changes, Map<String, byte[]> artifacts) {
+        ArtifactUpload.uploadMissing(channels, view, artifacts, timeout);
+        ask(
+                ClientGrpc.getResumeJobMethod(),
+                ResumeJobRequest.newBuilder().setJob(job).setChanges(changes).build());
     }
 
     private <T> T call(Call<T> call, Function<T, ResponseHeader> headerOf) {

@@ -22,6 +22,7 @@ import dev.jangada.protocol.v1.MasterInfo;
 import dev.jangada.protocol.v1.Part;
 import dev.jangada.protocol.v1.StageInfo;
 import dev.jangada.protocol.v1.StepsInfo;
+import dev.jangada.protocol.v1.SuspensionInfo;
 import dev.jangada.protocol.v1.TaskInfo;
 import dev.jangada.protocol.v1.TaskStage;
 import dev.jangada.protocol.v1.WorkerInfo;
@@ -83,7 +84,16 @@ public final class StatusDecoder {
                 info.getFailovers(),
                 info.getInputFiles(),
                 info.getInputBytes(),
-                info.getFailureLogTail());
+                info.getFailureLogTail(),
+                info.hasSuspension() ? Optional.of(suspension(info.getSuspension())) : Optional.empty());
+    }
+
+    private static JobStatus.Suspension suspension(SuspensionInfo info) {
+        return new JobStatus.Suspension(
+                Instant.ofEpochMilli(info.getSinceMillis()),
+                instant(info.getHeldUntilMillis()),
+                info.getKept(),
+                info.getUnstoredOutputs());
     }
 
     private static JobStatus.Steps steps(StepsInfo info) {
@@ -224,6 +234,9 @@ public final class StatusDecoder {
             case CANCELLED -> JobState.CANCELLED;
             case FAILING -> JobState.FAILING;
             case FAILED -> JobState.FAILED;
+            case PAUSED -> JobState.PAUSED;
+            case HELD -> JobState.HELD;
+            case RESUMING -> JobState.RESUMING;
             case SUBMITTED, JOB_PHASE_UNSPECIFIED, UNRECOGNIZED -> JobState.SUBMITTED;
         };
     }
@@ -234,6 +247,7 @@ public final class StatusDecoder {
             case REDUCE -> Stage.REDUCE;
             case PUBLISH -> Stage.PUBLISH;
             case ABORT -> Stage.ABORT;
+            case CHECK -> Stage.CHECK;
             case PLAN, TASK_STAGE_UNSPECIFIED, UNRECOGNIZED -> Stage.PLAN;
         };
     }

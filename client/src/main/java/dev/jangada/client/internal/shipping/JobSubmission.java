@@ -107,7 +107,7 @@ public record JobSubmission(
         job.libraries().forEach(JobSubmission::checkJar);
     }
 
-    private static void checkJar(Path jar) {
+    static void checkJar(Path jar) {
         if (Files.isDirectory(jar)) {
             throw new InvalidJobException(
                     Fault.REQUEST,
@@ -169,7 +169,7 @@ public record JobSubmission(
         return artifacts;
     }
 
-    private static void put(Map<String, byte[]> artifacts, Path location) {
+    static void put(Map<String, byte[]> artifacts, Path location) {
         try {
             byte[] bytes = Files.isDirectory(location) ? ClassDirectoryJar.of(location) : Files.readAllBytes(location);
             artifacts.put(digest(bytes), bytes);
@@ -244,6 +244,7 @@ public record JobSubmission(
     private static JobOptions.Builder options(Job job, boolean embedded) {
         JobOptions.Builder options = JobOptions.newBuilder()
                 .setReducers(job.reducers())
+                .setSplitBytes(job.splitSize())
                 .setOverwrite(job.overwrites())
                 .setBackups(job.speculates())
                 .setDeadlineMillis(millis(job.deadline()))
@@ -253,6 +254,11 @@ public record JobSubmission(
         job.checkpointEvery()
                 .or(() -> embedded ? Optional.of(Duration.ZERO) : Optional.empty())
                 .ifPresent(interval -> options.setCheckpointMillis(millis(interval)));
+        job.holdAfter().ifPresent(time -> options.setHoldAfterMillis(millis(time)));
+        // A held job would leave its staging directory behind when an embedded cluster ends.
+        job.holdFor()
+                .or(() -> embedded && job.holdAfter().isEmpty() ? Optional.of(Duration.ZERO) : Optional.empty())
+                .ifPresent(time -> options.setHoldForMillis(millis(time)));
         return options;
     }
 

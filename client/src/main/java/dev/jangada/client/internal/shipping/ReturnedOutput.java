@@ -28,6 +28,7 @@ import java.io.IOException;
 import java.lang.reflect.RecordComponent;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -70,7 +71,9 @@ public final class ReturnedOutput implements AutoCloseable {
 
     /** Returns the job with its output redirected. Each task returns at most {@code limit} records, and counts the others. */
     public Job redirect(Job job, long limit) {
-        return job.arg(OutputOptions.RESULT, String.valueOf(limit)).output(ResultPaths.output(location, secret));
+        return job.arg(OutputOptions.RESULT, String.valueOf(limit))
+                .output(ResultPaths.output(location, secret))
+                .holdFor(Duration.ZERO);
     }
 
     /**

@@ -1,5 +1,6 @@
 package dev.jangada.core.command;
 
+import dev.jangada.core.Blob;
 import dev.jangada.core.CounterSet;
 import java.util.Optional;
 
@@ -8,6 +9,11 @@ public sealed interface AttemptResult {
     /** Returns the attempt's counters. They are empty for PUBLISH and ABORT tasks. */
     default CounterSet counters() {
         return CounterSet.EMPTY;
+    }
+
+    /** Returns the size of the pairs that the attempt wrote for a shuffle. */
+    default ShuffleSize shuffled() {
+        return ShuffleSize.NONE;
     }
 
     /** Calls the visitor method for this result type. */
@@ -40,7 +46,13 @@ public sealed interface AttemptResult {
      *
      * @param outputBytes the length of the run file; 0 if the task wrote a part
      */
-    record Mapped(CounterSet counters, long outputBytes, Optional<PartMetadata> part) implements AttemptResult {
+    record Mapped(CounterSet counters, long outputBytes, Optional<PartMetadata> part, ShuffleSize shuffled)
+            implements AttemptResult {
+        /** Creates a result without a measured size. */
+        public Mapped(CounterSet counters, long outputBytes, Optional<PartMetadata> part) {
+            this(counters, outputBytes, part, ShuffleSize.NONE);
+        }
+
         @Override
         public <R> R accept(Visitor<R> visitor) {
             return visitor.mapped(this);
@@ -60,12 +72,18 @@ public sealed interface AttemptResult {
     }
 
     /**
-     * The result of a REDUCE task in an intermediate step. The worker keeps it as a run file for later steps.
+     * The result of a REDUCE task in an intermediate step. The worker keeps it as a run file for later steps. The task of a tentative plan commits this result, without a file, to ask for ordinary steps.
      *
      * @param outputBytes the length of the run file
      * @param consumedVersion the version of the map outputs that the attempt read
      */
-    record Kept(CounterSet counters, long outputBytes, long consumedVersion) implements AttemptResult {
+    record Kept(CounterSet counters, long outputBytes, long consumedVersion, ShuffleSize shuffled)
+            implements AttemptResult {
+        /** Creates a result without a measured size. */
+        public Kept(CounterSet counters, long outputBytes, long consumedVersion) {
+            this(counters, outputBytes, consumedVersion, ShuffleSize.NONE);
+        }
+
         @Override
         public <R> R accept(Visitor<R> visitor) {
             return visitor.kept(this);
@@ -96,6 +114,18 @@ public sealed interface AttemptResult {
         }
     }
 
+    /**
+     * The result of a CHECK task, which allows its job to resume.
+     *
+     * @param inputs describes the inputs as the job reads them from now on; only workers interpret it
+     */
+    record Checked(Blob inputs) implements AttemptResult {
+        @Override
+        public <R> R accept(Visitor<R> visitor) {
+            return visitor.checked(this);
+        }
+    }
+
     /** Has one method for each result type. */
     interface Visitor<R> {
         R planned(Planned result);
@@ -107,6 +137,8 @@ public sealed interface AttemptResult {
         R kept(Kept result);
 
         R cleaned(Cleaned result);
+
+        R checked(Checked result);
 
         R done(Done result);
     }

@@ -211,7 +211,23 @@ public sealed interface Command {
         }
     }
 
-    /** Fails a job that has exceeded its deadline. Sent by the leader. */
+    /** Stops a job's attempts and assigns no new ones until it is resumed. Sent by a client, since log format 9. */
+    record PauseJob(JobId job) implements Command {
+        @Override
+        public <R> R accept(Visitor<R> visitor) {
+            return visitor.pauseJob(this);
+        }
+    }
+
+    /** Resumes a paused or held job. Sent by a client, since log format 9. It is idempotent. */
+    record ResumeJob(JobId job, ResumeRequest request) implements Command {
+        @Override
+        public <R> R accept(Visitor<R> visitor) {
+            return visitor.resumeJob(this);
+        }
+    }
+
+    /** Fails a job that has exceeded its deadline or its hold time. Sent by the leader. */
     record ExpireJob(JobId job) implements Command {
         @Override
         public <R> R accept(Visitor<R> visitor) {
@@ -239,6 +255,18 @@ public sealed interface Command {
         @Override
         public <R> R accept(Visitor<R> visitor) {
             return visitor.reportOutputLost(this);
+        }
+    }
+
+    /**
+     * Reports the end of an upload of a committed attempt's output. Sent by the worker that holds it, since log format 9.
+     *
+     * @param cause the error; empty if the output is stored
+     */
+    record ReportUpload(AttemptId output, WorkerRef worker, UploadResult result, String cause) implements Command {
+        @Override
+        public <R> R accept(Visitor<R> visitor) {
+            return visitor.reportUpload(this);
         }
     }
 
@@ -321,11 +349,17 @@ public sealed interface Command {
 
         R timeOutAttempt(TimeOutAttempt command);
 
+        R pauseJob(PauseJob command);
+
+        R resumeJob(ResumeJob command);
+
         R expireJob(ExpireJob command);
 
         R releaseAttempt(ReleaseAttempt command);
 
         R reportOutputLost(ReportOutputLost command);
+
+        R reportUpload(ReportUpload command);
 
         R beginTerm(BeginTerm command);
 

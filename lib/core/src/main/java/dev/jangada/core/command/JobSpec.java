@@ -73,6 +73,7 @@ public record JobSpec(
      * The execution options of a job.
      *
      * @param reducers the number of reduce tasks; 0 lets the planner choose
+     * @param splitBytes the input size of a map task; 0 lets the planner choose
      * @param overwrite whether publishing replaces an existing output
      * @param failureBudget the number of failed attempts of one task at which the job fails; at least 1
      * @param lossBudget the number of lost attempts or outputs of one task at which the job fails
@@ -81,9 +82,11 @@ public record JobSpec(
      * @param deadlineMillis how long the job may take, measured from its submission; 0 for no limit
      * @param skippableRecords how many bad records the whole job may skip
      * @param checkpointMillis the interval between checkpoints of a multi-step job; 0 disables checkpoints
+     * @param hold whether and how long the job is held after a failure
      */
     public record Options(
             int reducers,
+            long splitBytes,
             boolean overwrite,
             int failureBudget,
             int lossBudget,
@@ -91,7 +94,8 @@ public record JobSpec(
             long attemptTimeoutMillis,
             long deadlineMillis,
             int skippableRecords,
-            long checkpointMillis) {
+            long checkpointMillis,
+            HoldPolicy hold) {
         /** The same as Hadoop's default for {@code mapreduce.task.timeout}. */
         public static final long ATTEMPT_TIMEOUT_MILLIS = 600_000;
 
@@ -104,7 +108,18 @@ public record JobSpec(
 
         /** Creates options with defaults for all other values. */
         public Options(int reducers, boolean overwrite, int failureBudget, int lossBudget) {
-            this(reducers, overwrite, failureBudget, lossBudget, true, ATTEMPT_TIMEOUT_MILLIS, 0, 0, CHECKPOINT_MILLIS);
+            this(
+                    reducers,
+                    0,
+                    overwrite,
+                    failureBudget,
+                    lossBudget,
+                    true,
+                    ATTEMPT_TIMEOUT_MILLIS,
+                    0,
+                    0,
+                    CHECKPOINT_MILLIS,
+                    HoldPolicy.DEFAULT);
         }
 
         /**
@@ -120,10 +135,11 @@ public record JobSpec(
                     : Math.min(attemptTimeoutMillis, MAX_STORAGE_TIMEOUT_MILLIS);
         }
 
-        /** Returns a copy with a different checkpoint interval. */
-        public Options withCheckpointMillis(long millis) {
+        /** Returns a copy with a different split size. */
+        public Options withSplitBytes(long bytes) {
             return new Options(
                     reducers,
+                    bytes,
                     overwrite,
                     failureBudget,
                     lossBudget,
@@ -131,7 +147,38 @@ public record JobSpec(
                     attemptTimeoutMillis,
                     deadlineMillis,
                     skippableRecords,
-                    millis);
+                    checkpointMillis,
+                    hold);
+        }
+
+        /** Returns a copy with a different checkpoint interval. */
+        public Options withCheckpointMillis(long millis) {
+            return with(skippableRecords, millis, hold);
+        }
+
+        /** Returns a copy with a different limit on skipped records. */
+        public Options withSkippableRecords(int records) {
+            return with(records, checkpointMillis, hold);
+        }
+
+        /** Returns a copy with a different hold policy. */
+        public Options with(HoldPolicy other) {
+            return with(skippableRecords, checkpointMillis, other);
+        }
+
+        private Options with(int records, long millis, HoldPolicy policy) {
+            return new Options(
+                    reducers,
+                    splitBytes,
+                    overwrite,
+                    failureBudget,
+                    lossBudget,
+                    speculation,
+                    attemptTimeoutMillis,
+                    deadlineMillis,
+                    records,
+                    millis,
+                    policy);
         }
     }
 }

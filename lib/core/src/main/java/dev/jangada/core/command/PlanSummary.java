@@ -7,13 +7,15 @@ import java.util.Optional;
  * The result of a PLAN task, apart from the splits.
  *
  * @param maps the number of map tasks, which equals the number of splits
- * @param reduces the number of reduce tasks; 0 for a map-only step
+ * @param reduces the number of partitions, which is the number of reduce tasks unless there is a {@code sizing}; 0 for a map-only step
  * @param deterministic whether rerunning a map task gives the same output
  * @param publishes whether the job has an output to publish
  * @param shared data that is sent to every task, such as partition boundaries
  * @param inputFiles the number of input files
  * @param inputBytes the total length of the input files
  * @param label the description of the step, if the job has several
+ * @param sizing present if the core chooses the reduce tasks
+ * @param isTentative whether one reduce task runs the whole job, and may ask for ordinary steps instead
  */
 public record PlanSummary(
         int maps,
@@ -23,7 +25,9 @@ public record PlanSummary(
         Blob shared,
         int inputFiles,
         long inputBytes,
-        Optional<StepLabel> label) {
+        Optional<StepLabel> label,
+        Optional<ReduceSizing> sizing,
+        boolean isTentative) {
 
     /** Creates the plan of a single-step job. */
     public PlanSummary(
@@ -34,16 +38,51 @@ public record PlanSummary(
             Blob shared,
             int inputFiles,
             long inputBytes) {
-        this(maps, reduces, deterministic, publishes, shared, inputFiles, inputBytes, Optional.empty());
+        this(
+                maps,
+                reduces,
+                deterministic,
+                publishes,
+                shared,
+                inputFiles,
+                inputBytes,
+                Optional.empty(),
+                Optional.empty(),
+                false);
     }
 
     /** Returns a copy with a different label. */
     public PlanSummary withLabel(Optional<StepLabel> other) {
-        return new PlanSummary(maps, reduces, deterministic, publishes, shared, inputFiles, inputBytes, other);
+        return new PlanSummary(
+                maps, reduces, deterministic, publishes, shared, inputFiles, inputBytes, other, sizing, isTentative);
     }
 
     /** Returns a copy without the shared data, for use once no task needs it. */
     public PlanSummary withoutShared() {
-        return new PlanSummary(maps, reduces, deterministic, publishes, Blob.EMPTY, inputFiles, inputBytes, label);
+        return new PlanSummary(
+                maps,
+                reduces,
+                deterministic,
+                publishes,
+                Blob.EMPTY,
+                inputFiles,
+                inputBytes,
+                label,
+                sizing,
+                isTentative);
+    }
+
+    /** Returns a copy that adapts to the size of the data in the given ways. */
+    public PlanSummary adapting(Optional<ReduceSizing> other, boolean tentative) {
+        return new PlanSummary(
+                maps, reduces, deterministic, publishes, shared, inputFiles, inputBytes, label, other, tentative);
+    }
+
+    /** Returns the largest number of reduce tasks that the step can get. */
+    public long maxReduces() {
+        return (long) reduces
+                + sizing.filter(given -> given.probeOutputs() > 1)
+                        .map(ReduceSizing::parallelism)
+                        .orElse(0);
     }
 }

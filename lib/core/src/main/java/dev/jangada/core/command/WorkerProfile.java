@@ -1,5 +1,7 @@
 package dev.jangada.core.command;
 
+import dev.jangada.core.LogFormat;
+
 /**
  * The properties that a worker reports when it registers.
  *
@@ -8,11 +10,30 @@ package dev.jangada.core.command;
  * @param directory the absolute path of its map outputs; used only by workers with the same {@code machine}
  * @param slots the number of attempts that it runs concurrently; at least 1
  * @param version its Jangada version
+ * @param canStore whether it can store outputs and read stored ones, which workers of older releases cannot
+ * @param isPreemptible whether it may disappear without notice, so that it stores each output at once
  */
-public record WorkerProfile(String address, String machine, String directory, int slots, String version) {
+public record WorkerProfile(
+        String address,
+        String machine,
+        String directory,
+        int slots,
+        String version,
+        boolean canStore,
+        boolean isPreemptible) {
     public WorkerProfile {
         if (slots < 1) {
             throw new IllegalArgumentException("a worker must have at least 1 slot, but has " + slots);
         }
+    }
+
+    /** Creates the profile of a worker that cannot store outputs. */
+    public WorkerProfile(String address, String machine, String directory, int slots, String version) {
+        this(address, machine, directory, slots, version, false, false);
+    }
+
+    /** Returns the part of the profile that all masters see in the given log format. */
+    public WorkerProfile inFormat(int format) {
+        return format >= LogFormat.V9 ? this : new WorkerProfile(address, machine, directory, slots, version);
     }
 }

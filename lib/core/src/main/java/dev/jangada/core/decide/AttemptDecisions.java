@@ -43,6 +43,10 @@ final class AttemptDecisions {
             return CommandContext.refused(
                     Refusal.WRONG_STATE, job + " is " + job.state() + ", so this kind of task cannot be assigned");
         }
+        if (!context.state().isAssignable(job, task.kind())) {
+            return CommandContext.refused(
+                    Refusal.WRONG_STATE, job + " is paused, held, or waiting for the cleanup of another job");
+        }
         Optional<Stage> stage = job.stage(task.kind()).filter(known -> task.index() < known.size());
         if (stage.isEmpty()) {
             return CommandContext.refused(Refusal.UNKNOWN_ATTEMPT, "there is no task " + task);
@@ -59,7 +63,7 @@ final class AttemptDecisions {
         String reason = Limits.truncate(command.reason(), Limits.REASON_LENGTH);
         context.emit(
                 new Event.AttemptAssigned(task.attempt(number), command.worker(), reason, command.isSpeculative()));
-        if (job.state() == JobState.SUBMITTED) {
+        if (job.state() == JobState.SUBMITTED && task.kind() == TaskKind.PLAN) {
             context.emit(new Event.JobStateChanged(job.id(), JobState.PLANNING, Optional.empty()));
         }
         return CommandContext.accepted();
@@ -70,6 +74,7 @@ final class AttemptDecisions {
             case PLAN -> state == JobState.SUBMITTED || state == JobState.PLANNING;
             case MAP, REDUCE -> state == JobState.RUNNING;
             case PUBLISH -> state == JobState.PUBLISHING;
+            case CHECK -> state.isWorking() || state == JobState.STEPPING;
             case ABORT -> state.isStopping();
         };
     }

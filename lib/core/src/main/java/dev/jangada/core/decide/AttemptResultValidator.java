@@ -36,7 +36,8 @@ final class AttemptResultValidator implements AttemptResult.Visitor<Optional<Str
 
     private static Optional<String> validate(Job job, CounterSet counters) {
         if (counters.values().size() > Limits.COUNTERS_PER_ATTEMPT) {
-            return Optional.of("an attempt may have at most " + Limits.COUNTERS_PER_ATTEMPT + " counters");
+            return Optional.of("an attempt may have at most " + Limits.COUNTERS_PER_ATTEMPT
+                    + " counters: use fewer counter names");
         }
         int fresh = 0;
         for (String name : counters.values().keySet()) {
@@ -46,7 +47,8 @@ final class AttemptResultValidator implements AttemptResult.Visitor<Optional<Str
             fresh += job.hasCounter(name) ? 0 : 1;
         }
         return job.counterNames() + fresh > Limits.COUNTERS_PER_JOB
-                ? Optional.of("a job may have at most " + Limits.COUNTERS_PER_JOB + " different counters")
+                ? Optional.of("a job may have at most " + Limits.COUNTERS_PER_JOB
+                        + " different counters: do not derive their names from the data")
                 : Optional.empty();
     }
 
@@ -60,19 +62,20 @@ final class AttemptResultValidator implements AttemptResult.Visitor<Optional<Str
             return Optional.of(
                     "the plan has " + plan.maps() + " maps, but " + job.splits().size() + " splits were added");
         }
-        if (plan.reduces() < 0 || plan.reduces() > Limits.REDUCES_PER_JOB) {
-            return Optional.of(
-                    "the plan has " + plan.reduces() + " reduces: the number must be 0 to " + Limits.REDUCES_PER_JOB);
+        if (plan.reduces() < 0 || plan.maxReduces() > Limits.REDUCES_PER_JOB) {
+            return Optional.of("the plan has " + plan.maxReduces() + " reduces: the number must be 0 to "
+                    + Limits.REDUCES_PER_JOB + "; set --reducers");
         }
-        if (plan.maps() + (long) plan.reduces() > Limits.TASKS_PER_JOB) {
-            return Optional.of("the plan has more than " + Limits.TASKS_PER_JOB + " tasks: use larger splits");
+        if (plan.maps() + plan.maxReduces() > Limits.TASKS_PER_JOB) {
+            return Optional.of("the plan has more than " + Limits.TASKS_PER_JOB
+                    + " tasks: raise --split-size, lower --reducers, or generate fewer tasks");
         }
         if (plan.publishes() && job.spec().output().isEmpty()) {
             return Optional.of("the plan publishes an output, but the job has none");
         }
         if (plan.shared().size() > Limits.SHARED_BYTES) {
             return Optional.of("the plan shares " + plan.shared().size() + " bytes with every task, but the limit is "
-                    + Limits.SHARED_BYTES);
+                    + Limits.SHARED_BYTES + ": lower --reducers, because each one adds a key range");
         }
         return plan.inputFiles() < 0 || plan.inputBytes() < 0
                 ? Optional.of("the plan has a negative input size")
@@ -116,7 +119,8 @@ final class AttemptResultValidator implements AttemptResult.Visitor<Optional<Str
 
     @Override
     public Optional<String> kept(AttemptResult.Kept result) {
-        if (kind != TaskKind.REDUCE || !hasNextStep()) {
+        if (kind != TaskKind.REDUCE
+                || !(hasNextStep() || job.plan().orElseThrow().isTentative())) {
             return wrongKind("a result for the next step");
         }
         return result.outputBytes() < 0
@@ -143,6 +147,16 @@ final class AttemptResultValidator implements AttemptResult.Visitor<Optional<Str
     @Override
     public Optional<String> cleaned(AttemptResult.Cleaned result) {
         return kind == TaskKind.ABORT ? Optional.empty() : wrongKind("the result of a cleanup");
+    }
+
+    @Override
+    public Optional<String> checked(AttemptResult.Checked result) {
+        if (kind != TaskKind.CHECK) {
+            return wrongKind("the result of a check");
+        }
+        return result.inputs().size() > Limits.CHECKED_INPUTS_BYTES
+                ? Optional.of("too many input files have changed: resume the job with --from-step 1")
+                : Optional.empty();
     }
 
     @Override

@@ -5,6 +5,7 @@ import dev.jangada.core.Blob;
 import dev.jangada.core.Limits;
 import dev.jangada.core.LogFormat;
 import dev.jangada.core.command.Command;
+import dev.jangada.core.command.Failure;
 import dev.jangada.core.command.FetchErrorKind;
 import dev.jangada.core.command.PlanSummary;
 import dev.jangada.core.command.Reply;
@@ -18,17 +19,17 @@ import dev.jangada.core.value.Checkpoints;
 import dev.jangada.core.value.FailureCause;
 import dev.jangada.core.value.Step;
 import dev.jangada.core.value.StepsTaken;
+import java.util.List;
 import java.util.Optional;
 
 /**
  * Decides when a job writes a checkpoint, when the checkpoint is complete, and when it is lost.
  *
- * <p>A checkpoint is written by an extra step between two regular steps. Each map task of that step copies one part of
- * a result to the job's staging directory. Decision record 64 gives the reasons.
+ * <p>A checkpoint records a step boundary at which all needed results are stored. Before log format 9, and for workers that cannot store outputs, an extra step copies the results instead. Only workers of older releases run such a copy step.
  */
 final class CheckpointDecisions {
 
-    /** How often a task tries to read from unreachable storage before the checkpoint is considered lost. */
+    /** How often a task tries to read from unreachable storage before the file is considered lost. */
     private static final int MAX_READ_ATTEMPTS = 3;
 
     private CheckpointDecisions() {}
@@ -58,6 +59,27 @@ final class CheckpointDecisions {
                 : Math.min(configured, checkpoints.sinceMillis() - checkpoints.rollbackMillis());
     }
 
+    /** Records a checkpoint after {@code done}, whose {@code results} are stored. It costs nothing, so it need not be due. */
+    static void record(CommandContext context, Job done, Blob from, List<Checkpoint.Result> results) {
+        Job first = context.state().firstStep(done);
+        boolean hasFiles = results.stream().anyMatch(result -> result.parts() > 0);
+        if (isDue(context, first) || (hasFiles && first.spec().options().checkpointMillis() > 0)) {
+            context.emit(new Event.CheckpointWritten(first.id(), after(context, done, from, results)));
+        }
+    }
+
+    private static Checkpoint after(CommandContext context, Job before, Blob from, List<Checkpoint.Result> results) {
+        StepsTaken taken = context.state().firstStep(before).steps().taken().orElseThrow();
+        return new Checkpoint(
+                from,
+                results,
+                before.stepCounters(),
+                taken.counters(),
+                taken.skips(),
+                taken.counted(),
+                label(before).map(StepLabel::round).orElse(0));
+    }
+
     /**
      * Starts the step that writes a checkpoint after {@code done}. It has no PLAN task, because the core already knows
      * all parts.
@@ -70,7 +92,7 @@ final class CheckpointDecisions {
         }
         Optional<StepLabel> label =
                 label(done).map(its -> new StepLabel("checkpoint", its.left(), its.round(), its.maxRounds()));
-        PlanSummary plan = new PlanSummary(copies, 0, true, false, Blob.EMPTY, 0, 0, label);
+        PlanSummary plan = new PlanSummary(copies, 0, true, false, Blob.EMPTY, 0, 0).withLabel(label);
         context.emit(new Event.StepBegan(stepInfo));
         context.emit(new Event.JobStateChanged(stepInfo.id(), JobState.PLANNING, Optional.empty()));
         context.emit(new Event.JobPlanned(stepInfo.id(), plan, Optional.empty()));
@@ -90,15 +112,7 @@ final class CheckpointDecisions {
         Job before = context.state()
                 .job(stepInfo.reads().get(stepInfo.reads().size() - 1))
                 .orElseThrow();
-        StepsTaken taken = context.state().firstStep(step).steps().taken().orElseThrow();
-        Checkpoint checkpoint = new Checkpoint(
-                stepInfo.from(),
-                StepDecisions.results(context, step),
-                before.stepCounters(),
-                taken.counters(),
-                taken.skips(),
-                taken.counted(),
-                label(step).map(StepLabel::round).orElse(0));
+        Checkpoint checkpoint = after(context, before, stepInfo.from(), StepDecisions.results(context, step));
         context.emit(new Event.JobStateChanged(step.id(), JobState.PUBLISHING, Optional.empty()));
         context.emit(new Event.JobStateChanged(step.id(), JobState.SUCCEEDED, Optional.empty()));
         context.emit(new Event.CheckpointWritten(stepInfo.first(), checkpoint));
@@ -147,12 +161,22 @@ final class CheckpointDecisions {
     }
 
     private static void unreadable(CommandContext context, Command.ReportOutputLost report, Attempt reader) {
-        if (report.errorKind() == FetchErrorKind.UNREACHABLE && reader.task().losses() + 1 < MAX_READ_ATTEMPTS) {
+        if (report.errorKind() == FetchErrorKind.UNREACHABLE && mayReadAgain(context, reader)) {
             return;
         }
         String cause = "its checkpoint can't be read, reported by " + report.reader() + " on " + report.worker() + ": "
                 + report.cause();
         context.emit(new Event.CheckpointLost(Step.first(report.reader().task().job())));
         StepDecisions.rollBack(context, reader, Limits.truncate(cause, Limits.REASON_LENGTH));
+    }
+
+    /** Returns whether the reader's task tries again after it could not reach the storage. Since log format 9, lost workers do not count as tries. */
+    static boolean mayReadAgain(CommandContext context, Attempt reader) {
+        long failed = context.format() < LogFormat.V9
+                ? reader.task().losses()
+                : reader.task().attempts().stream()
+                        .filter(attempt -> attempt.failure().equals(Optional.of(Failure.Kind.FETCH)))
+                        .count();
+        return failed + 1 < MAX_READ_ATTEMPTS;
     }
 }

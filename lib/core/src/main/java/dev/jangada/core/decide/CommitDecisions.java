@@ -8,7 +8,6 @@ import dev.jangada.core.TaskKind;
 import dev.jangada.core.command.AttemptResult;
 import dev.jangada.core.command.AttemptStatistics;
 import dev.jangada.core.command.Command;
-import dev.jangada.core.command.NextStep;
 import dev.jangada.core.command.Refusal;
 import dev.jangada.core.command.Reply;
 import dev.jangada.core.command.StepLabel;
@@ -37,13 +36,25 @@ final class CommitDecisions {
                 return AttemptDecisions.notLive(context, attempt);
             }
             Job job = context.state().job(command.attempt().task().job()).orElseThrow();
-            AttemptResult result = normalize(context, command.result());
-            Optional<String> problem = AttemptResultValidator.validate(job, command.attempt(), result);
+            AttemptResult result = normalize(
+                    context,
+                    context.format() < LogFormat.V9
+                            ? SizingDecisions.withoutSizes(command.result())
+                            : command.result());
+            Optional<String> problem = AttemptResultValidator.validate(job, command.attempt(), result)
+                    .or(() -> SizingDecisions.validate(context, job, result));
             if (problem.isPresent()) {
                 return CommandContext.refused(Refusal.INVALID, problem.get());
             }
             if (result instanceof AttemptResult.Planned planned) {
                 Optional<Reply> refusal = checkPlan(context, job, planned);
+                if (refusal.isPresent()) {
+                    return refusal.get();
+                }
+            }
+            if (result instanceof AttemptResult.Checked checked) {
+                Optional<Reply> refusal = StateQuota.checkBytes(
+                        context, job.spec(), "resuming " + job, checked.inputs().size(), "use --from-step 1");
                 if (refusal.isPresent()) {
                     return refusal.get();
                 }
@@ -83,7 +94,8 @@ final class CommitDecisions {
                         context,
                         job.spec(),
                         "the plan of " + job,
-                        planned.plan().shared().size() + from);
+                        planned.plan().shared().size() + from,
+                        "lower --reducers");
     }
 
     private static void commitWinner(
@@ -108,8 +120,16 @@ final class CommitDecisions {
                 context.emit(new Event.JobStateChanged(job.id(), JobState.RUNNING, Optional.empty()));
                 afterTask(context, job);
             }
-            case MAP, REDUCE -> afterTask(context, job);
+            case MAP, REDUCE -> {
+                if (result instanceof AttemptResult.Kept
+                        && job.plan().orElseThrow().isTentative()) {
+                    SizingDecisions.distribute(context, job);
+                } else {
+                    afterTask(context, job);
+                }
+            }
             case PUBLISH -> context.emit(new Event.JobStateChanged(job.id(), JobState.SUCCEEDED, Optional.empty()));
+            case CHECK -> ResumeDecisions.checked(context, job, (AttemptResult.Checked) result);
             case ABORT -> JobTermination.cleanedUp(context, job, result);
         }
     }
@@ -125,6 +145,7 @@ final class CommitDecisions {
         if (!job.isCommitted(TaskKind.MAP)) {
             return;
         }
+        SizingDecisions.sizeReduces(context, job);
         Stage reduces = job.stage(TaskKind.REDUCE).orElseThrow();
         if (!reduces.isCommitted()) {
             if (reduces.count(TaskState.BLOCKED) > 0) {
@@ -132,9 +153,8 @@ final class CommitDecisions {
             }
             return;
         }
-        Optional<NextStep> next = job.steps().next();
-        if (next.isPresent()) {
-            StepDecisions.advance(context, job, next.get());
+        if (job.steps().next().isPresent()) {
+            UploadDecisions.endOrWait(context, job);
         } else if (job.steps().writesCheckpoint()) {
             CheckpointDecisions.complete(context, job);
         } else {
@@ -196,11 +216,15 @@ final class CommitDecisions {
         if (known.size() + (long) added.size() > Limits.TASKS_PER_JOB || bytes > Limits.SPLIT_BYTES_PER_JOB) {
             return CommandContext.refused(
                     Refusal.LIMIT,
-                    "a job may have at most " + Limits.TASKS_PER_JOB + " splits with a total of "
-                            + Limits.SPLIT_BYTES_PER_JOB + " bytes: use larger splits");
+                    "a step may have at most " + Limits.TASKS_PER_JOB + " splits with a total of "
+                            + Limits.SPLIT_BYTES_PER_JOB + " bytes: raise --split-size");
         }
-        Optional<Reply> tooLarge =
-                StateQuota.checkBytes(context, job.spec(), "the plan of " + job, bytes - job.splitBytes());
+        Optional<Reply> tooLarge = StateQuota.checkBytes(
+                context,
+                job.spec(),
+                "the plan of " + job,
+                bytes - job.splitBytes(),
+                "raise --split-size or read fewer files");
         if (tooLarge.isPresent()) {
             return tooLarge.get();
         }

@@ -154,6 +154,16 @@ public final class Coordinator {
         }
 
         @Override
+        public Reply pauseJob(Command.PauseJob command) {
+            return SuspensionDecisions.pause(context, command);
+        }
+
+        @Override
+        public Reply resumeJob(Command.ResumeJob command) {
+            return ResumeDecisions.resume(context, command);
+        }
+
+        @Override
         public Reply expireJob(Command.ExpireJob command) {
             return JobDecisions.expire(context, command);
         }
@@ -166,6 +176,11 @@ public final class Coordinator {
         @Override
         public Reply reportOutputLost(Command.ReportOutputLost command) {
             return FetchFailureDecisions.report(context, command);
+        }
+
+        @Override
+        public Reply reportUpload(Command.ReportUpload command) {
+            return UploadDecisions.report(context, command);
         }
 
         @Override

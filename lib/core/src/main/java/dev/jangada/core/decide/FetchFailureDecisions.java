@@ -92,7 +92,11 @@ final class FetchFailureDecisions {
             return CommandContext.refused(
                     Refusal.NOT_LIVE, output + " is " + output.state() + ": it has no output to lose");
         }
-        if (command.errorKind() == FetchErrorKind.UNREACHABLE) {
+        boolean isUnreachable =
+                command.errorKind() == FetchErrorKind.UNREACHABLE || command.errorKind() == FetchErrorKind.CUT_OFF;
+        if (isUnreachable && output.isStored()) {
+            storageUnreachable(context, job, reader, output, command.cause());
+        } else if (command.errorKind() == FetchErrorKind.UNREACHABLE) {
             unreachable(context, job, reader, output.worker(), command.cause());
         } else if (command.errorKind() == FetchErrorKind.CUT_OFF && context.format() >= LogFormat.V8) {
             String cause = "its holder " + output.worker() + " is cut off from " + command.worker() + ", reported by "
@@ -100,15 +104,25 @@ final class FetchFailureDecisions {
             loseHolder(context, job, output.worker(), cause);
         } else {
             String cause = "reported by " + command.reader() + " on " + command.worker() + ": " + command.cause();
-            cause = Limits.truncate(cause, Limits.REASON_LENGTH);
-            if (job.steps().isResultNeeded()) {
-                StepDecisions.rollBack(context, output, cause);
-            } else {
-                List<Integer> maps = List.of(command.lost().task().index());
-                LossDecisions.outputsLost(context, job, output.worker(), maps, cause);
-            }
+            LossDecisions.outputLost(context, job, output, Limits.truncate(cause, Limits.REASON_LENGTH));
         }
         return CommandContext.accepted();
+    }
+
+    /** No worker is blamed if a stored output cannot be reached. After a few tries, the stored outputs of its holder are recomputed together, because one at a time would exhaust the reader's loss budget. */
+    private static void storageUnreachable(
+            CommandContext context, Job job, Attempt reader, Attempt output, String why) {
+        if (CheckpointDecisions.mayReadAgain(context, reader)) {
+            return;
+        }
+        String cause =
+                Limits.truncate("its stored copy could not be read by " + reader + ": " + why, Limits.REASON_LENGTH);
+        if (job.steps().isResultNeeded()) {
+            LossDecisions.outputLost(context, job, output, cause);
+        } else {
+            LossDecisions.outputsLost(
+                    context, job, output.worker(), LossDecisions.outputsOf(job, output.worker(), true), cause);
+        }
     }
 
     /** {@code job} is the step that produced the output: the reader's own step or an earlier one. */

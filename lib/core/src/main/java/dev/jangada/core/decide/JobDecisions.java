@@ -3,6 +3,7 @@ package dev.jangada.core.decide;
 import dev.jangada.core.Limits;
 import dev.jangada.core.LogFormat;
 import dev.jangada.core.command.Command;
+import dev.jangada.core.command.HoldPolicy;
 import dev.jangada.core.command.JobSpec;
 import dev.jangada.core.command.Refusal;
 import dev.jangada.core.command.Reply;
@@ -14,6 +15,7 @@ import dev.jangada.core.value.FailureCause;
 import dev.jangada.core.value.ForgottenJob;
 import dev.jangada.core.value.SpecHash;
 import dev.jangada.core.value.StateBytes;
+import java.util.List;
 import java.util.Optional;
 
 /** Decides the commands that submit, cancel, expire and forget jobs. */
@@ -22,47 +24,63 @@ final class JobDecisions {
 
     static Reply submit(CommandContext context, Command.SubmitJob command) {
         ClusterState state = context.state();
-        // Masters before format 6 do not see the checkpoint interval. A submission may also be retried after the format
-        // was raised, so both forms of the spec must match.
+        // Masters of an older format do not see newer options. A submission may also be retried after the format
+        // was raised, so the older forms of the spec must match too.
         JobSpec reported = command.spec().with(command.spec().origin().inFormat(context.format()));
-        JobSpec asBefore = reported.with(reported.options().withCheckpointMillis(JobSpec.Options.CHECKPOINT_MILLIS));
-        JobSpec spec = context.format() >= LogFormat.V6 ? reported : asBefore;
+        JobSpec beforeV9 = reported.with(reported.options().withSplitBytes(0).with(HoldPolicy.DEFAULT));
+        JobSpec beforeV6 = beforeV9.with(beforeV9.options().withCheckpointMillis(JobSpec.Options.CHECKPOINT_MILLIS));
+        JobSpec older = context.format() >= LogFormat.V6 ? beforeV9 : beforeV6;
+        JobSpec spec = context.format() >= LogFormat.V9 ? reported : older;
+        List<JobSpec> forms = List.of(spec, older, beforeV6);
         Optional<Job> known = state.jobByToken(command.token());
         if (known.isPresent()) {
             Job job = known.get();
             JobSpec first = job.spec().with(spec.origin());
-            return first.equals(spec) || first.equals(asBefore)
-                    ? new Reply.JobAccepted(job.id())
-                    : conflict(job.id().value());
+            boolean isSame =
+                    job.resume().revision().isPresent() ? hasHash(forms, job.submittedHash()) : forms.contains(first);
+            return isSame ? new Reply.JobAccepted(job.id()) : conflict(job.id().value());
         }
         Optional<ForgottenJob> forgotten = state.forgotten(command.token());
         if (forgotten.isPresent()) {
             ForgottenJob job = forgotten.get();
-            return job.specHash() == SpecHash.of(spec) || job.specHash() == SpecHash.of(asBefore)
+            return hasHash(forms, job.specHash())
                     ? new Reply.JobAccepted(job.job())
                     : conflict(job.job().value());
         }
-        Optional<String> problem = JobSpecValidator.validate(command.token(), spec);
+        return create(context, command.token(), spec);
+    }
+
+    private static boolean hasHash(List<JobSpec> specs, long hash) {
+        return specs.stream().anyMatch(spec -> SpecHash.of(spec) == hash);
+    }
+
+    private static Reply create(CommandContext context, String token, JobSpec spec) {
+        ClusterState state = context.state();
+        Optional<String> problem = JobSpecValidator.validate(token, spec);
         if (problem.isPresent()) {
             return CommandContext.refused(Refusal.INVALID, problem.get());
         }
         Optional<Job> other = spec.output().flatMap(state::jobByOutput);
-        if (other.isPresent()) {
+        if (other.isPresent() && !SuspensionDecisions.isReplaceable(other.get(), spec.origin())) {
             return CommandContext.refused(
                     Refusal.OUTPUT_IN_USE,
                     other.get().id().value() + " writes to " + spec.output().orElse("") + " and is "
-                            + other.get().state() + ": wait for it, cancel it, or choose another output");
+                            + (state.isSuspended(other.get())
+                                    ? "paused or held"
+                                    : other.get().state()) + ": wait for it, cancel it, or choose another output");
         }
         if (state.liveSubmitted() >= Limits.LIVE_JOBS) {
             return CommandContext.refused(
                     Refusal.LIMIT, "there are " + Limits.LIVE_JOBS + " live jobs: wait until one of them ends");
         }
         Optional<Reply> tooLarge = StateQuota.checkLiveJobs(context, spec)
-                .or(() -> StateQuota.checkBytes(context, spec, "this job", StateBytes.of(spec)));
+                .or(() -> StateQuota.checkBytes(
+                        context, spec, "this job", StateBytes.of(spec), "move large data into files"));
         if (tooLarge.isPresent()) {
             return tooLarge.get();
         }
-        Event.JobSubmitted submitted = new Event.JobSubmitted(state.nextJobId(), command.token(), spec);
+        other.ifPresent(held -> SuspensionDecisions.endHold(context, held));
+        Event.JobSubmitted submitted = new Event.JobSubmitted(state.nextJobId(), token, spec);
         context.emit(submitted);
         return new Reply.JobAccepted(submitted.job());
     }
@@ -112,6 +130,12 @@ final class JobDecisions {
         if (job.steps().isLaterStep()) {
             return refuseLaterStep(context, job);
         }
+        if (job.heldUntilMillis()
+                .filter(end -> context.position().timeMillis() >= end)
+                .isPresent()) {
+            SuspensionDecisions.endHold(context, job);
+            return CommandContext.accepted();
+        }
         long deadline = job.spec().options().deadlineMillis();
         long took = context.position().timeMillis() - job.submittedMillis();
         if (!job.state().canBeStopped(context.format())) {
@@ -142,7 +166,7 @@ final class JobDecisions {
         return CommandContext.accepted();
     }
 
-    private static Reply refuseLaterStep(CommandContext context, Job step) {
+    static Reply refuseLaterStep(CommandContext context, Job step) {
         return CommandContext.refused(
                 Refusal.WRONG_STATE,
                 step + " is a step of " + context.state().firstStep(step) + ": use the id of that job instead");

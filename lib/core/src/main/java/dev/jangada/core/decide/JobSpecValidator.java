@@ -46,12 +46,16 @@ final class JobSpecValidator {
     }
 
     private void checkLists(JobSpec spec) {
-        require(spec.artifacts().size() <= ARTIFACTS, "a job may have at most " + ARTIFACTS + " jars");
+        require(
+                spec.artifacts().size() <= ARTIFACTS,
+                "a job may have at most " + ARTIFACTS + " jars: merge the --library jars into fewer files");
         for (String digest : spec.artifacts()) {
             require(isDigest(digest), "a jar must be named by its SHA-256 digest, 64 lower-case hex digits");
             total += digest.length();
         }
-        require(spec.arguments().size() <= ARGUMENTS, "a job may have at most " + ARGUMENTS + " arguments");
+        require(
+                spec.arguments().size() <= ARGUMENTS,
+                "a job may have at most " + ARGUMENTS + " arguments: move the --arg values into a file");
         for (JobSpec.Argument argument : spec.arguments()) {
             checkLength("the name of an argument", argument.key(), 1, KEY_LENGTH);
             checkLength("the value of an argument", argument.value(), 0, VALUE_LENGTH);
@@ -78,23 +82,36 @@ final class JobSpecValidator {
     }
 
     private void checkOptions(JobSpec.Options options) {
-        checkRange("the number of reducers", options.reducers(), 0, Limits.REDUCES_PER_JOB);
-        checkRange("the failure budget", options.failureBudget(), 1, Limits.BUDGET_PER_TASK);
-        checkRange("the loss budget", options.lossBudget(), 1, Limits.BUDGET_PER_TASK);
+        checkRange("the number of reducers", options.reducers(), 0, Limits.REDUCES_PER_JOB, "--reducers");
+        require(
+                options.splitBytes() >= 0,
+                "the split size is " + Long.toUnsignedString(options.splitBytes()) + ": it must be 0 to "
+                        + Long.MAX_VALUE);
+        checkRange("the failure budget", options.failureBudget(), 1, Limits.BUDGET_PER_TASK, "--attempts");
+        checkRange("the loss budget", options.lossBudget(), 1, Limits.BUDGET_PER_TASK, "loss_budget in the request");
         if (options.attemptTimeoutMillis() != 0) {
             checkRange(
                     "the attempt timeout in ms",
                     options.attemptTimeoutMillis(),
                     Limits.MIN_ATTEMPT_TIMEOUT_MILLIS,
-                    Limits.JOB_TIME_MILLIS);
+                    Limits.JOB_TIME_MILLIS,
+                    "--attempt-timeout");
         }
-        checkRange("the deadline in ms", options.deadlineMillis(), 0, Limits.JOB_TIME_MILLIS);
+        checkRange("the deadline in ms", options.deadlineMillis(), 0, Limits.JOB_TIME_MILLIS, "--deadline");
+        checkRange(
+                "the time before a hold in ms",
+                options.hold().afterMillis(),
+                0,
+                Limits.JOB_TIME_MILLIS,
+                "--hold-after");
+        checkRange("the hold time in ms", options.hold().forMillis(), 0, Limits.JOB_TIME_MILLIS, "--hold-for");
         long interval = options.checkpointMillis(); // The client sends it as an unsigned number.
         require(
                 interval >= 0 && interval <= Limits.JOB_TIME_MILLIS,
                 "the checkpoint interval in ms is " + Long.toUnsignedString(interval) + ": it must be 0 to "
-                        + Limits.JOB_TIME_MILLIS);
-        checkRange("the number of skippable records", options.skippableRecords(), 0, Integer.MAX_VALUE);
+                        + Limits.JOB_TIME_MILLIS + "; change --checkpoint-every");
+        checkRange(
+                "the number of skippable records", options.skippableRecords(), 0, Integer.MAX_VALUE, "--skip-records");
     }
 
     private void checkLength(String what, String text, int shortest, int longest) {
@@ -104,9 +121,9 @@ final class JobSpecValidator {
         }
     }
 
-    private void checkRange(String what, long value, long min, long max) {
+    private void checkRange(String what, long value, long min, long max, String option) {
         if (value < min || value > max) {
-            require(false, what + " is " + value + ": it must be " + min + " to " + max);
+            require(false, what + " is " + value + ": it must be " + min + " to " + max + "; change " + option);
         }
     }
 

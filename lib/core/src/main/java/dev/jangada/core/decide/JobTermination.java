@@ -42,7 +42,7 @@ final class JobTermination {
         }
     }
 
-    private static TaskState stateToWaitIn(Job job, TaskKind kind) {
+    static TaskState stateToWaitIn(Job job, TaskKind kind) {
         boolean waitsForMaps = kind == TaskKind.REDUCE && !job.isCommitted(TaskKind.MAP);
         return waitsForMaps ? TaskState.BLOCKED : TaskState.READY;
     }
@@ -82,11 +82,17 @@ final class JobTermination {
     }
 
     private static void failTask(CommandContext context, Job job, TaskId task, FailureCause failureCause) {
+        if (task.kind() != TaskKind.CHECK && SuspensionDecisions.holdsAfterFailure(context, job)) {
+            SuspensionDecisions.suspend(context, context.state().firstStep(job), Optional.of(failureCause));
+            return;
+        }
         job.task(task).ifPresent(known -> stopLive(context, known));
         context.emit(new Event.TaskFailed(task));
         if (task.kind() == TaskKind.ABORT) {
             context.emit(new Event.CleanupSkipped(job.id(), failureCause.describe()));
             finishUnchecked(context, job);
+        } else if (task.kind() == TaskKind.CHECK) {
+            ResumeDecisions.refuse(context, job, failureCause.message());
         } else if (job.steps().writesCheckpoint()) {
             CheckpointDecisions.abandon(context, job, failureCause);
         } else {

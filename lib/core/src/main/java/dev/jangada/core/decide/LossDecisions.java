@@ -26,7 +26,7 @@ import java.util.Map;
 final class LossDecisions {
     private LossDecisions() {}
 
-    /** Invalidates the worker's epoch. Its live attempts and all of its needed outputs are lost in one decision. */
+    /** Invalidates the worker's epoch. Its live attempts and its needed outputs that are not stored are lost in one decision. */
     static void fence(CommandContext context, Worker worker, String reason) {
         fence(context, worker, reason, List.of());
     }
@@ -56,18 +56,35 @@ final class LossDecisions {
         }
     }
 
+    /** Returns the maps whose output exists only on {@code holder}. */
     static List<Integer> outputsOn(Job job, WorkerRef holder) {
+        return outputsOf(job, holder, false);
+    }
+
+    /** Returns the maps that {@code holder} committed: either those whose output is stored, or the others. */
+    static List<Integer> outputsOf(Job job, WorkerRef holder, boolean stored) {
         List<Integer> maps = new ArrayList<>();
         Stage stage = job.stage(TaskKind.MAP).orElseThrow();
         for (int i = 0; i < stage.size(); i++) {
             if (stage.state(i) == TaskState.COMMITTED) {
                 Attempt winner = stage.task(i).flatMap(Task::committed).orElseThrow();
-                if (winner.worker().equals(holder)) {
+                if (winner.worker().equals(holder) && winner.isStored() == stored) {
                     maps.add(i);
                 }
             }
         }
         return maps;
+    }
+
+    /** Handles the loss of one needed output of the step {@code job}, whether it was stored or not. */
+    static void outputLost(CommandContext context, Job job, Attempt output, String cause) {
+        if (job.steps().isResultNeeded()) {
+            StepDecisions.rollBack(context, output, cause);
+        } else if (output.task().kind() == TaskKind.REDUCE) {
+            rerunReduces(context, job, List.of(output), cause);
+        } else {
+            outputsLost(context, job, output.worker(), List.of(output.task().index()), cause);
+        }
     }
 
     /** Handles the loss of the committed outputs of {@code maps}, which were on {@code holder} and are still needed. */
@@ -89,7 +106,7 @@ final class LossDecisions {
                 return;
             }
         }
-        if (!job.isDeterministic()) {
+        if (!job.isDeterministic() || ResumeDecisions.isRevised(context, job)) {
             resetReduces(context, reduces);
         }
     }
@@ -98,7 +115,7 @@ final class LossDecisions {
      * Restarts all running and committed reduces. A nondeterministic map may produce different output when it is rerun,
      * and data from two runs must not be mixed.
      */
-    private static void resetReduces(CommandContext context, Stage reduces) {
+    static void resetReduces(CommandContext context, Stage reduces) {
         for (int i = 0; i < reduces.size(); i++) {
             TaskState state = reduces.state(i);
             if (state != TaskState.RUNNING && state != TaskState.COMMITTED) {
@@ -136,7 +153,7 @@ final class LossDecisions {
             return;
         }
         List<Attempt> lost = new ArrayList<>(StepResult.parts(job));
-        lost.removeIf(part -> !part.worker().equals(holder));
+        lost.removeIf(part -> !part.worker().equals(holder) || part.isStored());
         if (lost.isEmpty()) {
             return;
         }

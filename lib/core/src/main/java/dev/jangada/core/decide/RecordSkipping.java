@@ -1,6 +1,7 @@
 package dev.jangada.core.decide;
 
 import dev.jangada.core.Limits;
+import dev.jangada.core.LogFormat;
 import dev.jangada.core.command.Failure;
 import dev.jangada.core.command.PoisonRecord;
 import dev.jangada.core.event.Event;
@@ -45,8 +46,12 @@ final class RecordSkipping {
             context.emit(new Event.RecordSkipped(failed.id().task(), record, restrictions.consecutiveFailures()));
             return failure;
         }
-        String message = "the job may skip " + allowed + " records and has skipped them all; the next one is at "
-                + record.where() + ": " + failure.message();
+        String remedy = allowed < Limits.SKIPS_PER_JOB
+                ? " (raise --skip-records)"
+                : " (no job may skip more: filter the bad records in the job)";
+        String message = "the job may skip " + allowed + " records and has skipped them all"
+                + (context.format() >= LogFormat.V9 ? remedy : "") + "; the next one is at " + record.where() + ": "
+                + failure.message();
         return new Failure(
                 Failure.Kind.PERMANENT,
                 Limits.truncate(message, Limits.MESSAGE_LENGTH),

@@ -16,8 +16,8 @@ import java.util.stream.Stream;
 final class StateQuota {
     private StateQuota() {}
 
-    /** Returns a refusal if {@code bytes} more would exceed a limit. The message starts with {@code who}. */
-    static Optional<Reply> checkBytes(CommandContext context, JobSpec spec, String who, long bytes) {
+    /** Returns a refusal if {@code bytes} more would exceed a limit. The message starts with {@code who} and ends with {@code remedy}. */
+    static Optional<Reply> checkBytes(CommandContext context, JobSpec spec, String who, long bytes, String remedy) {
         if (context.format() < LogFormat.V3) {
             return Optional.empty();
         }
@@ -28,7 +28,7 @@ final class StateQuota {
                     who + " needs " + kibibytes(bytes) + " of master memory, but the live jobs of "
                             + spec.origin().submitter() + " already use " + kibibytes(own) + " of the "
                             + kibibytes(Limits.STATE_BYTES_PER_SUBMITTER)
-                            + " allowed per user: wait for or cancel a job, or move large data into files"));
+                            + " allowed per user: wait for or cancel a job, or " + remedy));
         }
         long held = context.state().stateBytes();
         if (held + bytes <= Limits.STATE_BYTES) {
@@ -39,7 +39,7 @@ final class StateQuota {
                 who + " needs " + kibibytes(bytes) + " of master memory, but " + kibibytes(held) + " of "
                         + kibibytes(Limits.STATE_BYTES)
                         + " are used by other jobs, including recently finished ones: try again later,"
-                        + " or move large data into files"));
+                        + " or " + remedy));
     }
 
     /** Returns a refusal if the submitter of {@code spec} already has the maximum number of live jobs. */

@@ -14,6 +14,7 @@ import dev.jangada.core.lifecycle.JobState;
 import dev.jangada.core.state.Attempt;
 import dev.jangada.core.state.Job;
 import dev.jangada.core.state.StepResult;
+import dev.jangada.core.state.StoredOutputs;
 import dev.jangada.core.value.Checkpoint;
 import dev.jangada.core.value.Checkpoints;
 import dev.jangada.core.value.FailureCause;
@@ -48,7 +49,11 @@ final class StepDecisions {
         }
         return planned.next()
                 .flatMap(next -> checkPlan(
-                        context, job, planned.plan().maps(), planned.plan().reduces(), next));
+                        context,
+                        job,
+                        planned.plan().maps(),
+                        (int) planned.plan().maxReduces(),
+                        next));
     }
 
     private static Optional<Reply> checkPlan(CommandContext context, Job job, int maps, int reduces, NextStep next) {
@@ -62,7 +67,8 @@ final class StepDecisions {
             return refused(
                     Refusal.INVALID,
                     "the start position of the next step may have at most " + Limits.STEP_FROM_BYTES
-                            + " bytes, but has " + next.from().size());
+                            + " bytes, but has " + next.from().size()
+                            + ": use fewer data sets and broadcast variables, or divide the job");
         }
         List<JobId> reads = new ArrayList<>(stored(job));
         reads.addAll(reads(job));
@@ -81,19 +87,37 @@ final class StepDecisions {
             return refused(
                     Refusal.LIMIT,
                     "a step may read at most " + Limits.PARTS_PER_STEP + " result parts, but the step after " + job
-                            + " would read " + parts + ": use fewer reducers");
+                            + " would read " + parts
+                            + (reduces > 0
+                                    ? ": lower --reducers, or raise --split-size"
+                                    : ": raise --split-size, or lower --reducers"));
         }
         Job first = context.state().firstStep(job);
         return last(first) - first.steps().checkpoints().begun() < Limits.STEPS_PER_JOB
                 ? Optional.empty()
-                : refused(Refusal.LIMIT, "a job may have at most " + Limits.STEPS_PER_JOB + " steps");
+                : refused(
+                        Refusal.LIMIT,
+                        "a job may have at most " + Limits.STEPS_PER_JOB
+                                + " steps: lower the iteration limit of its loops, or divide the job");
     }
 
     /** Returns all results that a step may read, from the checkpoint or from workers, oldest first. */
     static List<Checkpoint.Result> results(CommandContext context, Job step) {
-        Checkpoints checkpoints = context.state().firstStep(step).steps().checkpoints();
-        List<Checkpoint.Result> results = new ArrayList<>(checkpoints.resultsOf(stored(step)));
-        reads(step).forEach(id -> results.add(new Checkpoint.Result(id, parts(context, id))));
+        return results(context, context.state().firstStep(step), stored(step), reads(step));
+    }
+
+    private static List<Checkpoint.Result> results(
+            CommandContext context, Job first, List<JobId> stored, List<JobId> reads) {
+        List<Checkpoint.Result> results =
+                new ArrayList<>(first.steps().checkpoints().resultsOf(stored));
+        for (JobId id : reads) {
+            Job result = context.state().job(id).orElseThrow();
+            results.add(new Checkpoint.Result(
+                    id,
+                    parts(context, id),
+                    StoredOutputs.filesOf(result),
+                    result.shuffle().result()));
+        }
         return results;
     }
 
@@ -117,8 +141,10 @@ final class StepDecisions {
         return step.steps().step().map(Step::reads).orElse(List.of());
     }
 
-    /** Ends the step {@code done}, whose tasks are all committed, and starts a checkpoint or the next step. */
-    static void advance(CommandContext context, Job done, NextStep next) {
+    /** Ends the step {@code done}, whose tasks are all committed, and starts the next step. If all that it may read is stored, that is a checkpoint. */
+    static void advance(CommandContext context, Job done, NextStep next, boolean mayCheckpoint) {
+        boolean isStored = context.format() >= LogFormat.V9
+                && StoredOutputs.awaited(context.state(), done).isEmpty();
         context.emit(new Event.JobStateChanged(done.id(), JobState.STEPPING, Optional.empty()));
         List<JobId> kept = new ArrayList<>();
         for (JobId earlier : reads(done)) {
@@ -132,7 +158,10 @@ final class StepDecisions {
         List<JobId> stored =
                 stored(done).stream().filter(next.keeps()::contains).toList();
         Job first = context.state().firstStep(done);
-        if (CheckpointDecisions.isDue(context, first)) {
+        if (isStored) {
+            CheckpointDecisions.record(context, done, next.from(), results(context, first, stored, kept));
+        }
+        if (!isStored && mayCheckpoint && CheckpointDecisions.isDue(context, first)) {
             CheckpointDecisions.begin(
                     context, done, new Step(first.id(), last(first) + 1, next.from(), kept, stored, true));
         } else {

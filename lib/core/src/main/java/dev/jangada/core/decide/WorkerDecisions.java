@@ -44,8 +44,9 @@ final class WorkerDecisions {
         long generation = Generations.of(context.position().term());
         boolean sameGeneration = Generations.of(worker.ref().epoch()) == generation;
         if (sameProcess && sameGeneration && (worker.isTrusted() || worker.isDrained())) {
-            if (!worker.profile().equals(command.profile())) {
-                context.emit(new Event.WorkerProfileChanged(command.worker(), command.profile()));
+            WorkerProfile profile = command.profile().inFormat(context.format());
+            if (!worker.profile().equals(profile)) {
+                context.emit(new Event.WorkerProfileChanged(command.worker(), profile));
             }
             return new Reply.WorkerAccepted(worker.ref());
         }
@@ -87,7 +88,8 @@ final class WorkerDecisions {
     }
 
     private static Reply enroll(CommandContext context, WorkerRef ref, Command.RegisterWorker command) {
-        context.emit(new Event.WorkerRegistered(ref, command.incarnation(), command.profile()));
+        context.emit(new Event.WorkerRegistered(
+                ref, command.incarnation(), command.profile().inFormat(context.format())));
         return new Reply.WorkerAccepted(ref);
     }
 

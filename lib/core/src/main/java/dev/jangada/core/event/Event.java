@@ -15,12 +15,15 @@ import dev.jangada.core.command.JobSpec;
 import dev.jangada.core.command.NextStep;
 import dev.jangada.core.command.PlanSummary;
 import dev.jangada.core.command.PoisonRecord;
+import dev.jangada.core.command.ResumeRequest;
+import dev.jangada.core.command.ShuffleSize;
 import dev.jangada.core.command.WorkerProfile;
 import dev.jangada.core.lifecycle.JobState;
 import dev.jangada.core.lifecycle.TaskState;
 import dev.jangada.core.value.Checkpoint;
 import dev.jangada.core.value.FailureCause;
 import dev.jangada.core.value.Incarnation;
+import dev.jangada.core.value.ReduceLayout;
 import dev.jangada.core.value.Step;
 import java.util.List;
 import java.util.Optional;
@@ -77,6 +80,35 @@ public sealed interface Event {
         }
     }
 
+    /** An event in the suspension or resumption of a job. */
+    sealed interface OfSuspension extends Event {
+        /** Returns the id of the job's first step. */
+        JobId job();
+
+        @Override
+        default void accept(Visitor visitor) {
+            visitor.suspensionChanged(this);
+        }
+    }
+
+    /** A job was held after {@code failure}, or paused if there is none. */
+    record JobSuspended(JobId job, Optional<FailureCause> failure) implements OfSuspension {}
+
+    /** A ready CHECK task was added for a request to resume a job. */
+    record CheckQueued(JobId job, ResumeRequest request) implements OfSuspension {}
+
+    /** The pending request to resume a job was refused. The job stays suspended. */
+    record ResumeRefused(JobId job, String reason) implements OfSuspension {}
+
+    /** The pending request passed its check. The job's spec changes, and its unfinished tasks get new budgets. */
+    record JobRevised(JobId job, Blob inputs) implements OfSuspension {}
+
+    /** The results of all but the first {@code keptSteps} steps were discarded on request. */
+    record StepsDiscarded(JobId job, int keptSteps) implements OfSuspension {}
+
+    /** A job runs again. {@code kept} describes the results that it keeps. */
+    record JobResumed(JobId job, String token, String kept) implements OfSuspension {}
+
     /** A finished job was removed from the state. */
     record JobForgotten(JobId job) implements Event {
         @Override
@@ -114,6 +146,14 @@ public sealed interface Event {
         @Override
         public void accept(Visitor visitor) {
             visitor.stageReady(this);
+        }
+    }
+
+    /** All maps of a step are committed for the first time, and their measured size determines the reduce tasks. */
+    record ReducesSized(JobId job, ShuffleSize input, ReduceLayout layout) implements Event {
+        @Override
+        public void accept(Visitor visitor) {
+            visitor.reducesSized(this);
         }
     }
 
@@ -260,6 +300,30 @@ public sealed interface Event {
         @Override
         public void accept(Visitor visitor) {
             visitor.stepsUndone(this);
+        }
+    }
+
+    /** A committed attempt's output is in the job's storage, and no longer depends on its worker. */
+    record OutputStored(AttemptId output) implements Event {
+        @Override
+        public void accept(Visitor visitor) {
+            visitor.outputStored(this);
+        }
+    }
+
+    /** An output could not be stored. {@code failures} is its new count of failed uploads. */
+    record UploadFailed(AttemptId output, int failures, String cause) implements Event {
+        @Override
+        public void accept(Visitor visitor) {
+            visitor.uploadFailed(this);
+        }
+    }
+
+    /** All tasks of a step are committed, and the step waits until its result is stored. */
+    record ResultAwaited(JobId step) implements Event {
+        @Override
+        public void accept(Visitor visitor) {
+            visitor.resultAwaited(this);
         }
     }
 
@@ -417,6 +481,8 @@ public sealed interface Event {
 
         void jobStateChanged(JobStateChanged event);
 
+        void suspensionChanged(OfSuspension event);
+
         void jobForgotten(JobForgotten event);
 
         void splitsAdded(SplitsAdded event);
@@ -424,6 +490,8 @@ public sealed interface Event {
         void jobPlanned(JobPlanned event);
 
         void stageReady(StageReady event);
+
+        void reducesSized(ReducesSized event);
 
         void stageBlocked(StageBlocked event);
 
@@ -456,6 +524,12 @@ public sealed interface Event {
         void stepBegan(StepBegan event);
 
         void stepsUndone(StepsUndone event);
+
+        void outputStored(OutputStored event);
+
+        void uploadFailed(UploadFailed event);
+
+        void resultAwaited(ResultAwaited event);
 
         void checkpointWritten(CheckpointWritten event);
 

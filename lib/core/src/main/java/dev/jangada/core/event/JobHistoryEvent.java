@@ -94,6 +94,14 @@ public sealed interface JobHistoryEvent {
         }
     }
 
+    /** The job was paused, held or resumed. {@code text} continues a sentence that starts with the job. */
+    record SuspensionChanged(String text) implements JobHistoryEvent {
+        @Override
+        public <R> R accept(Visitor<R> visitor) {
+            return visitor.suspensionChanged(this);
+        }
+    }
+
     /** The job's staged files were not removed. */
     record CleanupSkipped(String reason) implements JobHistoryEvent {
         @Override
@@ -128,11 +136,27 @@ public sealed interface JobHistoryEvent {
         }
     }
 
+    /** The hot keys of a join overloaded {@code ranges} reduce tasks, which were replaced by {@code tasks} tasks. */
+    record JoinSplit(JobId step, int ranges, int tasks) implements JobHistoryEvent {
+        @Override
+        public <R> R accept(Visitor<R> visitor) {
+            return visitor.joinSplit(this);
+        }
+    }
+
     /** A checkpoint could not be written, and the job continued without it. */
     record CheckpointAbandoned(String reason) implements JobHistoryEvent {
         @Override
         public <R> R accept(Visitor<R> visitor) {
             return visitor.checkpointAbandoned(this);
+        }
+    }
+
+    /** An output could not be stored. Only the first failure of each output is recorded. */
+    record UploadFailed(AttemptId output, WorkerRef worker, String cause) implements JobHistoryEvent {
+        @Override
+        public <R> R accept(Visitor<R> visitor) {
+            return visitor.uploadFailed(this);
         }
     }
 
@@ -173,11 +197,17 @@ public sealed interface JobHistoryEvent {
 
         R recordSkipped(RecordSkipped event);
 
+        R suspensionChanged(SuspensionChanged event);
+
         R cleanupSkipped(CleanupSkipped event);
 
         R stepBegan(StepBegan event);
 
         R stepsUndone(StepsUndone event);
+
+        R uploadFailed(UploadFailed event);
+
+        R joinSplit(JoinSplit event);
 
         R checkpointWritten(CheckpointWritten event);
 

@@ -10,6 +10,8 @@ public enum RetryReason {
     FETCH_FAILED,
     /** Its attempt was released before it finished. */
     ATTEMPT_RELEASED,
+    /** Its job was paused or held before it finished. */
+    JOB_SUSPENDED,
     /** Its committed output was lost. */
     OUTPUT_LOST,
     /** It read a nondeterministic map output that is now lost. */

@@ -4,6 +4,8 @@ package dev.jangada.core.event;
 public enum StopCause {
     /** Its job was cancelled or is failing. */
     JOB_ENDS,
+    /** Its job was paused or held. */
+    JOB_SUSPENDED,
     /** Another attempt of its task committed first. */
     LOST_THE_RACE,
     /** It was released, so that its task can run elsewhere. */

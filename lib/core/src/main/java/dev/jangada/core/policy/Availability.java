@@ -30,7 +30,8 @@ import java.util.TreeSet;
  */
 public final class Availability {
     /** All workers are available. */
-    public static final Availability ALL = new Availability(List.of(), Map.of(), Map.of(), List.of());
+    public static final Availability ALL =
+            new Availability(List.of(), Map.of(), Map.of(), List.of(), DiskSpace.UNKNOWN);
 
     /** If every disk is nearly full, workers with at least this much free space still get tasks. */
     static final long LAST_RESORT_BYTES = 16L << 20;
@@ -41,6 +42,7 @@ public final class Availability {
     private final Map<WorkerId, Set<WorkerId>> conflicts;
     private final Map<WorkerId, Reason> unavailable;
     private final List<StorageOutage> storageOutages;
+    private final DiskSpace diskSpace;
 
     /** The reason why a worker is unavailable. */
     public enum Reason {
@@ -65,7 +67,9 @@ public final class Availability {
             List<FailedLink> failedLinks,
             Map<WorkerId, Set<WorkerId>> conflicts,
             Map<WorkerId, Reason> unavailable,
-            List<StorageOutage> storageOutages) {
+            List<StorageOutage> storageOutages,
+            DiskSpace diskSpace) {
+        this.diskSpace = diskSpace;
         this.storageOutages = List.copyOf(storageOutages);
         this.failedLinks = List.copyOf(failedLinks);
         this.conflicts = conflicts;
@@ -103,14 +107,24 @@ public final class Availability {
                         .forEach(other -> unavailable.put(other, Reason.CUT_OFF));
             }
         }
-        return new Availability(failedLinks, conflicts, unavailable, List.of());
+        return new Availability(failedLinks, conflicts, unavailable, List.of(), DiskSpace.UNKNOWN);
     }
 
     /** Returns a copy with these storage outages. They exclude workers only from the jobs that they affect. */
     public Availability with(List<StorageOutage> outages) {
         return outages.isEmpty() && storageOutages.isEmpty()
                 ? this
-                : new Availability(failedLinks, conflicts, unavailable, outages);
+                : new Availability(failedLinks, conflicts, unavailable, outages, diskSpace);
+    }
+
+    /** Returns a copy with these measurements of free disk space. */
+    public Availability with(DiskSpace space) {
+        return new Availability(failedLinks, conflicts, unavailable, storageOutages, space);
+    }
+
+    /** Returns the policy that keeps large tasks from available workers with little free space. */
+    public DiskSpace diskSpace() {
+        return diskSpace;
     }
 
     /** Returns the storage locations that workers cannot reach. */
@@ -197,6 +211,7 @@ public final class Availability {
         }
         return state.job(report.lost().task().job())
                 .flatMap(job -> job.attempt(report.lost()))
+                .filter(output -> !output.isStored())
                 .flatMap(output -> state.trusted(output.worker()));
     }
 

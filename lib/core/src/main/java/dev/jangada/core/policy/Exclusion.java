@@ -275,4 +275,8 @@ public final class Exclusion {
         });
         return reasons;
     }
+
+    DiskSpace diskSpace() {
+        return availability.diskSpace();
+    }
 }

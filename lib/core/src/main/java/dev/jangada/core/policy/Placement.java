@@ -35,14 +35,14 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>The worker with the most free capacity is chosen. A worker on which the task has failed is a last resort. For
  * tasks that cannot be speculated, so is a worker that was a straggler in the same job. Excluded workers get no tasks,
- * and {@link CleanupPlacement} restricts where a cleanup runs.
+ * {@link DiskSpace} keeps large tasks from workers with little free space, and {@link CleanupPlacement} restricts where a cleanup runs.
  *
  * <p>A call takes O((jobs + assignments + waiting tasks) log (jobs + workers)) time, plus a scan of the job's tasks for
  * each task that cannot be speculated.
  */
 public final class Placement {
     private static final List<TaskKind> ORDER =
-            List.of(TaskKind.ABORT, TaskKind.PUBLISH, TaskKind.PLAN, TaskKind.REDUCE, TaskKind.MAP);
+            List.of(TaskKind.ABORT, TaskKind.PUBLISH, TaskKind.CHECK, TaskKind.PLAN, TaskKind.REDUCE, TaskKind.MAP);
     private static final long FIRST_BACK_OFF_MILLIS = 100;
     private static final long LONGEST_BACK_OFF_MILLIS = 10_000;
     private static final int MAX_DOUBLINGS = 7;
@@ -134,7 +134,10 @@ public final class Placement {
         Map<String, SubmitterQueue> bySubmitter = new LinkedHashMap<>();
         int order = 0;
         for (Job job : state.liveJobs()) {
-            JobQueue queue = new JobQueue(job, order++, Affinity.preferredWorkers(state, job));
+            JobQueue queue = new JobQueue(
+                    job,
+                    order++,
+                    state.isSuspended(job) ? new LinkedHashMap<>() : Affinity.preferredWorkers(state, job));
             SubmitterQueue share =
                     bySubmitter.computeIfAbsent(job.spec().origin().submitter(), first -> new SubmitterQueue());
             share.live += queue.live;
@@ -185,6 +188,7 @@ public final class Placement {
             Candidate candidate = candidateByWorker.get(preferred.getValue());
             if (candidate != null
                     && candidate.free == candidates.element().free
+                    && hasSpace(candidate, task)
                     && exclusion.from(queue.job.id(), candidate.worker.worker()).isEmpty()) {
                 candidates.remove(candidate);
                 assign(queue.takeEarly(task), candidate, "it is the one to cache this partition");
@@ -199,7 +203,7 @@ public final class Placement {
     private @Nullable TaskId next(JobQueue queue) {
         for (Stage stage = queue.stage(); stage != null; stage = queue.stage()) {
             int index = stage.nextReady(queue.index);
-            if (index < 0) {
+            if (index < 0 || !state.isAssignable(queue.job, stage.kind())) {
                 queue.nextStage();
                 continue;
             }
@@ -245,13 +249,14 @@ public final class Placement {
         while (chosen == null && !candidates.isEmpty()) {
             Candidate next = candidates.remove();
             WorkerId worker = next.worker.worker();
-            boolean mayRun = exclusion.from(job.id(), worker).isEmpty();
+            boolean hasSpace = hasSpace(next, task);
+            boolean mayRun = hasSpace && exclusion.from(job.id(), worker).isEmpty();
             boolean hasFailed = tried.isPresent() && failedOn(tried.get(), worker);
             if (mayRun && !hasFailed && !overtaken.contains(worker)) {
                 chosen = next;
             } else {
                 passed.add(next);
-                lastResort = lastResort == null && isLastResort(job, task, worker) ? next : lastResort;
+                lastResort = lastResort == null && hasSpace && isLastResort(job, task, worker) ? next : lastResort;
             }
         }
         candidates.addAll(passed);
@@ -268,6 +273,10 @@ public final class Placement {
         }
         assign(task, chosen, reason);
         return true;
+    }
+
+    private boolean hasSpace(Candidate candidate, TaskId task) {
+        return exclusion.diskSpace().fits(state, task, candidate.worker.worker(), candidate.free);
     }
 
     /** Returns whether a worker may get a task when no better worker has free capacity. */
@@ -297,6 +306,7 @@ public final class Placement {
                 && state.workers().stream()
                         .anyMatch(other -> other.state() == WorkerState.ACTIVE
                                 && !failedOn(task, other.id())
+                                && exclusion.diskSpace().shortage(job, other).isEmpty()
                                 && exclusion.from(job.id(), other.id()).isEmpty());
     }
 

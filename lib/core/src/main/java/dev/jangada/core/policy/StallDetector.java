@@ -66,7 +66,7 @@ public final class StallDetector {
         Map<JobId, JobProgress> live = new LinkedHashMap<>();
         List<Stall> stalls = new ArrayList<>();
         for (Job job : state.liveJobs()) {
-            if (job.steps().isLaterStep()) {
+            if (job.steps().isLaterStep() || state.isSuspended(job)) {
                 continue;
             }
             Job step = state.lastStep(job).orElse(job);

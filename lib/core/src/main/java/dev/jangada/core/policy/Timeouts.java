@@ -53,7 +53,9 @@ public final class Timeouts {
             long deadline = job.spec().options().deadlineMillis();
             boolean isOpen = job.state().canBeStopped(state.format());
             boolean mayExpire = isOpen && !job.steps().isLaterStep(); // The deadline covers all steps.
-            if (mayExpire && deadline > 0 && nowMillis - job.submittedMillis() >= deadline) {
+            boolean isHoldOver =
+                    job.heldUntilMillis().filter(end -> nowMillis >= end).isPresent();
+            if (isHoldOver || (mayExpire && deadline > 0 && nowMillis - job.submittedMillis() >= deadline)) {
                 late.add(new Command.ExpireJob(job.id()));
             }
         }

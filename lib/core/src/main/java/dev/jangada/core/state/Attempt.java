@@ -3,6 +3,7 @@ package dev.jangada.core.state;
 import dev.jangada.core.AttemptId;
 import dev.jangada.core.CounterSet;
 import dev.jangada.core.EntryPosition;
+import dev.jangada.core.Limits;
 import dev.jangada.core.TaskKind;
 import dev.jangada.core.WorkerRef;
 import dev.jangada.core.command.AttemptResult;
@@ -34,6 +35,8 @@ public final class Attempt {
     private Failure.@Nullable Kind failure;
     private String endReason = "";
     private long outputBytes;
+    private boolean isStored;
+    private int uploadFailures;
     private long consumedVersion;
     private @Nullable PartMetadata part;
     private long[] counters = NO_COUNTERS;
@@ -69,6 +72,8 @@ public final class Attempt {
         attempt.endReason = image.endReason();
         attempt.statistics = image.statistics();
         attempt.outputBytes = image.outputBytes();
+        attempt.isStored = image.isStored();
+        attempt.uploadFailures = image.uploadFailures();
         attempt.consumedVersion = image.consumedVersion();
         attempt.part = image.part().orElse(null);
         attempt.counters = image.counters().isEmpty()
@@ -98,7 +103,9 @@ public final class Attempt {
                 consumedVersion,
                 part(),
                 values,
-                statistics);
+                statistics,
+                isStored,
+                uploadFailures);
     }
 
     void addTo(StableHash hash) {
@@ -115,6 +122,9 @@ public final class Attempt {
         hash.add(counters.length);
         for (long value : counters) {
             hash.add(value);
+        }
+        if (isStored || uploadFailures > 0) {
+            hash.add("upload").add(isStored).add(uploadFailures);
         }
         if (!statistics.equals(AttemptStatistics.NONE)) {
             hash.add(statistics.runMillis()).add(statistics.hotKey()).add(statistics.hotKeyValues());
@@ -217,10 +227,28 @@ public final class Attempt {
         return Optional.ofNullable(part);
     }
 
-    /** Returns whether the attempt is committed and its output is a run file on its worker. */
+    /** Returns whether the attempt is committed and its output is a run file, on its worker or stored. */
     public boolean keepsRunFile() {
         boolean leavesOutput = task.kind() == TaskKind.MAP || task.kind() == TaskKind.REDUCE;
         return state == AttemptState.COMMITTED && part == null && leavesOutput;
+    }
+
+    /** Returns whether the run file is in the job's storage, so that it outlives its worker. */
+    public boolean isStored() {
+        return isStored;
+    }
+
+    /** Returns how often the run file could not be stored, up to {@link Limits#UPLOAD_FAILURES}. */
+    public int uploadFailures() {
+        return uploadFailures;
+    }
+
+    void setUploadFailures(int failures) {
+        uploadFailures = failures;
+    }
+
+    void markStored() {
+        isStored = true;
     }
 
     /** Returns the counter values, indexed as in the job's {@link CounterTable}. */
@@ -256,6 +284,7 @@ public final class Attempt {
         endReason = why;
         part = null;
         outputBytes = 0;
+        isStored = false;
         consumedVersion = 0;
         counters = NO_COUNTERS;
     }
@@ -295,6 +324,11 @@ public final class Attempt {
 
         @Override
         public Attempt cleaned(AttemptResult.Cleaned result) {
+            return Attempt.this;
+        }
+
+        @Override
+        public Attempt checked(AttemptResult.Checked result) {
             return Attempt.this;
         }
 

@@ -23,8 +23,10 @@ import dev.jangada.core.value.FetchFailure;
 import dev.jangada.core.value.ForgottenJob;
 import dev.jangada.core.value.Incarnation;
 import dev.jangada.core.value.JobCounts;
+import dev.jangada.core.value.ResumeState;
 import dev.jangada.core.value.RetryRestrictions;
 import dev.jangada.core.value.Revocation;
+import dev.jangada.core.value.ShuffleState;
 import dev.jangada.core.value.Step;
 import dev.jangada.core.value.StepsTaken;
 import dev.jangada.core.value.TermRecord;
@@ -82,6 +84,7 @@ public record ClusterImage(
      * @param historyDropped the number of entries omitted between them
      * @param fetchFailures the unreachable holders that were reported, oldest first
      * @param steps the state of a multi-step job
+     * @param resume the state of a job that has been paused or held
      */
     public record JobImage(
             JobId id,
@@ -103,8 +106,10 @@ public record ClusterImage(
             List<FailedAttempt> recentFailures,
             List<HistoryEntry> history,
             long historyDropped,
+            ShuffleState shuffle,
             List<FetchFailure> fetchFailures,
-            StepsImage steps) {
+            StepsImage steps,
+            ResumeState resume) {
         public JobImage {
             splits = List.copyOf(splits);
             stages = List.copyOf(stages);
@@ -168,7 +173,9 @@ public record ClusterImage(
             long consumedVersion,
             Optional<PartMetadata> part,
             List<Long> counters,
-            AttemptStatistics statistics) {
+            AttemptStatistics statistics,
+            boolean isStored,
+            int uploadFailures) {
         public AttemptImage {
             counters = List.copyOf(counters);
         }

@@ -5,6 +5,7 @@ import dev.jangada.core.EntryPosition;
 import dev.jangada.core.InvariantViolation;
 import dev.jangada.core.Limits;
 import dev.jangada.core.LogFormat;
+import dev.jangada.core.TaskKind;
 import dev.jangada.core.WorkerId;
 import dev.jangada.core.WorkerRef;
 import dev.jangada.core.event.Event;
@@ -12,7 +13,6 @@ import dev.jangada.core.lifecycle.TransitionListener;
 import dev.jangada.core.value.ForgottenJob;
 import dev.jangada.core.value.Incarnation;
 import dev.jangada.core.value.Revocation;
-import dev.jangada.core.value.SpecHash;
 import dev.jangada.core.value.StableHash;
 import dev.jangada.core.value.Step;
 import dev.jangada.core.value.StepsTaken;
@@ -242,6 +242,38 @@ public final class ClusterState {
                 .flatMap(taken -> job(Step.id(first.id(), taken.last())));
     }
 
+    /** Returns the step that is running or ran last, given the first step. */
+    public Job currentStep(Job first) {
+        return lastStep(first).orElse(first);
+    }
+
+    /** Returns the number of a job's current step as users see it, from 1. A copy step has the number of its successor. */
+    public int currentStepNumber(Job first) {
+        return first.steps().taken().map(StepsTaken::counted).orElse(1)
+                + (currentStep(first).steps().writesCheckpoint() ? 1 : 0);
+    }
+
+    /** Returns whether the job to which {@code step} belongs is paused or held. */
+    public boolean isSuspended(Job step) {
+        return firstStep(step).resume().suspension().isPresent();
+    }
+
+    /**
+     * Returns whether the ready tasks of a stage may be assigned. A suspended job runs only its check. A job that
+     * replaces a held job waits until that job is cleaned up.
+     */
+    public boolean isAssignable(Job step, TaskKind kind) {
+        if (isSuspended(step)) {
+            return kind == TaskKind.CHECK;
+        }
+        return kind != TaskKind.PLAN || predecessor(step).isEmpty();
+    }
+
+    /** Returns the earlier live job with the same output, whose cleanup the job of {@code step} waits for. */
+    public Optional<Job> predecessor(Job step) {
+        return step.spec().output().flatMap(this::jobByOutput).filter(owner -> !owner.equals(firstStep(step)));
+    }
+
     /** Returns the total size that counts against {@link Limits#STATE_BYTES}. */
     public long stateBytes() {
         long bytes = 0;
@@ -265,7 +297,7 @@ public final class ClusterState {
         return Optional.ofNullable(byToken.get(token));
     }
 
-    /** Returns the live job that writes to {@code output}, if any. */
+    /** Returns the oldest live job that writes to {@code output}, if any. */
     public Optional<Job> jobByOutput(String output) {
         return Optional.ofNullable(byOutput.get(outputKey(output)));
     }
@@ -366,8 +398,17 @@ public final class ClusterState {
     void ended(Job job) {
         liveJobs.remove(job.id());
         if (!job.steps().isLaterStep()) {
-            job.spec().output().ifPresent(output -> byOutput.remove(outputKey(output)));
+            job.spec().output().map(ClusterState::outputKey).ifPresent(this::passOnOutput);
         }
+    }
+
+    private void passOnOutput(String key) {
+        byOutput.remove(key);
+        liveJobs.values().stream()
+                .filter(job -> !job.steps().isLaterStep())
+                .filter(job -> job.spec().output().map(ClusterState::outputKey).equals(Optional.of(key)))
+                .findFirst()
+                .ifPresent(next -> byOutput.put(key, next));
     }
 
     void forget(Job job) {
@@ -376,7 +417,7 @@ public final class ClusterState {
             return; // A later step has no token, and the first step owns the output.
         }
         byToken.remove(job.token());
-        forgotten.put(job.token(), new ForgottenJob(job.token(), job.id(), SpecHash.of(job.spec())));
+        forgotten.put(job.token(), new ForgottenJob(job.token(), job.id(), job.submittedHash()));
         if (forgotten.size() > Limits.FORGOTTEN_JOBS) {
             forgotten.remove(forgotten.keySet().iterator().next());
         }
@@ -392,7 +433,7 @@ public final class ClusterState {
         }
         liveJobs.put(job.id(), job);
         if (!job.steps().isLaterStep()) {
-            job.spec().output().ifPresent(output -> byOutput.put(outputKey(output), job));
+            job.spec().output().ifPresent(output -> byOutput.putIfAbsent(outputKey(output), job));
         }
         job.stages().forEach(this::index);
     }
@@ -424,8 +465,8 @@ public final class ClusterState {
         Worker worker = workers.get(attempt.worker().worker());
         if (worker != null && attempt.isLive()) {
             worker.addLive(attempt);
-        } else if (worker != null && needed && attempt.keepsRunFile()) {
-            worker.addOutput(attempt.task().id().job());
+        } else if (worker != null && needed && attempt.keepsRunFile() && !attempt.isStored()) {
+            worker.addOutput(attempt.task().id().job(), attempt);
         }
     }
 

@@ -29,6 +29,7 @@ import dev.jangada.core.value.FailedAttempt;
 import dev.jangada.core.value.FailureCause;
 import dev.jangada.core.value.FetchFailure;
 import dev.jangada.core.value.Incarnation;
+import dev.jangada.core.value.ReduceLayout;
 import dev.jangada.core.value.StateBytes;
 import dev.jangada.core.value.Step;
 import dev.jangada.core.value.StepsTaken;
@@ -113,6 +114,11 @@ final class EventApplier implements Event.Visitor {
     }
 
     @Override
+    public void suspensionChanged(Event.OfSuspension event) {
+        new SuspensionApplier(cluster, job(event.job()), now, listener).apply(event);
+    }
+
+    @Override
     public void jobForgotten(Event.JobForgotten event) {
         Job job = job(event.job());
         require(job.isEnded(), job, "is forgotten in state " + job.state());
@@ -135,6 +141,19 @@ final class EventApplier implements Event.Visitor {
         require(job.plan().isEmpty(), job, "is planned twice");
         job.planned(event.plan());
         job.steps().setNext(event.next().orElse(null));
+    }
+
+    @Override
+    public void reducesSized(Event.ReducesSized event) {
+        Job job = job(event.job());
+        require(job.shuffle().layout().isEmpty(), job, "gets its reduce tasks twice");
+        ReduceLayout layout = event.layout();
+        job.sizeReduces(layout);
+        if (!layout.splits().isEmpty()) {
+            addHistory(
+                    historyOwner(job),
+                    new JobHistoryEvent.JoinSplit(job.id(), layout.splits().size(), layout.splitTasks()));
+        }
     }
 
     @Override
@@ -211,6 +230,7 @@ final class EventApplier implements Event.Visitor {
         Job job = job(event.attempt().task().job());
         Worker worker = worker(attempt.worker());
         require(task.committed().isEmpty(), task, "is committed twice");
+        job.measure(task, event.result().shuffled());
         boolean needed = job.needsMapOutputs();
         listener.onTransition(Transitions.ATTEMPT.edge(attempt.state(), AttemptState.COMMITTED, attempt));
         worker.removeLive(attempt);
@@ -224,7 +244,7 @@ final class EventApplier implements Event.Visitor {
             job.mapOutputChanged(task);
         }
         if (attempt.keepsRunFile() && StepResult.isOutputNeeded(job, task.kind())) {
-            worker.addOutput(job.id());
+            worker.addOutput(job.id(), attempt);
         }
         if (event.attempt().task().kind() == TaskKind.REDUCE) {
             job.fetchFailureLog().reachedAll(worker.ref());
@@ -332,13 +352,11 @@ final class EventApplier implements Event.Visitor {
     public void mapOutputsLost(Event.MapOutputsLost event) {
         Job job = job(event.job());
         Stage maps = stage(event.job(), TaskKind.MAP);
-        Worker holder = worker(event.holder());
         for (int map : event.maps()) {
             Task task = maps.taskForAssignment(map);
             loseOutput(job, task, event.cause());
             move(maps, map, TaskState.READY);
             job.mapOutputChanged(task);
-            holder.removeOutput(job.id());
         }
         List<Integer> listed = event.maps()
                 .subList(0, Math.min(MAX_MAPS_IN_HISTORY, event.maps().size()));
@@ -358,7 +376,6 @@ final class EventApplier implements Event.Visitor {
             Task task = reduces.taskForAssignment(reduce);
             loseOutput(job, task, event.cause());
             move(reduces, reduce, TaskState.READY);
-            worker(event.holder()).removeOutput(job.id());
             addHistory(historyOwner(job), new JobHistoryEvent.TaskRequeued(task.id(), RetryReason.OUTPUT_LOST));
         }
     }
@@ -367,9 +384,47 @@ final class EventApplier implements Event.Visitor {
         Attempt attempt =
                 task.committed().orElseThrow(() -> new InvariantViolation(task + " has no committed output to lose"));
         listener.onTransition(Transitions.ATTEMPT.edge(attempt.state(), AttemptState.OUTPUT_LOST, attempt));
+        dropOutput(job, attempt);
         job.counterTable().subtract(attempt.counters());
         attempt.uncommit(AttemptState.OUTPUT_LOST, cause);
         task.countLoss();
+    }
+
+    private void dropOutput(Job job, Attempt output) {
+        if (output.isStored()) {
+            stage(job.id(), output.task().kind()).addStored(-1);
+        } else {
+            worker(output.worker()).removeOutput(job.id(), output);
+        }
+    }
+
+    @Override
+    public void outputStored(Event.OutputStored event) {
+        Attempt output = attempt(event.output());
+        Job job = job(event.output().task().job());
+        require(output.keepsRunFile() && !output.isStored(), output, "has no output to store");
+        output.markStored();
+        worker(output.worker()).removeOutput(job.id(), output);
+        stage(job.id(), output.task().kind()).addStored(1);
+        JobSteps steps = cluster.firstStep(job).steps();
+        int current = steps.taken().map(StepsTaken::last).orElse(1);
+        steps.updateCheckpoints(checkpoints -> checkpoints.storedIn(current));
+    }
+
+    @Override
+    public void uploadFailed(Event.UploadFailed event) {
+        Attempt output = attempt(event.output());
+        if (output.uploadFailures() == 0) {
+            addHistory(
+                    historyOwner(job(event.output().task().job())),
+                    new JobHistoryEvent.UploadFailed(event.output(), output.worker(), event.cause()));
+        }
+        output.setUploadFailures(event.failures());
+    }
+
+    @Override
+    public void resultAwaited(Event.ResultAwaited event) {
+        require(StoredOutputs.isWaiting(job(event.step())), event.step(), "waits for its result too early");
     }
 
     @Override
@@ -407,8 +462,7 @@ final class EventApplier implements Event.Visitor {
         Job first = job(event.job());
         addHistory(
                 first,
-                new JobHistoryEvent.StepsUndone(
-                        Limits.truncate(event.cause(), Limits.REASON_LENGTH), rollback(first.steps())));
+                new JobHistoryEvent.StepsUndone(Limits.truncate(event.cause(), Limits.REASON_LENGTH), rollback(first)));
         first.steps().undo();
         if (now.format() >= LogFormat.V6) {
             first.steps().updateCheckpoints(checkpoints -> checkpoints.since(now.timeMillis()));
@@ -418,13 +472,15 @@ final class EventApplier implements Event.Visitor {
         }
     }
 
-    private static Optional<JobHistoryEvent.Rollback> rollback(JobSteps steps) {
+    private Optional<JobHistoryEvent.Rollback> rollback(Job first) {
+        JobSteps steps = first.steps();
         Checkpoints checkpoints = steps.checkpoints();
-        if (checkpoints.begun() == 0) {
+        if (checkpoints.isUnused()) {
             return Optional.empty();
         }
         StepsTaken taken = steps.taken().orElseThrow();
-        int finished = checkpoints.lastStep() == taken.last() ? taken.counted() : taken.counted() - 1;
+        boolean isCopying = cluster.lastStep(first).orElse(first).steps().writesCheckpoint();
+        int finished = isCopying ? taken.counted() : taken.counted() - 1;
         int kept = checkpoints.latest().map(Checkpoint::steps).orElse(0);
         int round = checkpoints.latest().map(Checkpoint::round).orElse(0);
         return Optional.of(new JobHistoryEvent.Rollback(kept, round, finished - kept));
@@ -434,7 +490,14 @@ final class EventApplier implements Event.Visitor {
     public void checkpointWritten(Event.CheckpointWritten event) {
         Job first = job(event.job());
         Checkpoint written = event.checkpoint();
-        long took = now.timeMillis() - cluster.lastStep(first).orElseThrow().submittedMillis();
+        Job last = cluster.lastStep(first).orElse(first);
+        long began = last.steps().writesCheckpoint()
+                ? last.submittedMillis()
+                : StepResult.parts(last).stream()
+                        .mapToLong(Attempt::endedMillis)
+                        .max()
+                        .orElse(now.timeMillis());
+        long took = now.timeMillis() - began;
         first.steps().updateCheckpoints(checkpoints -> checkpoints.with(written).since(now.timeMillis()));
         addHistory(first, new JobHistoryEvent.CheckpointWritten(written.steps(), written.round(), took));
     }
@@ -468,7 +531,7 @@ final class EventApplier implements Event.Visitor {
         Job job = job(event.attempt().task().job());
         listener.onTransition(Transitions.ATTEMPT.edge(attempt.state(), AttemptState.VOIDED, attempt));
         if (attempt.keepsRunFile()) {
-            worker(attempt.worker()).removeOutput(job.id());
+            dropOutput(job, attempt);
         }
         job.counterTable().subtract(attempt.counters());
         attempt.uncommit(AttemptState.VOIDED, "it read a map output that is lost and that may come out different");

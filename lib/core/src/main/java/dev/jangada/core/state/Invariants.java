@@ -8,6 +8,7 @@ import dev.jangada.core.lifecycle.JobState;
 import dev.jangada.core.lifecycle.TaskState;
 import dev.jangada.core.lifecycle.Transitions;
 import dev.jangada.core.lifecycle.WorkerState;
+import dev.jangada.core.value.Step;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -90,14 +91,49 @@ public final class Invariants {
         checkStages(job);
         checkNoMixedOutputs(job);
         checkOutcome(job);
+        checkSuspension(job);
         checkCounters(job);
         if (!job.steps().isSingleStep() || job.state() == JobState.STEPPING) {
             new StepInvariants(state, this::require).check(job);
         }
     }
 
+    /** A suspended job runs nothing but the check of its pending request. */
+    private void checkSuspension(Job job) {
+        Job first = state.jobOrNull(Step.first(job.id()));
+        boolean isSuspended = first != null && first.resume().suspension().isPresent();
+        int checks = 0;
+        for (Stage stage : job.stages()) {
+            if (stage.kind() == TaskKind.CHECK) {
+                checks = stage.count(TaskState.READY) + stage.count(TaskState.RUNNING);
+            } else {
+                require(!isSuspended || stage.count(TaskState.RUNNING) == 0, "it is suspended but runs a task", job);
+            }
+        }
+        require(
+                checks == (job.resume().pending().isPresent() ? 1 : 0),
+                "its checks do not match its request to resume",
+                job);
+        require(
+                !isSuspended || job.state().isWorking() || job.state() == JobState.STEPPING,
+                "it is suspended without work to resume",
+                job);
+        require(
+                first == null || first.spec().artifacts().equals(job.spec().artifacts()),
+                "its steps have different jars",
+                job);
+        require(
+                first == null
+                        || !job.state().isWorking()
+                        || job.state() == JobState.SUBMITTED
+                        || state.predecessor(job).isEmpty(),
+                "it has started while another job owns its output",
+                job);
+    }
+
     private void checkCounts(Stage stage) {
         int sum = 0;
+        int stored = 0;
         int ready = 0;
         for (int i = stage.nextReady(0); i >= 0; i = stage.nextReady(i + 1)) {
             ready++;
@@ -109,7 +145,12 @@ public final class Invariants {
         }
         for (int i = 0; i < stage.size(); i++) {
             sum += stage.state(i) == TaskState.COMMITTED ? 1 : 0;
+            Task task = stage.taskOrNull(i);
+            for (int j = 0; task != null && j < task.attempts().size(); j++) {
+                stored += task.attempts().get(j).isStored() ? 1 : 0;
+            }
         }
+        require(stored == stage.stored(), "the count of stored outputs is wrong", stage.kind());
         require(sum == stage.count(TaskState.COMMITTED), "the count of committed tasks is wrong", stage.kind());
     }
 
@@ -160,6 +201,7 @@ public final class Invariants {
                     attempt.slotSinceMillis() == 0 || attempt.slotSinceMillis() >= attempt.assignedMillis(),
                     "it ran before it was assigned",
                     attempt);
+            require(!attempt.isStored() || attempt.keepsRunFile(), "it is stored but has no output", attempt);
             if (attempt.isLive()) {
                 live++;
                 Worker worker = state.workerOrNull(attempt.worker().worker());
@@ -171,7 +213,7 @@ public final class Invariants {
                         attempt);
             } else if (attempt.keepsRunFile() && StepResult.isOutputNeeded(job, task.kind())) {
                 require(
-                        state.trusted(attempt.worker()).isPresent(),
+                        attempt.isStored() || state.trusted(attempt.worker()).isPresent(),
                         "its needed output is on a fenced worker",
                         attempt);
             }
@@ -199,7 +241,12 @@ public final class Invariants {
                     done || reduces.count(TaskState.READY) == 0,
                     "reduces are ready although a map is not committed",
                     job);
-            require(!done || !reduces.isCommitted(), "it is running although all tasks are committed", job);
+            require(
+                    !done
+                            || !reduces.isCommitted()
+                            || !StoredOutputs.awaited(state, job).isEmpty(),
+                    "it is running although all tasks are committed",
+                    job);
         }
         require((maps != null) == job.plan().isPresent(), "its tasks do not match its plan", job);
         require(
@@ -267,7 +314,10 @@ public final class Invariants {
         if (job.state() == JobState.SUCCEEDED || job.state() == JobState.PUBLISHING) {
             for (Stage stage : job.stages()) {
                 boolean mayBeOpen = stage.kind() == TaskKind.PUBLISH && (publishing(job) || wasFoundPublished(job));
-                boolean committed = stage.isCommitted() || mayBeOpen;
+                boolean committed = stage.isCommitted()
+                        || mayBeOpen
+                        || stage.kind() == TaskKind.CHECK
+                        || (stage.kind() != TaskKind.PUBLISH && StepInvariants.isDiscarded(job));
                 require(committed, "the job is publishing or has succeeded with uncommitted tasks", stage.kind());
             }
             require(job.plan().isPresent(), "it succeeded without a plan", job);
@@ -343,7 +393,11 @@ public final class Invariants {
             Task task = stage.taskOrNull(i);
             for (int j = 0; task != null && j < task.attempts().size(); j++) {
                 Attempt attempt = task.attempts().get(j);
-                count += attempt.keepsRunFile() && attempt.worker().equals(worker.ref()) ? 1 : 0;
+                count += attempt.keepsRunFile()
+                                && !attempt.isStored()
+                                && attempt.worker().equals(worker.ref())
+                        ? 1
+                        : 0;
             }
         }
         return count;

@@ -10,6 +10,7 @@ import dev.jangada.core.TaskId;
 import dev.jangada.core.TaskKind;
 import dev.jangada.core.command.JobSpec;
 import dev.jangada.core.command.PlanSummary;
+import dev.jangada.core.command.ShuffleSize;
 import dev.jangada.core.event.HistoryEntry;
 import dev.jangada.core.event.JobHistoryEvent;
 import dev.jangada.core.lifecycle.AttemptState;
@@ -21,6 +22,9 @@ import dev.jangada.core.value.FailureCause;
 import dev.jangada.core.value.FetchFailure;
 import dev.jangada.core.value.JobCounts;
 import dev.jangada.core.value.MapOutputChange;
+import dev.jangada.core.value.ReduceLayout;
+import dev.jangada.core.value.ResumeState;
+import dev.jangada.core.value.ShuffleState;
 import dev.jangada.core.value.SpecHash;
 import dev.jangada.core.value.StableHash;
 import dev.jangada.core.value.StateBytes;
@@ -43,7 +47,7 @@ import org.jspecify.annotations.Nullable;
 public final class Job {
     private final JobId id;
     private final String token;
-    private final JobSpec spec;
+    private JobSpec spec;
     private final long submittedMillis;
     private final String incarnation;
     private final Map<TaskKind, Stage> stages = new EnumMap<>(TaskKind.class);
@@ -53,7 +57,7 @@ public final class Job {
     private final ArrayDeque<FailedAttempt> failures = new ArrayDeque<>();
     private final ArrayList<Blob> splits = new ArrayList<>();
     private final FetchFailures fetchFailureLog = new FetchFailures();
-    private final long specBytes;
+    private long specBytes;
     private long splitBytes;
     private long failureBytes;
     private JobState state = JobState.SUBMITTED;
@@ -62,10 +66,12 @@ public final class Job {
     private long startedMillis;
     private long endedMillis;
     private long mapOutputsVersion;
+    private ShuffleState shuffle = ShuffleState.NONE;
     private int failovers;
     private int skips;
     private JobCounts counts = JobCounts.NONE;
     private JobSteps steps = new JobSteps(null);
+    private ResumeState resume = ResumeState.NONE;
 
     Job(JobId id, String token, JobSpec spec, long submittedMillis, String incarnation) {
         this(id, token, spec, submittedMillis, incarnation, new CounterTable(), new JobHistory());
@@ -111,9 +117,11 @@ public final class Job {
         job.plan = image.plan().orElse(null);
         job.startedMillis = image.startedMillis();
         job.endedMillis = image.endedMillis();
+        job.shuffle = image.shuffle();
         job.failovers = image.failovers();
         job.counts = image.counts();
         job.steps = JobSteps.of(image.steps());
+        job.resume = image.resume();
         image.recentFailures().forEach(job::remember);
         image.splits().forEach(job::addSplit);
         image.stages().forEach(stage -> job.stages.put(stage.kind(), Stage.of(image.id(), stage)));
@@ -163,8 +171,10 @@ public final class Job {
                 List.copyOf(failures),
                 history.entries(),
                 history.dropped(),
+                shuffle,
                 List.copyOf(fetchFailureLog.all()),
-                steps.image());
+                steps.image(),
+                resume);
     }
 
     void addTo(StableHash hash) {
@@ -190,16 +200,25 @@ public final class Job {
         }
         history.addTo(hash);
         fetchFailureLog.addTo(hash);
+        shuffle.addTo(hash);
         if (!incarnation.isEmpty()) {
             hash.add(incarnation);
         }
         steps.addTo(hash);
+        resume.addTo(hash);
     }
 
     private static void addTo(StableHash hash, PlanSummary plan) {
         hash.add(plan.maps()).add(plan.reduces()).add(plan.deterministic()).add(plan.publishes());
         hash.add(plan.shared()).add(plan.inputFiles()).add(plan.inputBytes());
         plan.label().ifPresent(hash::add);
+        plan.sizing().ifPresent(sizing -> {
+            hash.add("sizing").add(sizing.parallelism()).add(sizing.probeOutputs());
+            sizing.merged().forEach(step -> hash.add(step.value()));
+        });
+        if (plan.isTentative()) {
+            hash.add("tentative");
+        }
     }
 
     public JobId id() {
@@ -254,7 +273,7 @@ public final class Job {
     public long stateBytes() {
         int shared = plan == null ? 0 : plan.shared().size();
         long own = steps.isLaterStep() ? 0 : specBytes; // A later step shares the spec of the first.
-        return own + splitBytes + shared + failureBytes + steps.bytes();
+        return own + splitBytes + shared + failureBytes + steps.bytes() + resume.bytes() + shuffle.bytes();
     }
 
     public long submittedMillis() {
@@ -322,6 +341,53 @@ public final class Job {
     /** Returns the state of a multi-step job. */
     public JobSteps steps() {
         return steps;
+    }
+
+    /** Returns whether the job is paused or held, and how it was resumed. Only the first step has this state. */
+    public ResumeState resume() {
+        return resume;
+    }
+
+    /** Returns when a held job will be cleaned up, or empty if the job is not held. */
+    public Optional<Long> heldUntilMillis() {
+        long deadline = spec.options().deadlineMillis();
+        return resume.suspension()
+                .filter(suspension -> suspension.failure().isPresent())
+                .map(held -> held.sinceMillis() + spec.options().hold().forMillis())
+                .map(end -> deadline == 0 ? end : Math.min(end, submittedMillis + deadline));
+    }
+
+    /** Returns the hash of the spec with which the job was submitted. Resuming a job can change its spec. */
+    public long submittedHash() {
+        return resume.revision().map(ResumeState.Revision::submittedHash).orElseGet(() -> SpecHash.of(spec));
+    }
+
+    void setResume(ResumeState changed) {
+        resume = changed;
+    }
+
+    /** Replaces the spec and forgets the failures, which say nothing about the new code or the workers. */
+    void revise(JobSpec revised) {
+        spec = revised;
+        specBytes = StateBytes.of(revised);
+        failures.clear();
+        failureBytes = 0;
+        for (Stage stage : stages.values()) {
+            for (int i = 0; i < stage.size(); i++) {
+                Task task = stage.taskOrNull(i);
+                if (task != null && task.state() != TaskState.COMMITTED) {
+                    skips -= task.restrictions().skips().size();
+                    task.forgetFailures();
+                }
+            }
+        }
+    }
+
+    void addCheck() {
+        Stage checks = stages.get(TaskKind.CHECK);
+        stages.put(
+                TaskKind.CHECK,
+                checks == null ? new Stage(id, TaskKind.CHECK, 1, TaskState.READY) : checks.withReadyTask());
     }
 
     /** Returns the number of distinct counter names. */
@@ -454,6 +520,9 @@ public final class Job {
         if (to.isEnded()) {
             endedMillis = millis;
         }
+        if (to.isStopping()) {
+            resume = resume.with(Optional.empty());
+        }
         if (to != JobState.PLANNING && to != JobState.RUNNING) {
             steps.setNext(null);
             steps.updateCheckpoints(
@@ -474,6 +543,32 @@ public final class Job {
         addStage(TaskKind.MAP, found.maps(), TaskState.READY);
         addStage(TaskKind.REDUCE, found.reduces(), TaskState.BLOCKED);
         addStage(TaskKind.PUBLISH, found.publishes() && !steps.isLaterStep() ? 1 : 0, TaskState.BLOCKED);
+    }
+
+    /** Returns whether the single task of a tentative plan has asked for ordinary steps. */
+    public boolean hasOutgrownOneTask() {
+        return plan != null
+                && plan.isTentative()
+                && isCommitted(TaskKind.REDUCE)
+                && steps.taken().isPresent();
+    }
+
+    /** Returns the measured sizes of the step and the layout of its reduce tasks. */
+    public ShuffleState shuffle() {
+        return shuffle;
+    }
+
+    /** Counts the output of a task that is about to commit, unless it has committed before. */
+    void measure(Task task, ShuffleSize size) {
+        if (!size.equals(ShuffleSize.NONE) && task.lastCommitted().isEmpty()) {
+            shuffle = shuffle.plus(size, task.kind() == StepResult.producerKind(this));
+        }
+    }
+
+    /** Replaces the planned reduce tasks, none of which has been assigned. */
+    void sizeReduces(ReduceLayout layout) {
+        shuffle = shuffle.with(layout);
+        addStage(TaskKind.REDUCE, layout.tasks(), TaskState.BLOCKED);
     }
 
     void addStage(TaskKind kind, int size, TaskState initial) {

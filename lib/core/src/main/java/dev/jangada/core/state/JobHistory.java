@@ -115,6 +115,11 @@ final class JobHistory {
         }
 
         @Override
+        public StableHash suspensionChanged(JobHistoryEvent.SuspensionChanged event) {
+            return hash.add(60).add(event.text());
+        }
+
+        @Override
         public StableHash cleanupSkipped(JobHistoryEvent.CleanupSkipped event) {
             return hash.add(6).add(event.reason());
         }
@@ -135,8 +140,21 @@ final class JobHistory {
         }
 
         @Override
+        public StableHash uploadFailed(JobHistoryEvent.UploadFailed event) {
+            return hash.add(50)
+                    .add(event.output().toString())
+                    .add(event.worker().toString())
+                    .add(event.cause());
+        }
+
+        @Override
         public StableHash checkpointWritten(JobHistoryEvent.CheckpointWritten event) {
             return hash.add(10).add(event.steps()).add(event.round()).add(event.tookMillis());
+        }
+
+        @Override
+        public StableHash joinSplit(JobHistoryEvent.JoinSplit event) {
+            return hash.add(70).add(event.step().value()).add(event.ranges()).add(event.tasks());
         }
 
         @Override

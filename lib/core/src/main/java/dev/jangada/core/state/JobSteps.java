@@ -1,6 +1,7 @@
 package dev.jangada.core.state;
 
 import dev.jangada.api.internal.JobId;
+import dev.jangada.core.CounterSet;
 import dev.jangada.core.Limits;
 import dev.jangada.core.command.NextStep;
 import dev.jangada.core.value.Checkpoint;
@@ -154,5 +155,19 @@ public final class JobSteps {
     void undo() {
         StepsTaken before = taken == null ? StepsTaken.NONE : taken;
         taken = checkpoints.latest().map(before::backTo).orElseGet(before::undo);
+    }
+
+    /** Keeps no steps, the steps of the checkpoint, or all finished steps. */
+    void keep(int steps, int finished) {
+        StepsTaken before = taken == null ? StepsTaken.NONE : taken;
+        if (steps == 0) {
+            taken = before.keeping(0, CounterSet.EMPTY, 0);
+            checkpoints = checkpoints.withoutLatest();
+        } else if (steps == finished) {
+            taken = before.keeping(steps, before.counters(), before.skips());
+        } else {
+            Checkpoint to = checkpoints.latest().orElseThrow();
+            taken = before.keeping(steps, to.counters(), to.skips());
+        }
     }
 }

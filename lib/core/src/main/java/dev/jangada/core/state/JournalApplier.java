@@ -88,7 +88,7 @@ final class JournalApplier {
                 .orElse(null);
     }
 
-    private static ClusterEvent of(Job job, EventKind kind, String what) {
+    static ClusterEvent of(Job job, EventKind kind, String what) {
         return new ClusterEvent(kind, "job/" + job, job + " (" + job.spec().title() + ") " + what + ".", false);
     }
 

@@ -26,6 +26,7 @@ public final class Stage {
     private final @Nullable Task[] tasks;
     private final int[] counts = new int[STATES.length];
     private final BitSet ready;
+    private int stored;
 
     Stage(JobId job, TaskKind kind, int size, TaskState initial) {
         this.job = job;
@@ -45,8 +46,17 @@ public final class Stage {
         }
         for (ClusterImage.TaskImage task : image.tasks()) {
             stage.tasks[task.index()] = Task.of(stage, task);
+            stage.stored += task.attempts().stream().anyMatch(ClusterImage.AttemptImage::isStored) ? 1 : 0;
         }
         return stage;
+    }
+
+    /** Returns a copy with one more task. The stage must have no live attempts, because workers refer to them. */
+    Stage withReadyTask() {
+        ClusterImage.StageImage image = image();
+        List<TaskState> more = new ArrayList<>(image.states());
+        more.add(TaskState.READY);
+        return of(job, new ClusterImage.StageImage(kind, more, image.tasks()));
     }
 
     ClusterImage.StageImage image() {
@@ -99,6 +109,15 @@ public final class Stage {
     /** Returns the number of tasks in {@code state}. */
     public int count(TaskState state) {
         return counts[state.ordinal()];
+    }
+
+    /** Returns the number of committed tasks whose output is stored. */
+    public int stored() {
+        return stored;
+    }
+
+    void addStored(int change) {
+        stored += change;
     }
 
     /** Returns whether all tasks are committed. This is true for an empty stage. */

@@ -3,7 +3,10 @@ package dev.jangada.core.state;
 import dev.jangada.api.internal.JobId;
 import dev.jangada.core.CounterSet;
 import dev.jangada.core.TaskKind;
+import dev.jangada.core.command.PlanSummary;
 import dev.jangada.core.lifecycle.JobState;
+import dev.jangada.core.lifecycle.TaskState;
+import dev.jangada.core.value.ReduceLayout;
 import dev.jangada.core.value.Step;
 import dev.jangada.core.value.StepsTaken;
 import java.util.Optional;
@@ -27,10 +30,11 @@ final class StepInvariants {
     }
 
     void check(Job job) {
+        job.plan().ifPresent(plan -> checkReduces(job, plan));
         JobSteps steps = job.steps();
         if (job.state() == JobState.STEPPING) {
             boolean isDone = job.isCommitted(TaskKind.MAP) && job.isCommitted(TaskKind.REDUCE);
-            report.require(isDone, "it is STEPPING with uncommitted tasks", job);
+            report.require(isDone || isDiscarded(job), "it is STEPPING with uncommitted tasks", job);
         }
         if (steps.isResultNeeded()) {
             boolean isWhole = job.state() == JobState.STEPPING
@@ -61,10 +65,36 @@ final class StepInvariants {
                                     <= steps.checkpoints().sinceMillis(),
                     "its checkpoints record a rollback that did not happen",
                     job);
-            if (steps.checkpoints().begun()
-                    == 0) { // With checkpoints, the counted steps are not numbered consecutively.
+            if (steps.checkpoints().isUnused()) { // With checkpoints, the counted steps are not numbered consecutively.
                 steps.taken().ifPresent(taken -> checkCounters(job, taken));
             }
+        }
+    }
+
+    /** Checks that the reduce tasks cover the partitions, and that none runs before they are final. */
+    private void checkReduces(Job job, PlanSummary plan) {
+        Stage reduces = job.stageOrNull(TaskKind.REDUCE);
+        Optional<ReduceLayout> layout = job.shuffle().layout();
+        int tasks = layout.map(ReduceLayout::tasks).orElse(plan.reduces());
+        report.require(
+                reduces != null && reduces.size() == tasks && tasks <= plan.maxReduces(),
+                "its reduce tasks do not match its plan",
+                job);
+        if (layout.isPresent()) {
+            int ranges = layout.get().ranges();
+            report.require(
+                    plan.sizing().isPresent()
+                            && layout.get().partitions() == plan.reduces()
+                            && ranges > 0
+                            && plan.reduces() % ranges == 0
+                            && layout.get().splits().tailMap(ranges).isEmpty(),
+                    "its reduce tasks do not cover its partitions",
+                    job);
+        } else if (plan.sizing().isPresent() && reduces != null) {
+            report.require(
+                    reduces.count(TaskState.BLOCKED) + reduces.count(TaskState.DROPPED) == tasks,
+                    "a reduce task was released before the shuffle was measured",
+                    job);
         }
     }
 
@@ -117,5 +147,12 @@ final class StepInvariants {
             sum = isDone ? sum.plus(step.stepCounters()) : sum;
         }
         report.require(sum.equals(taken.counters()), "its counters are not the sums over its steps", first);
+    }
+
+    /** Returns whether a resume may have discarded the first step before its tasks were committed. */
+    static boolean isDiscarded(Job first) {
+        return first.resume().revision().isPresent()
+                && !first.steps().isResultNeeded()
+                && first.steps().taken().filter(taken -> taken.since() > 1).isPresent();
     }
 }

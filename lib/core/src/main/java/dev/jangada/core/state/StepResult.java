@@ -35,11 +35,13 @@ public final class StepResult {
      * Returns whether the step is complete and no step may read its result any more. Workers may then delete its files.
      */
     public static boolean isReleased(Job step) {
-        return step.state() == JobState.STEPPING && !step.steps().isResultNeeded();
+        return step.state() == JobState.STEPPING
+                && !step.steps().isResultNeeded()
+                && step.resume().pending().isEmpty();
     }
 
     /** Returns whether the run files of the committed tasks of {@code kind} may still be read. */
-    static boolean isOutputNeeded(Job job, TaskKind kind) {
+    public static boolean isOutputNeeded(Job job, TaskKind kind) {
         boolean isLeaving =
                 job.state() == JobState.RUNNING && job.steps().next().isPresent();
         boolean isPart = (isLeaving || job.steps().isResultNeeded()) && kind == producerKind(job);

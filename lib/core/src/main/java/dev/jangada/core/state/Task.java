@@ -185,6 +185,14 @@ public final class Task {
         }
     }
 
+    /** Resets the budgets. Skipped records are tried again, because the code or the records may have changed. */
+    void forgetFailures() {
+        failures = 0;
+        losses = 0;
+        releases = 0;
+        restrictions = RetryRestrictions.NONE;
+    }
+
     void countFailure() {
         failures++;
     }

@@ -32,10 +32,10 @@ public final class Worker {
     private boolean isDrained;
     private final ArrayDeque<String> superseded = new ArrayDeque<>();
 
-    /** Derived from the tasks: the worker's live attempts, and the number of its needed outputs per job. */
+    /** Derived from the tasks: the worker's live attempts, and the needed outputs that only it holds. */
     private final Set<Attempt> live = new LinkedHashSet<>();
 
-    private final Map<JobId, Integer> outputs = new LinkedHashMap<>();
+    private final Map<JobId, Set<Attempt>> outputs = new LinkedHashMap<>();
 
     Worker(WorkerRef ref, String incarnation, WorkerProfile profile, long sinceMillis) {
         this.ref = ref;
@@ -65,6 +65,9 @@ public final class Worker {
         hash.add(state).add(sinceMillis).add(reason).add(superseded.size());
         superseded.forEach(hash::add);
         hash.add(live.size()).add(outputs.size());
+        if (profile.canStore() || profile.isPreemptible()) {
+            hash.add("stores").add(profile.canStore()).add(profile.isPreemptible());
+        }
         if (isDrained) {
             hash.add("drained");
         }
@@ -129,18 +132,23 @@ public final class Worker {
         return profile.slots() * Limits.ATTEMPTS_PER_SLOT;
     }
 
-    /** Returns the number of committed outputs on this worker that jobs still need. */
+    /** Returns the number of committed outputs on this worker that jobs still need and that are not stored. */
     public int neededOutputs() {
         int sum = 0;
-        for (int count : outputs.values()) {
-            sum += count;
+        for (Set<Attempt> ofJob : outputs.values()) {
+            sum += ofJob.size();
         }
         return sum;
     }
 
-    /** Returns the number of committed outputs on this worker that {@code job} still needs. */
+    /** Returns the number of committed outputs on this worker that {@code job} still needs and that are not stored. */
     public int neededOutputs(JobId job) {
-        return outputs.getOrDefault(job, 0);
+        return outputs.getOrDefault(job, Set.of()).size();
+    }
+
+    /** Returns the needed outputs that are not stored, by step. The order may differ between replicas. The caller must not change the sets. */
+    public Map<JobId, Set<Attempt>> unstoredOutputs() {
+        return Collections.unmodifiableMap(outputs);
     }
 
     void register(WorkerRef next, String process, WorkerProfile reported) {
@@ -182,13 +190,13 @@ public final class Worker {
         live.remove(attempt);
     }
 
-    void addOutput(JobId job) {
-        outputs.merge(job, 1, Integer::sum);
+    void addOutput(JobId job, Attempt output) {
+        outputs.computeIfAbsent(job, first -> new LinkedHashSet<>()).add(output);
     }
 
-    void removeOutput(JobId job) {
-        Integer left = outputs.merge(job, -1, Integer::sum);
-        if (left == 0) {
+    void removeOutput(JobId job, Attempt output) {
+        Set<Attempt> ofJob = outputs.get(job);
+        if (ofJob != null && ofJob.remove(output) && ofJob.isEmpty()) {
             outputs.remove(job);
         }
     }

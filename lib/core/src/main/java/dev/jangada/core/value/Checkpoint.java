@@ -4,6 +4,8 @@ import dev.jangada.api.internal.JobId;
 import dev.jangada.core.Blob;
 import dev.jangada.core.CounterSet;
 import dev.jangada.core.Limits;
+import dev.jangada.core.TaskKind;
+import dev.jangada.core.command.ShuffleSize;
 import java.util.List;
 
 /**
@@ -29,12 +31,27 @@ public record Checkpoint(
     /** The approximate heap size of a result entry in a master. */
     private static final long RESULT_BYTES = 128;
 
+    private static final long PART_BYTES = 32;
+
     public Checkpoint {
         results = List.copyOf(results);
     }
 
-    /** A step whose result is in the checkpoint, and its number of parts. */
-    public record Result(JobId step, int parts) {}
+    /**
+     * A step whose result is in the checkpoint.
+     *
+     * @param parts the number of parts
+     * @param files the stored output of each part; empty if a copy step wrote the result
+     * @param size its measured size, if it was written for a shuffle
+     */
+    public record Result(JobId step, int parts, List<StoredPart> files, ShuffleSize size) {
+        public Result {
+            files = List.copyOf(files);
+        }
+    }
+
+    /** Identifies the stored output of a part by the kind of its task, its attempt number, and the epoch of its worker. */
+    public record StoredPart(TaskKind kind, int attempt, long epoch) {}
 
     /** Returns the steps whose results are in the checkpoint, oldest first. */
     public List<JobId> ids() {
@@ -43,12 +60,20 @@ public record Checkpoint(
 
     /** Returns the size that counts against {@link Limits#STATE_BYTES}. */
     public long bytes() {
-        return from.size() + RESULT_BYTES * results.size();
+        return from.size()
+                + results.stream()
+                        .mapToLong(result -> RESULT_BYTES
+                                + PART_BYTES * result.files().size()
+                                + result.size().stateBytes())
+                        .sum();
     }
 
     void addTo(StableHash hash) {
         hash.add(from).add(skips).add(steps).add(round).add(results.size());
-        results.forEach(result -> hash.add(result.step().value()).add(result.parts()));
+        results.forEach(
+                result -> hash.add(result.step().value()).add(result.parts()).add("size", result.size()));
+        results.forEach(result -> result.files()
+                .forEach(file -> hash.add(file.kind()).add(file.attempt()).add(file.epoch())));
         for (CounterSet set : List.of(lastCounters, counters)) {
             hash.add(set.values().size());
             set.values().forEach((name, sum) -> hash.add(name).add(sum));

@@ -11,9 +11,9 @@ import java.util.Set;
  *
  * @param latest the checkpoint to which the job would roll back; empty if there is none, if it is lost, or after the
  *     last step
- * @param begun the number of checkpoints started
+ * @param begun the number of copy steps, which write the checkpoints of workers that cannot store outputs
  * @param written the number of checkpoints completed
- * @param lastStep the number of the last step that started a checkpoint; 0 if none has
+ * @param lastStep the number of the last step during which files were stored; 0 if there is none
  * @param sinceMillis the time of the last completed or abandoned checkpoint or rollback; 0 if there was none
  * @param rollbackMillis the time of the last rollback; 0 if there was none, and before log format 8
  * @param rollbacks the number of rollbacks since the last completed checkpoint; 0 before log format 8
@@ -45,6 +45,15 @@ public record Checkpoints(
     public List<JobId> missing(List<JobId> steps) {
         Set<JobId> there = new LinkedHashSet<>(latest.map(Checkpoint::ids).orElse(List.of()));
         return steps.stream().filter(step -> !there.contains(step)).toList();
+    }
+
+    /** Returns whether the job has had neither a checkpoint nor a copy step. */
+    public boolean isUnused() {
+        return begun == 0 && written == 0;
+    }
+
+    public Checkpoints storedIn(int step) {
+        return new Checkpoints(latest, begun, written, step, sinceMillis, rollbackMillis, rollbacks);
     }
 
     public Checkpoints begunIn(int step) {

@@ -1,5 +1,6 @@
 package dev.jangada.core.value;
 
+import dev.jangada.core.command.HoldPolicy;
 import dev.jangada.core.command.JobOrigin;
 import dev.jangada.core.command.JobSpec;
 
@@ -35,8 +36,16 @@ public final class SpecHash {
                 .add(options.failureBudget())
                 .add(options.lossBudget());
         addNonDefaultOptions(hash, options);
+        if (options.splitBytes() != 0) { // Since log format 9.
+            hash.add("splits").add(options.splitBytes());
+        }
         if (options.checkpointMillis() != JobSpec.Options.CHECKPOINT_MILLIS) { // Since log format 6.
             hash.add("checkpoints").add(options.checkpointMillis());
+        }
+        if (!options.hold().equals(HoldPolicy.DEFAULT)) { // Since log format 9.
+            hash.add("hold")
+                    .add(options.hold().afterMillis())
+                    .add(options.hold().forMillis());
         }
         if (!spec.origin().equals(JobOrigin.NONE)) { // Since log format 7.
             hash.add(spec.origin().submitter()).add(spec.origin().labelText());

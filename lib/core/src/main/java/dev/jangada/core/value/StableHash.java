@@ -1,6 +1,7 @@
 package dev.jangada.core.value;
 
 import dev.jangada.core.Blob;
+import dev.jangada.core.command.ShuffleSize;
 import dev.jangada.core.command.StepLabel;
 
 /**
@@ -50,6 +51,15 @@ public final class StableHash {
     /** Adds a step label. */
     public StableHash add(StepLabel label) {
         return add(label.call()).add(label.left().orElse(-1)).add(label.round()).add(label.maxRounds());
+    }
+
+    /** Adds a named size. Adds nothing if it is empty, as all sizes are before log format 9. */
+    public StableHash add(String name, ShuffleSize size) {
+        if (!size.equals(ShuffleSize.NONE)) {
+            add(name).add(size.bytes());
+            size.hotPartitions().forEach((partition, bytes) -> add(partition).add(bytes));
+        }
+        return this;
     }
 
     /** Adds a blob and its length. */

@@ -49,4 +49,9 @@ public record StepsTaken(int since, int last, int undone, CounterSet counters, i
     public StepsTaken undo() {
         return new StepsTaken(last + 1, last, undone + 1, CounterSet.EMPTY, 0, attempts);
     }
+
+    /** Records that a user discarded all but the first {@code steps} steps. This does not count as a rollback. */
+    public StepsTaken keeping(int steps, CounterSet theirCounters, int theirSkips) {
+        return new StepsTaken(last + 1 - steps, last, undone, theirCounters, theirSkips, attempts);
+    }
 }

@@ -8,6 +8,7 @@ import dev.jangada.core.TaskId;
 import dev.jangada.core.TaskKind;
 import dev.jangada.core.WorkerRef;
 import dev.jangada.core.command.Command;
+import dev.jangada.core.command.HoldPolicy;
 import dev.jangada.core.command.JobSpec;
 import dev.jangada.core.policy.Placement.FreeCapacity;
 import java.util.ArrayList;
@@ -245,7 +246,8 @@ class SpeculationTest {
 
     @Test
     void jobCanDisableSpeculation() {
-        JobId job = world.planned(w1, 1, 1, new JobSpec.Options(0, false, 4, 100, false, 0, 0, 0, 0));
+        JobId job = world.planned(
+                w1, 1, 1, new JobSpec.Options(0, 0, false, 4, 100, false, 0, 0, 0, 0, HoldPolicy.DEFAULT));
         AttemptId only = running(map(job, 0), w1, 0, 30_000);
         signs.put(only, new AttemptActivity(0, 0, 30_000, 30_000));
         assertThat(backups(places(w2, 1))).isEmpty();

@@ -11,6 +11,7 @@ import dev.jangada.core.TaskKind;
 import dev.jangada.core.WorkerRef;
 import dev.jangada.core.command.AttemptResult;
 import dev.jangada.core.command.Command;
+import dev.jangada.core.command.HoldPolicy;
 import dev.jangada.core.command.JobSpec;
 import dev.jangada.core.command.PlanSummary;
 import java.util.HashMap;
@@ -20,7 +21,8 @@ import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 class TimeoutsTest {
-    private static final JobSpec.Options HASTY = new JobSpec.Options(0, false, 4, 100, true, 2_000, 10_000, 0, 0);
+    private static final JobSpec.Options HASTY =
+            new JobSpec.Options(0, 0, false, 4, 100, true, 2_000, 10_000, 0, 0, HoldPolicy.DEFAULT);
 
     private final TestCluster world = new TestCluster();
     private final WorkerRef w1 = world.worker("w1");
@@ -92,7 +94,7 @@ class TimeoutsTest {
     @Test
     void publishingAndCleanupTimeOutEvenIfTheJobWaitsForEver() {
         world.apply(new Command.RaiseFormat(LogFormat.LATEST));
-        JobId job = world.submit(new JobSpec.Options(0, false, 4, 100, true, 0, 10_000, 0, 0));
+        JobId job = world.submit(new JobSpec.Options(0, 0, false, 4, 100, true, 0, 10_000, 0, 0, HoldPolicy.DEFAULT));
         AttemptId plan = world.run(new TaskId(job, TaskKind.PLAN, 0), w1);
         PlanSummary nothing = new PlanSummary(0, 0, true, true, Blob.EMPTY, 0, 0);
         world.apply(new Command.CommitAttempt(plan, w1, new AttemptResult.Planned(nothing)));

@@ -1,6 +1,7 @@
 package dev.jangada.core.policy;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.jangada.api.internal.JobId;
 import dev.jangada.core.AttemptId;
@@ -120,6 +121,10 @@ class WorkerChurnTest {
     @Test
     void thirtyThousandWorkersComeAndGoWithinADay() {
         world.apply(new Command.RaiseFormat(LogFormat.LATEST));
+        WorkerRef early = world.worker("early");
+        AttemptId map =
+                world.run(new TaskId(world.planned(early, 1, 1, JobSpec.Options.DEFAULT), TaskKind.MAP, 0), early);
+        world.apply(new Command.FenceWorker(early, "cut off"));
         for (int i = 1; i <= 30_000; i++) {
             world.at(++now);
             world.apply(new Command.FenceWorker(world.worker("w" + i), "killed"));
@@ -130,6 +135,11 @@ class WorkerChurnTest {
 
         assertThat(world.state().workers().size()).isEqualTo(Retention.MAX_DEPARTED);
         assertThat(world.state().worker(new WorkerId("w29001"))).isPresent();
+        assertThat(world.state().worker(early.worker())).isEmpty();
+        assertThat(world.worker("early").epoch()).isGreaterThan(early.epoch());
+        Command late =
+                new Command.CommitAttempt(map, early, new AttemptResult.Mapped(CounterSet.EMPTY, 1, Optional.empty()));
+        assertThatThrownBy(() -> world.apply(late)).hasMessageContaining("STALE_EPOCH");
     }
 
     @Test

@@ -15,6 +15,7 @@ public final class SortingCollector implements PairCollector {
     private final KeyPartitioner partitioner;
     private final Combiner combiner;
     private final Spills spills;
+    private final long[] partitionBytes;
     private final byte[] number = new byte[Long.BYTES];
 
     /** Creates a collector whose buffer uses about {@code budget} bytes. */
@@ -23,6 +24,7 @@ public final class SortingCollector implements PairCollector {
         this.partitioner = partitioner;
         this.combiner = combiner;
         this.spills = spills;
+        this.partitionBytes = new long[partitioner.partitions()];
     }
 
     @Override
@@ -33,7 +35,13 @@ public final class SortingCollector implements PairCollector {
             spills.add(this::writeBuffer);
             buffer.clear();
         }
+        partitionBytes[partition] += (long) keyLength + valueLength;
         buffer.add(partition, key, keyOffset, keyLength, value, valueOffset, valueLength);
+    }
+
+    /** Returns the encoded size of the pairs that were added to each partition. */
+    long[] partitionBytes() {
+        return partitionBytes;
     }
 
     @Override

@@ -56,7 +56,7 @@ public final class Spills {
 
     /** Writes a run file at {@code target} without registering it as a spill. */
     public RunFile write(Path target, RunContent content) throws IOException, TaskException {
-        try (RunWriter out = RunWriter.ofSorted(target)) {
+        try (RunWriter out = RunWriter.ofSorted(target, partitions)) {
             content.fill(out);
             RunFile run = out.finish();
             tally.add(Counter.SPILLED_RECORDS, run.records());
@@ -118,7 +118,7 @@ public final class Spills {
         List<SegmentReader> readers = new ArrayList<>();
         try {
             for (RunFile run : some) {
-                if (run.extent(partition).records() > 0) {
+                if (run.extent(partition).length() > 0) {
                     readers.add(SegmentReader.ofPartition(run, partition));
                 }
             }

@@ -111,13 +111,16 @@ final class DecompressingStream extends InputStream {
                     failure);
         }
         String reason = failure instanceof EOFException ? "unexpected end of file" : failure.getMessage();
-        return new FormatException(
-                "file " + fileName + " starts like " + compression.label()
-                        + ", but is corrupt, truncated or followed by other data: decompression failed after "
-                        + position
-                        + " bytes with '" + reason + "'; replace the file, or give the job the original files if it is"
-                        + " a concatenation",
-                failure);
+        FormatException corrupt = corrupt(
+                fileName, compression, "decompression failed after " + position + " bytes with '" + reason + "'");
+        corrupt.initCause(failure);
+        return corrupt;
+    }
+
+    static FormatException corrupt(String fileName, Compression compression, String evidence) {
+        return new FormatException("file " + fileName + " starts like " + compression.label()
+                + ", but is corrupt, truncated or followed by other data: " + evidence
+                + "; replace the file, or give the job the original files if it is a concatenation");
     }
 
     private static boolean needsMoreMemory(Exception failure) {

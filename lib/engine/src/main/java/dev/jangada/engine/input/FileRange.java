@@ -11,8 +11,10 @@ import dev.jangada.storage.InputFile;
  * @param length the length of the range in bytes
  * @param firstLine the number of the first line that starts in the range, from 1; 0 if lines are not numbered
  * @param version the storage's version of the file when the job was planned
+ * @param isBzip2Part whether the range stands for the bzip2 blocks that start in it
  */
-public record FileRange(String path, String displayName, long offset, long length, long firstLine, long version) {
+public record FileRange(
+        String path, String displayName, long offset, long length, long firstLine, long version, boolean isBzip2Part) {
 
     /** A version that turns off the check for changes. */
     static final long ANY_VERSION = 0;
@@ -24,6 +26,16 @@ public record FileRange(String path, String displayName, long offset, long lengt
         }
     }
 
+    /** Creates a range of an uncompressed file, or a range that covers a whole file. */
+    public FileRange(String path, String displayName, long offset, long length, long firstLine, long version) {
+        this(path, displayName, offset, length, firstLine, version, false);
+    }
+
+    /** Returns another range of the same file, which must allow the given splitting. */
+    public FileRange part(long from, long bytes, Splitting splitting) {
+        return new FileRange(path, displayName, from, bytes, 0, version, splitting == Splitting.BZIP2_BLOCKS);
+    }
+
     /** Returns a range of a listed file, without a line number. */
     public static FileRange of(InputFile file, long offset, long length) {
         return new FileRange(file.path(), file.displayName(), offset, length, 0, file.version());
@@ -31,7 +43,7 @@ public record FileRange(String path, String displayName, long offset, long lengt
 
     /** Returns a copy of this range with a first line number. */
     FileRange withFirstLine(long number) {
-        return new FileRange(path, displayName, offset, length, number, version);
+        return new FileRange(path, displayName, offset, length, number, version, isBzip2Part);
     }
 
     /** Returns the offset after the range's last byte. */

@@ -2,8 +2,12 @@ package dev.jangada.engine.input;
 
 import dev.jangada.api.format.ReadFormat;
 import dev.jangada.engine.task.CancellationCheck;
+import dev.jangada.engine.task.FailureLatch;
+import dev.jangada.engine.task.InputException;
+import dev.jangada.engine.task.TaskEnvironment;
 import dev.jangada.engine.task.TaskException;
 import dev.jangada.storage.Storage;
+import dev.jangada.storage.StorageException;
 import java.io.IOException;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
@@ -25,11 +29,46 @@ public final class FormatReader extends RecordReader {
 
     private long finishedFilteredRecords;
 
+    /** The latch of a map task. Without one, offsets in part of a bzip2 file count from the first block of the range. */
+    private @Nullable FailureLatch latch;
+
+    private long expectedBytes = Long.MAX_VALUE;
+
+    /** A reader that is already at its first record, which the first call of {@link #next()} returns. */
+    private ReadFormat.@Nullable Reader<?> prefetched;
+
     /** Creates a reader. No file is opened until the first call of {@link #next()}. */
     public FormatReader(ReadFormat<?> format, Split split, Storage storage, CancellationCheck cancellation) {
         this.format = format;
         this.ranges = new RangeOpener(split.ranges(), storage);
         this.cancellation = cancellation;
+    }
+
+    /** Returns the reader of a map task. */
+    public static FormatReader ofTask(
+            ReadFormat<?> format, Split split, TaskEnvironment environment, FailureLatch latch) {
+        FormatReader task = new FormatReader(format, split, environment.storage(), environment.cancellation());
+        task.latch = latch;
+        return task;
+    }
+
+    /** Returns a reader for about the first {@code bytes} of a split. It has already fetched the first record. */
+    public static FormatReader ofProbe(ReadFormat<?> format, Split split, TaskEnvironment environment, long bytes)
+            throws IOException, TaskException {
+        FormatReader probe = new FormatReader(format, split, environment.storage(), environment.cancellation());
+        probe.expectedBytes = bytes + bytes / 4;
+        boolean isOpen = false;
+        try {
+            probe.next();
+            probe.prefetched = probe.reader;
+            probe.reader = null;
+            isOpen = true;
+            return probe;
+        } finally {
+            if (!isOpen) {
+                probe.close();
+            }
+        }
     }
 
     @Override
@@ -46,12 +85,17 @@ public final class FormatReader extends RecordReader {
 
     /** Moves to the first record of the next range that has one. Separate from {@link #next()}, which should be inlined. */
     private boolean nextRange() throws IOException, TaskException {
+        if (prefetched != null) {
+            reader = prefetched;
+            prefetched = null;
+            return true;
+        }
         finishRange();
         while (ranges.hasNext()) {
             cancellation.check();
             StorageRange opened = new StorageRange(ranges.next(), ranges.open(), cancellation);
             range = opened;
-            opened.prepare(format);
+            opened.prepare(format, expectedBytes);
             reader = format.open(opened);
             if (reader.next()) {
                 return true;
@@ -75,8 +119,9 @@ public final class FormatReader extends RecordReader {
     }
 
     private void closeReader() throws IOException {
-        ReadFormat.Reader<?> open = reader;
+        ReadFormat.Reader<?> open = reader == null ? prefetched : reader;
         reader = null;
+        prefetched = null;
         if (open != null) {
             open.close();
         }
@@ -108,12 +153,35 @@ public final class FormatReader extends RecordReader {
 
     @Override
     public long offset() {
-        return reader == null ? 0 : reader.offset();
+        if (reader == null || range == null) {
+            return 0;
+        }
+        return reader.offset() + (latch == null ? 0 : contentOffset(range, latch));
+    }
+
+    /** User code is the caller, so a failure goes through the latch. It must not look like a bad record. */
+    private long contentOffset(StorageRange current, FailureLatch failures) {
+        try {
+            return current.contentOffset();
+        } catch (IOException e) {
+            try {
+                throw failures.record(current.explain(format, e));
+            } catch (StorageException storage) {
+                throw failures.record(storage);
+            } catch (InputException changed) {
+                throw failures.record(changed);
+            }
+        }
+    }
+
+    @Override
+    public boolean isOffsetKnown() {
+        return range == null || !range.startsInsideBzip2();
     }
 
     @Override
     public String position() {
-        return reader == null ? super.position() : reader.position();
+        return reader == null || range == null ? super.position() : reader.position() + range.origin();
     }
 
     @Override

@@ -25,6 +25,9 @@ import java.util.List;
 final class SplitCodec {
 
     private static final byte VERSION = 3;
+    /** Version 4 ends each range with a byte that is 1 for part of a bzip2 file. Only splits with such a range use it. */
+    private static final byte VERSION_4 = 4;
+
     /** Version 2 has no branch index, and its file versions are incompatible and ignored. */
     private static final byte VERSION_2 = 2;
     /** Version 1 has neither a branch index nor file versions. */
@@ -41,8 +44,9 @@ final class SplitCodec {
 
     static byte[] encode(Split split) {
         ByteSink out = new ByteSink(256);
+        boolean hasBzip2 = split.ranges().stream().anyMatch(FileRange::isBzip2Part);
         if (split.data().isEmpty()) {
-            out.write(VERSION);
+            out.write(hasBzip2 ? VERSION_4 : VERSION);
         } else {
             out.write(SplitAffinity.MARK);
             out.writeLong(split.data().get(0).partition().start());
@@ -66,6 +70,9 @@ final class SplitCodec {
             writeNumber(out, range.length());
             writeNumber(out, range.firstLine());
             out.writeLong(range.version());
+            if (hasBzip2) {
+                writeNumber(out, range.isBzip2Part() ? 1 : 0);
+            }
         }
         return Arrays.copyOf(out.bytes(), out.length());
     }
@@ -85,11 +92,11 @@ final class SplitCodec {
 
     private Split read() {
         byte version = bytes[at++];
-        if (version < VERSION_1 || version > VERSION) {
+        if (version < VERSION_1 || version > VERSION_4) {
             throw new IllegalArgumentException("not a split of version " + VERSION + ": the version is " + version);
         }
         int number = (int) readNumber();
-        int source = version == VERSION ? (int) readNumber() : 0;
+        int source = version >= VERSION ? (int) readNumber() : 0;
         int count = (int) readNumber();
         List<FileRange> ranges = new ArrayList<>();
         byte[] path = new byte[0];
@@ -98,7 +105,13 @@ final class SplitCodec {
             path = readFront(path);
             name = readFront(name);
             ranges.add(new FileRange(
-                    text(path), text(name), readNumber(), readNumber(), readNumber(), readFileVersion(version)));
+                    text(path),
+                    text(name),
+                    readNumber(),
+                    readNumber(),
+                    readNumber(),
+                    readFileVersion(version),
+                    version == VERSION_4 && readNumber() == 1));
         }
 
         return new Split(number, source, ranges);

@@ -43,6 +43,12 @@ public final class StorageRange implements InputRange, Closeable {
     private int headLength;
     private Optional<Compression> compression = Optional.empty();
 
+    /** The stream that was opened last, if the range is part of a bzip2 file. */
+    private @Nullable Bzip2Lines lines;
+
+    /** Where the reader of a probe will probably stop, or 0. No single read crosses this offset. */
+    private long expectedEnd;
+
     /** An {@link IOException} or a {@link TaskException}. */
     private @Nullable Exception failure;
 
@@ -53,11 +59,12 @@ public final class StorageRange implements InputRange, Closeable {
         this.cancellation = cancellation;
     }
 
-    /** Prepares the range for a reader. */
-    void prepare(ReadFormat<?> format) throws IOException, TaskException {
-        if (format.readsSequentially(fileName())) {
+    /** Prepares the range for a reader that will probably read at most {@code expectedBytes}. */
+    void prepare(ReadFormat<?> format, long expectedBytes) throws IOException, TaskException {
+        if (format.readsSequentially(fileName()) && !range.isBzip2Part()) {
+            expectedEnd = expectedBytes < range.length() ? range.offset() + expectedBytes : 0;
             // A line reader starts one byte early, to see whether a line ends there.
-            file.expect(Math.max(0, range.offset() - 1), range.end());
+            file.expect(Math.max(0, range.offset() - 1), expectedEnd > 0 ? expectedEnd : range.end());
         }
         checkUnchanged();
         readHead();
@@ -75,8 +82,39 @@ public final class StorageRange implements InputRange, Closeable {
         }
     }
 
+    /** Returns whether this is a bzip2 file whose blocks can be read separately. Call {@link #canSplit} first. */
+    public boolean canSplitAtBlocks(ReadFormat<?> format) throws IOException, TaskException {
+        try {
+            if (!compression.equals(Optional.of(Compression.BZIP2))
+                    || !format.hasIndependentLines()
+                    || format.needsLineNumbers()) {
+                return false;
+            }
+            byte[] text = openStream(0).readNBytes(TextEncoding.HEAD_BYTES);
+            return TextEncoding.isPlainText(fileName(), text, 0, text.length);
+        } catch (Exception | LinkageError | AssertionError | StackOverflowError e) {
+            throw explain(format, e);
+        }
+    }
+
+    boolean startsInsideBzip2() {
+        return range.isBzip2Part() && range.offset() > 0;
+    }
+
+    /** Returns the offset in the decompressed file from which the offsets of a reader count. This can be slow. */
+    long contentOffset() throws IOException {
+        return lines == null ? 0 : lines.contentOffset();
+    }
+
+    /** Returns words to append to an offset of a reader, unless it counts from the start of the file. */
+    String origin() {
+        return lines == null ? "" : lines.origin();
+    }
+
     private void readHead() throws IOException {
-        if (range.offset() == 0 && range.length() > 0) {
+        if (range.isBzip2Part()) {
+            compression = Optional.of(Compression.BZIP2);
+        } else if (range.offset() == 0 && range.length() > 0) {
             head = new byte[TextEncoding.HEAD_BYTES];
             headLength = read(0, head, 0, head.length);
             compression = Compression.detect(head, 0, headLength);
@@ -99,7 +137,8 @@ public final class StorageRange implements InputRange, Closeable {
 
     @Override
     public long start() {
-        return range.offset();
+        // A start of 1 makes a line reader skip the partial line at the start of the blocks.
+        return range.isBzip2Part() ? Math.min(1, range.offset()) : range.offset();
     }
 
     @Override
@@ -150,7 +189,8 @@ public final class StorageRange implements InputRange, Closeable {
         }
         try {
             cancellation.check();
-            int count = file.read(position, buffer, offset, length);
+            int wanted = position < expectedEnd ? (int) Math.min(length, expectedEnd - position) : length;
+            int count = file.read(position, buffer, offset, wanted);
             if (count < 0 && position < range.end()) {
                 throw new FormatException("file " + fileName() + " ends at byte " + position + ", but had at least "
                         + range.end() + " bytes when the job was planned: run the job on a copy of it");
@@ -170,15 +210,38 @@ public final class StorageRange implements InputRange, Closeable {
             throw record(
                     TextEncoding.ambiguousPart(fileName(), compression.get().label()));
         }
-        if (range.length() != fileLength()) {
+        if (range.length() != fileLength() && !range.isBzip2Part()) {
             throw new IllegalStateException("file " + fileName() + " is compressed and must not be split");
         }
-        InputStream content = new DecompressingStream(fileName(), compression.get(), new StoredStream(0), this::record);
+        InputStream content = range.isBzip2Part()
+                ? openBlocks()
+                : new DecompressingStream(fileName(), compression.get(), new StoredStream(0), this::record);
         decompressors.add(content);
         if (position > 0) {
             content.skip(position); // InputStream.skip stops early only at the end of the stream.
         }
         return new ContentStream(content);
+    }
+
+    private InputStream openBlocks() throws IOException {
+        Bzip2File.Source stored = new Bzip2File.Source() {
+            @Override
+            public byte[] read(long position, int length) throws IOException {
+                byte[] bytes = new byte[length];
+                if (new StoredStream(position).readNBytes(bytes, 0, length) < length) {
+                    throw record(new FormatException(
+                            "file " + fileName() + " became shorter while it was read: run the job on a copy of it"));
+                }
+                return bytes;
+            }
+
+            @Override
+            public void expect(long from, long to) throws IOException {
+                willRead(from, to);
+            }
+        };
+        lines = new Bzip2Lines(new Bzip2File(stored, fileLength()), range, this::record);
+        return lines;
     }
 
     /** Records a failure unless there is an earlier one, and returns the exception to throw at the format. */
@@ -226,7 +289,7 @@ public final class StorageRange implements InputRange, Closeable {
         }
         checkUnchanged();
         return cause instanceof FormatException
-                ? new InputException(String.valueOf(cause.getMessage()))
+                ? new InputException(cause.getMessage() + (failure == null ? origin() : ""))
                 : UserCodeException.of("the format '" + format.id() + "' failed to read file " + fileName(), cause);
     }
 

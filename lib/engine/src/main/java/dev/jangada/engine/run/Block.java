@@ -12,6 +12,8 @@ final class Block {
 
     static final int MAGIC = 0x4a47_4231; // "JGB1"
     static final int HEADER_BYTES = 24;
+    static final int FLAGS_OFFSET = 5;
+    static final int LENGTH_OFFSET = 8;
     static final int CRC_OFFSET = 20;
     static final byte CODEC_NONE = 0;
     static final byte CODEC_PREFIX = 1;

@@ -5,7 +5,12 @@ package dev.jangada.engine.run;
  *
  * @param offset the offset of the partition's first block
  * @param length the total size of its blocks, or 0 if the partition is empty
- * @param records the number of records
  * @param crc32c the CRC32C of the blocks
  */
-public record Extent(long offset, long length, long records, int crc32c) {}
+public record Extent(long offset, long length, int crc32c) {
+
+    /** Returns the offset after the partition's last byte. */
+    public long end() {
+        return offset + length;
+    }
+}

@@ -11,6 +11,7 @@ import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.zip.CRC32C;
 import org.jspecify.annotations.Nullable;
 
@@ -26,7 +27,7 @@ public final class RunWriter implements Closeable {
 
     private final Path target;
     private final Path temporary;
-    private final FileChannel channel;
+    private final int partitions;
     private final List<Extent> extents = new ArrayList<>();
     private final CRC32C blockCrc = new CRC32C();
     private final CRC32C extentCrc = new CRC32C();
@@ -35,31 +36,32 @@ public final class RunWriter implements Closeable {
 
     private final @Nullable BlockCompressor compressor;
 
+    /** Null until the first write. */
+    private @Nullable FileChannel channel;
+
     private long position;
     private long extentStart;
-    private long extentRecords;
+    private long records;
     private int blockRecords;
     private boolean finished;
 
-    /** Creates the temporary file. */
-    public RunWriter(Path target) throws IOException {
-        this(target, null);
+    /** Creates a writer that does not compress. */
+    public RunWriter(Path target, int partitions) {
+        this(target, partitions, null);
     }
 
     /** Creates a writer for sorted records, which compresses common prefixes if that saves enough. */
-    public static RunWriter ofSorted(Path target) throws IOException {
-        return new RunWriter(target, new BlockCompressor());
+    public static RunWriter ofSorted(Path target, int partitions) {
+        return new RunWriter(target, partitions, new BlockCompressor());
     }
 
-    private RunWriter(Path target, @Nullable BlockCompressor compressor) throws IOException {
+    private RunWriter(Path target, int partitions, @Nullable BlockCompressor compressor) {
         this.target = target;
+        this.partitions = partitions;
         this.compressor = compressor;
         this.temporary = target.resolveSibling(target.getFileName() + ".tmp");
-        this.channel = FileChannel.open(
-                temporary, StandardOpenOption.CREATE, StandardOpenOption.TRUNCATE_EXISTING, StandardOpenOption.WRITE);
-        writeFully(ByteBuffer.allocate(RunFile.HEADER_BYTES)
-                .putLong(RunFile.HEADER_MAGIC)
-                .flip());
+
+        position = RunIndex.position(partitions); // finish writes the index before this position.
         extentStart = position;
         startBlock();
     }
@@ -97,42 +99,61 @@ public final class RunWriter implements Closeable {
         if (blockRecords > 0) {
             writeBlock(Block.FLAG_LAST);
         }
-        extents.add(new Extent(extentStart, position - extentStart, extentRecords, (int) extentCrc.getValue()));
+        extents.add(new Extent(extentStart, position - extentStart, (int) extentCrc.getValue()));
         extentStart = position;
-        extentRecords = 0;
         extentCrc.reset();
     }
 
-    /** Writes the footer and renames the file to its final name. */
-    public RunFile finish() throws IOException {
-        long footerOffset = position;
-        ByteBuffer footer = ByteBuffer.allocate(extents.size() * RunFile.EXTENT_BYTES);
-        for (Extent extent : extents) {
-            footer.putLong(extent.offset()).putLong(extent.length());
-            footer.putLong(extent.records()).putInt(extent.crc32c());
+    /**
+     * Ends a run of one partition without creating a file, if its records form one block of at most {@code maxBytes}.
+     *
+     * @return the segment; empty if the caller must end the partition and {@link #finish} the file instead
+     */
+    public Optional<byte[]> finishInMemory(long maxBytes) {
+        if (partitions != 1 || channel != null || blockRecords == 0 || block.length() > maxBytes) {
+            return Optional.empty();
         }
-        footer.flip();
-        int crc = RunFile.footerCrc(footer.duplicate(), footerOffset, extents.size());
-        writeFully(footer);
-        writeFully(ByteBuffer.allocate(RunFile.TRAILER_BYTES)
-                .putLong(footerOffset)
-                .putInt(extents.size())
-                .putInt(crc)
-                .putLong(RunFile.TRAILER_MAGIC)
-                .flip());
-        channel.close();
+        ByteBuffer encoded = encodeBlock(Block.FLAG_LAST);
+        byte[] segment = new byte[encoded.remaining()];
+        encoded.get(segment);
+        return Optional.of(segment);
+    }
+
+    /** Returns the number of records of a finished run. */
+    public long records() {
+        return records;
+    }
+
+    /** Writes the index and renames the file to its final name. */
+    public RunFile finish() throws IOException {
+        if (extents.size() != partitions) {
+            throw new IllegalStateException(extents.size() + " of " + partitions + " partitions were written");
+        }
+        writeFully(ByteBuffer.wrap(RunIndex.encode(records, extents)), 0);
+        channel().close();
         Files.move(temporary, target, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
         finished = true;
-        return new RunFile(target, position, extents);
+        return new RunFile(target, position, records, extents);
     }
 
     /** Deletes the temporary file unless {@link #finish} has succeeded. */
     @Override
     public void close() throws IOException {
-        channel.close();
-        if (!finished) {
+        if (channel != null && !finished) {
+            channel.close();
             Files.deleteIfExists(temporary);
         }
+    }
+
+    private FileChannel channel() throws IOException {
+        if (channel == null) {
+            channel = FileChannel.open(
+                    temporary,
+                    StandardOpenOption.CREATE,
+                    StandardOpenOption.TRUNCATE_EXISTING,
+                    StandardOpenOption.WRITE);
+        }
+        return channel;
     }
 
     private void startBlock() {
@@ -142,17 +163,21 @@ public final class RunWriter implements Closeable {
     }
 
     private void writeBlock(byte flags) throws IOException {
-        int packed = compressor == null ? 0 : compressor.compress(block.bytes(), block.length(), blockRecords);
-        if (compressor != null && packed > 0) {
-            writeBlock(compressor.compressed(), packed, Block.CODEC_PREFIX, flags);
-        } else {
-            writeBlock(block.bytes(), block.length(), Block.CODEC_NONE, flags);
-        }
+        ByteBuffer encoded = encodeBlock(flags);
+        writeFully(encoded, position);
+        position += encoded.limit();
         startBlock();
     }
 
-    /** Fills in the header at the start of {@code bytes} and writes the block. */
-    private void writeBlock(byte[] bytes, int length, byte codec, byte flags) throws IOException {
+    private ByteBuffer encodeBlock(byte flags) {
+        int packed = compressor == null ? 0 : compressor.compress(block.bytes(), block.length(), blockRecords);
+        return compressor != null && packed > 0
+                ? encodeBlock(compressor.compressed(), packed, Block.CODEC_PREFIX, flags)
+                : encodeBlock(block.bytes(), block.length(), Block.CODEC_NONE, flags);
+    }
+
+    /** Fills in the header at the start of {@code bytes} and returns the block. */
+    private ByteBuffer encodeBlock(byte[] bytes, int length, byte codec, byte flags) {
         ByteBuffer view = ByteBuffer.wrap(bytes, 0, length);
         view.putInt(Block.MAGIC).put(codec).put(flags).putShort((short) 0);
         view.putInt(length - Block.HEADER_BYTES).putInt(block.length() - Block.HEADER_BYTES);
@@ -162,16 +187,15 @@ public final class RunWriter implements Closeable {
         blockCrc.update(bytes, Block.HEADER_BYTES, length - Block.HEADER_BYTES);
         view.putInt((int) blockCrc.getValue());
         extentCrc.update(bytes, 0, length);
-        extentRecords += blockRecords;
-        writeFully(view.rewind());
+        records += blockRecords;
+        return view.rewind();
     }
 
-    private void writeFully(ByteBuffer buffer) throws IOException {
-        position += buffer.remaining();
+    private void writeFully(ByteBuffer buffer, long offset) throws IOException {
         int end = buffer.limit();
         while (buffer.position() < end) {
             buffer.limit(Math.min(end, buffer.position() + Block.CHUNK_BYTES));
-            channel.write(buffer);
+            channel().write(buffer, offset + buffer.position());
         }
     }
 }

@@ -17,11 +17,14 @@ abstract class SegmentBytes implements Closeable {
     /** Reads {@code count} bytes and returns their offset in {@link #array()}. They are valid until the next call. */
     abstract int take(int count) throws IOException;
 
+    /** Skips bytes, of which at least {@code count} must remain. */
+    abstract void skip(int count);
+
     /** Returns the array that holds the bytes of the last read. */
     abstract byte[] array();
 
-    static SegmentBytes inMemory(byte[] bytes) {
-        return new InMemory(bytes);
+    static SegmentBytes inMemory(byte[] bytes, int offset, int length) {
+        return new InMemory(bytes, offset, length);
     }
 
     static SegmentBytes inFile(Path file, long offset, long length) throws IOException {
@@ -30,20 +33,28 @@ abstract class SegmentBytes implements Closeable {
 
     private static final class InMemory extends SegmentBytes {
         private final byte[] bytes;
+        private final int end;
         private int at;
 
-        InMemory(byte[] bytes) {
+        InMemory(byte[] bytes, int offset, int length) {
             this.bytes = bytes;
+            this.at = offset;
+            this.end = offset + length;
+        }
+
+        @Override
+        void skip(int count) {
+            at += count;
         }
 
         @Override
         long remaining() {
-            return (long) bytes.length - at;
+            return (long) end - at;
         }
 
         @Override
         int take(int count) throws IOException {
-            if (count > bytes.length - at) {
+            if (count > end - at) {
                 throw new EOFException();
             }
             at += count;
@@ -74,6 +85,11 @@ abstract class SegmentBytes implements Closeable {
         @Override
         long remaining() {
             return end - position;
+        }
+
+        @Override
+        void skip(int count) {
+            position += count;
         }
 
         @Override

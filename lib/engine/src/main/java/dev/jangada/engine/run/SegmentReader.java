@@ -58,7 +58,31 @@ public final class SegmentReader extends RecordCursor implements Closeable {
 
     /** Opens a segment in memory. */
     public static SegmentReader inMemory(byte[] bytes, int mapIndex) {
-        return new SegmentReader(SegmentBytes.inMemory(bytes), mapIndex, "of map task " + mapIndex);
+        return inMemory(bytes, 0, bytes.length, mapIndex);
+    }
+
+    /** Opens a segment in a part of an array. */
+    public static SegmentReader inMemory(byte[] bytes, int offset, int length, int mapIndex) {
+        return new SegmentReader(SegmentBytes.inMemory(bytes, offset, length), mapIndex, "of map task " + mapIndex);
+    }
+
+    /**
+     * Skips the next non-empty partition of a segment that has several, and returns its length, or 0 at the end. It reads only the block headers. Their checksums are verified when another reader reads the partition.
+     */
+    public long skipPartition() throws TaskException {
+        long before = source.remaining();
+        try {
+            for (boolean isLast = before == 0; !isLast; ) {
+                readHeader();
+                isLast = (header.get(Block.FLAGS_OFFSET) & Block.FLAG_LAST) != 0;
+                source.skip(header.getInt(Block.LENGTH_OFFSET));
+            }
+        } catch (EOFException e) {
+            throw corrupt("it ends within a block");
+        } catch (IOException e) {
+            throw new SegmentUnavailableException(mapIndex, e);
+        }
+        return before - source.remaining();
     }
 
     @Override
@@ -137,13 +161,22 @@ public final class SegmentReader extends RecordCursor implements Closeable {
         return true;
     }
 
-    private void readBlock() throws IOException, CorruptSegmentException {
+    /** Reads a block header, and leaves its buffer after the magic number. */
+    private void readHeader() throws IOException, CorruptSegmentException {
         int headerAt = source.take(Block.HEADER_BYTES);
         System.arraycopy(source.array(), headerAt, headerBytes, 0, Block.HEADER_BYTES);
         header.clear();
         if (header.getInt() != Block.MAGIC) {
             throw corrupt("a block does not begin with the magic number");
         }
+        int stored = header.getInt(Block.LENGTH_OFFSET);
+        if (stored < 0 || stored > source.remaining()) {
+            throw corrupt("a block is longer than the segment");
+        }
+    }
+
+    private void readBlock() throws IOException, CorruptSegmentException {
+        readHeader();
         byte codec = header.get();
         byte flags = header.get();
         header.getShort();
@@ -151,9 +184,6 @@ public final class SegmentReader extends RecordCursor implements Closeable {
         int raw = header.getInt();
         int records = header.getInt();
         int expected = header.getInt();
-        if (stored < 0 || stored > source.remaining()) {
-            throw corrupt("a block is longer than the segment");
-        }
         int bodyAt = source.take(stored);
         bytes = source.array();
         crc.reset();
@@ -175,7 +205,7 @@ public final class SegmentReader extends RecordCursor implements Closeable {
 
     private int decompress(int bodyAt, int stored, int records, int raw) throws CorruptSegmentException {
         if (decompressed.length < raw) {
-            decompressed = new byte[Block.TARGET_BYTES];
+            decompressed = new byte[sawLast ? raw : Block.TARGET_BYTES];
         }
         try {
             if (!BlockCompressor.decompress(bytes, bodyAt, stored, records, decompressed, raw)) {

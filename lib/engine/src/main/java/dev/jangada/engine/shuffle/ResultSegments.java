@@ -13,7 +13,7 @@ import java.io.IOException;
 import java.util.List;
 
 /**
- * Opens the same part of one or more earlier results, and fetches it if it is on another worker. Owned by one thread.
+ * Opens parts of earlier results, and fetches those that are on other workers. Owned by one thread.
  */
 public final class ResultSegments implements Closeable {
     private final StepResultParts.Opened source;
@@ -24,12 +24,12 @@ public final class ResultSegments implements Closeable {
         this.segments = segments;
     }
 
-    public static ResultSegments open(List<String> steps, int part, TaskEnvironment environment)
+    public static ResultSegments open(List<StepResultParts.Part> parts, TaskEnvironment environment)
             throws IOException, TaskException {
         ResultSegments opened = new ResultSegments(
-                environment.steps().open(steps, part),
+                environment.steps().open(parts),
                 new ShuffledSegments(
-                        new ReduceTask(0, 0, steps.size(), 1),
+                        new ReduceTask(0, 0, parts.size(), 1),
                         environment,
                         Combiners.none(environment.cancellation()),
                         new CounterTally()));
@@ -48,7 +48,7 @@ public final class ResultSegments implements Closeable {
         }
     }
 
-    /** Returns a cursor for each step, over its records in their stored order. */
+    /** Returns a cursor for each part, over its records in their stored order. */
     public List<RecordCursor> cursors() throws IOException, TaskException {
         return segments.cursors();
     }

@@ -19,21 +19,26 @@ import java.io.Closeable;
 import java.io.EOFException;
 import java.io.IOException;
 import java.io.InputStream;
-import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Fetches and merges the segments of a reduce attempt. Owned by one thread.
  *
- * <p>Segments may arrive in any order. Remote segments are held in memory up to half of the memory budget, and in files
- * beyond that. They are merged in map task order, in several passes if necessary.
+ * <p>Segments may arrive in any order. Remote segments are held in memory up to half of the memory budget, and appended to one file
+ * beyond that. They are merged in map task order, in several passes if necessary. A temporary file is deleted as soon as all of its content has been merged.
  */
 public final class ShuffledSegments implements Closeable {
+
+    /** A large heap has room for segments that do not fit into an array. */
+    private static final int MAX_ARRAY_BYTES = 1 << 30;
 
     private final ReduceTask task;
     private final TaskEnvironment environment;
@@ -42,8 +47,11 @@ public final class ShuffledSegments implements Closeable {
     /** Indexed by map task. An element is null until its segment has arrived. */
     private final @Nullable FetchedSegment[] segments;
 
-    private final List<Path> files = new ArrayList<>();
+    /** The temporary files, each with the number of its segments that have not been merged. */
+    private final Map<Path, Integer> files = new HashMap<>();
+
     private final List<SegmentReader> open = new ArrayList<>();
+    private @Nullable FetchFile fetched;
     private long memory;
     private long bytes;
 
@@ -52,30 +60,46 @@ public final class ShuffledSegments implements Closeable {
         boolean isEmpty();
 
         SegmentReader open() throws IOException, TaskException;
+
+        FetchedSegment slice(long from, long count);
     }
 
     private static final class InMemory implements FetchedSegment {
         private final int mapIndex;
         private final byte[] content;
+        private final int offset;
+        private final int length;
 
-        InMemory(int mapIndex, byte[] content) {
+        InMemory(int mapIndex, byte[] content, int offset, int length) {
             this.mapIndex = mapIndex;
             this.content = content;
+            this.offset = offset;
+            this.length = length;
         }
 
         @Override
         public boolean isEmpty() {
-            return content.length == 0;
+            return length == 0;
         }
 
         @Override
         public SegmentReader open() {
-            return SegmentReader.inMemory(content, mapIndex);
+            return SegmentReader.inMemory(content, offset, length, mapIndex);
+        }
+
+        @Override
+        public FetchedSegment slice(long from, long count) {
+            return new InMemory(mapIndex, content, offset + (int) from, (int) count);
         }
     }
 
     /** A segment in a file. A map index of -1 marks an intermediate merge of this attempt. */
     private record OnDisk(int mapIndex, Path file, long offset, long length) implements FetchedSegment {
+        @Override
+        public FetchedSegment slice(long from, long count) {
+            return new OnDisk(mapIndex, file, offset + from, count);
+        }
+
         @Override
         public boolean isEmpty() {
             return length == 0;
@@ -115,6 +139,10 @@ public final class ShuffledSegments implements Closeable {
             bytes += segment.length();
             environment.progress().progress(0.5 * (taken + 1) / task.maps());
         }
+        if (fetched != null) {
+            fetched.flush();
+            fetched.close();
+        }
         tally.add(Counter.SHUFFLE_BYTES, bytes);
     }
 
@@ -129,8 +157,8 @@ public final class ShuffledSegments implements Closeable {
         }
         Segment.Streamed streamed = (Segment.Streamed) segment;
         try (InputStream stream = streamed.stream()) {
-            if (memory + streamed.length() <= environment.memoryBytes() / 2) {
-                return new InMemory(streamed.mapIndex(), readIntoMemory(streamed, stream));
+            if (streamed.length() <= MAX_ARRAY_BYTES && memory + streamed.length() <= environment.memoryBytes() / 2) {
+                return new InMemory(streamed.mapIndex(), readIntoMemory(streamed, stream), 0, (int) streamed.length());
             }
             return copyToFile(streamed, stream);
         }
@@ -152,27 +180,26 @@ public final class ShuffledSegments implements Closeable {
     }
 
     private FetchedSegment copyToFile(Segment.Streamed segment, InputStream stream) throws IOException, TaskException {
-        Path file = newFile("shuffle-" + segment.mapIndex() + ".seg");
-        byte[] chunk = new byte[64 << 10];
-        long left = segment.length();
-        try (OutputStream out = Files.newOutputStream(file)) {
-            while (left > 0) {
-                environment.cancellation().check();
-                int read = readChunk(segment, stream, chunk, (int) Math.min(chunk.length, left));
-                if (read < 0) {
-                    throw endedEarly(segment, segment.length() - left);
-                }
-                out.write(chunk, 0, read);
-                left -= read;
-            }
+        if (fetched == null) {
+            fetched = new FetchFile(environment.workDirectory());
         }
-        return new OnDisk(segment.mapIndex(), file, 0, segment.length());
+        files.merge(fetched.path(), 1, Integer::sum);
+        long offset = fetched.length();
+        for (long left = segment.length(); left > 0; ) {
+            environment.cancellation().check();
+            int read = fetched.append(left, (buffer, at, length) -> readChunk(segment, stream, buffer, at, length));
+            if (read < 0) {
+                throw endedEarly(segment, segment.length() - left);
+            }
+            left -= read;
+        }
+        return new OnDisk(segment.mapIndex(), fetched.path(), offset, segment.length());
     }
 
-    private static int readChunk(Segment.Streamed segment, InputStream stream, byte[] chunk, int length)
+    private static int readChunk(Segment.Streamed segment, InputStream stream, byte[] chunk, int offset, int length)
             throws SegmentUnavailableException {
         try {
-            return stream.read(chunk, 0, length);
+            return stream.read(chunk, offset, length);
         } catch (IOException e) {
             throw new SegmentUnavailableException(segment.mapIndex(), e);
         }
@@ -184,24 +211,35 @@ public final class ShuffledSegments implements Closeable {
                 new EOFException("the stream ended after " + got + " of " + segment.length() + " bytes"));
     }
 
-    private Path newFile(String name) {
-        Path file = environment.workDirectory().resolve(name);
-        files.add(file);
-        return file;
-    }
-
-    /** Returns a cursor over all segments in key order. Call this after {@link #fetchAll}. */
+    /** Returns a cursor over all segments in key order. Call this once, after {@link #fetchAll}. */
     public RecordCursor merged() throws IOException, TaskException {
         List<FetchedSegment> runs = new ArrayList<>();
         for (FetchedSegment segment : segments) {
             if (segment != null && !segment.isEmpty()) {
-                runs.add(segment);
+                runs.addAll(task.isCoalesced() ? partitions(segment) : List.of(segment));
             }
         }
+        Arrays.fill(segments, null); // Lets each pass free the memory of the segments that it merged.
         for (int pass = 0; runs.size() > Spills.MERGE_WIDTH; pass++) {
             runs = mergeOnce(runs, pass);
         }
         return cursor(runs);
+    }
+
+    /** Cuts a segment into its partitions, because each is sorted separately. */
+    private List<FetchedSegment> partitions(FetchedSegment segment) throws IOException, TaskException {
+        List<FetchedSegment> partitions = new ArrayList<>();
+        try (SegmentReader reader = segment.open()) {
+            long from = 0;
+            for (long length = reader.skipPartition(); length > 0; length = reader.skipPartition()) {
+                partitions.add(segment.slice(from, length));
+                from += length;
+            }
+        }
+        if (segment instanceof OnDisk run) {
+            files.computeIfPresent(run.file(), (file, unmerged) -> unmerged + partitions.size() - 1);
+        }
+        return partitions;
     }
 
     /** Returns a separate cursor for each segment. Call this after {@link #fetchAll}. */
@@ -225,15 +263,41 @@ public final class ShuffledSegments implements Closeable {
 
     private FetchedSegment mergeGroup(List<FetchedSegment> group, int pass, int number)
             throws IOException, TaskException {
-        try (RunWriter out = RunWriter.ofSorted(newFile("merge-" + pass + "-" + number + ".run"))) {
+        Path file = environment.workDirectory().resolve("merge-" + pass + "-" + number + ".run");
+        try (RunWriter out = RunWriter.ofSorted(file, 1)) {
             combiner.copy(cursor(group), out);
-            out.endPartition();
             closeReaders();
-            RunFile run = out.finish();
-            tally.add(Counter.SPILLED_RECORDS, run.records());
-            tally.add(Counter.SPILLED_BYTES, run.bytes());
-            return new OnDisk(
-                    -1, run.path(), run.extent(0).offset(), run.extent(0).length());
+            FetchedSegment run = finish(out);
+            release(group);
+            tally.add(Counter.SPILLED_RECORDS, out.records());
+            return run;
+        }
+    }
+
+    /** Keeps a tiny run in memory. It counts as spilled anyway, so that counters do not depend on where a task runs. */
+    private FetchedSegment finish(RunWriter out) throws IOException {
+        byte[] tiny = out.finishInMemory(environment.memoryBytes() / 2 - memory).orElse(null);
+        if (tiny != null) {
+            memory += tiny.length;
+            tally.add(Counter.SPILLED_BYTES, tiny.length);
+            return new InMemory(-1, tiny, 0, tiny.length);
+        }
+        out.endPartition();
+        RunFile run = out.finish();
+        files.put(run.path(), 1);
+        tally.add(Counter.SPILLED_BYTES, run.extent(0).length());
+        return new OnDisk(-1, run.path(), run.extent(0).offset(), run.extent(0).length());
+    }
+
+    /** Deletes the temporary files that hold only merged segments. Files that are read in place are not temporary. */
+    private void release(List<FetchedSegment> merged) throws IOException {
+        for (FetchedSegment segment : merged) {
+            if (segment instanceof OnDisk run
+                    && files.containsKey(run.file())
+                    && files.merge(run.file(), -1, Integer::sum) == 0) {
+                Files.delete(run.file());
+                files.remove(run.file());
+            }
         }
     }
 
@@ -253,7 +317,10 @@ public final class ShuffledSegments implements Closeable {
     @Override
     public void close() throws IOException {
         closeReaders();
-        for (Path file : files) {
+        if (fetched != null) {
+            fetched.close();
+        }
+        for (Path file : files.keySet()) {
             Files.deleteIfExists(file);
         }
     }

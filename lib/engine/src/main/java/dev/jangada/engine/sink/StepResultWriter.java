@@ -9,6 +9,7 @@ import dev.jangada.api.type.Type;
 import dev.jangada.engine.collect.KeyRanges;
 import dev.jangada.engine.collect.PairCollector;
 import dev.jangada.engine.collect.PairCollectors;
+import dev.jangada.engine.collect.ShuffleMeasure;
 import dev.jangada.engine.run.RunFile;
 import dev.jangada.engine.run.RunWriter;
 import dev.jangada.engine.run.StoredLocation;
@@ -25,6 +26,7 @@ import dev.jangada.planner.transform.Pair;
 import java.io.Closeable;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /** Writes a task's records to a run file that later steps read. Owned by one thread. */
@@ -36,14 +38,13 @@ public abstract class StepResultWriter implements Closeable {
             throws IOException {
         Path file = environment.workDirectory().resolve(FILE);
         if (plan.sink() instanceof StepSink.ShuffleOutput sorted) {
-            int partitions = sorted.shuffle()
-                    .partitions(plan.next().orElseThrow().cursor().partitions());
+            int partitions = plan.next().orElseThrow().cursor().partitions(sorted.shuffle());
             PairCollector collector =
                     PairCollectors.of(sorted.shuffle(), partitions, KeyRanges.NONE, environment, tally);
             return new ShuffleWriter(sorted, collector, environment, file);
         }
         return new MaterializingWriter(
-                ((StepSink.Materialized) plan.sink()).types(), new RunWriter(file), environment, tally);
+                ((StepSink.Materialized) plan.sink()).types(), new RunWriter(file, 1), environment, tally);
     }
 
     /** Returns the end of the operator chain, which receives the records or pairs. */
@@ -57,12 +58,18 @@ public abstract class StepResultWriter implements Closeable {
     /** Completes the run file. */
     public abstract RunFile finish() throws IOException, TaskException;
 
+    /** Measures the completed run file, if it is written for a shuffle. */
+    public ShuffleMeasure measure(RunFile run) {
+        return ShuffleMeasure.NONE;
+    }
+
     /** Partitions and sorts pairs for the shuffle of a later step. */
     private static final class ShuffleWriter extends StepResultWriter {
         private final StepSink.ShuffleOutput sink;
         private final PairCollector collector;
         private final TaskEnvironment environment;
         private final Path file;
+        private @Nullable PairEmitter emitted;
 
         ShuffleWriter(StepSink.ShuffleOutput sink, PairCollector collector, TaskEnvironment environment, Path file) {
             this.sink = sink;
@@ -76,7 +83,13 @@ public abstract class StepResultWriter implements Closeable {
             PairEmitter emitter = PairEmitter.of(
                     PairCollectors.encoding(sink.shuffle()), collector, context, environment.cancellation(), latch);
             PairFlatMapFunction<Object, Object, Object> function = sink.function();
+            emitted = emitter;
             return pair -> function.map(pair, emitter);
+        }
+
+        @Override
+        public ShuffleMeasure measure(RunFile run) {
+            return ShuffleMeasure.of(sink.shuffle(), sink.function(), Objects.requireNonNull(emitted), collector, run);
         }
 
         @Override

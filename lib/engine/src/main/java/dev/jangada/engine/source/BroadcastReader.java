@@ -35,10 +35,17 @@ public final class BroadcastReader implements StepResults {
     static final long MAX_BYTES = 64L << 20;
 
     private final TaskEnvironment environment;
+    private final String suffix;
     private @Nullable TaskException failure;
 
     /** Creates a reader for the earlier steps of the environment. */
     public BroadcastReader(TaskEnvironment environment) {
+        this(environment, "");
+    }
+
+    /** Creates a reader whose write-once entries are separate from those with another suffix of letters and digits. */
+    public BroadcastReader(TaskEnvironment environment, String suffix) {
+        this.suffix = suffix;
         this.environment = environment;
     }
 
@@ -68,12 +75,12 @@ public final class BroadcastReader implements StepResults {
         return new WriteOnceStore() {
             @Override
             public Optional<byte[]> read(String name) {
-                return recordingFailure(() -> environment.output().readWriteOnce(fileName(name)));
+                return recordingFailure(() -> environment.output().readWriteOnce(fileName(name) + suffix));
             }
 
             @Override
             public byte[] create(String name, byte[] content) {
-                return recordingFailure(() -> environment.output().createWriteOnce(fileName(name), content));
+                return recordingFailure(() -> environment.output().createWriteOnce(fileName(name) + suffix, content));
             }
         };
     }
@@ -110,7 +117,7 @@ public final class BroadcastReader implements StepResults {
     }
 
     private long length(String step, int part) throws IOException, TaskException {
-        try (StepResultParts.Opened source = environment.steps().open(List.of(step), part)) {
+        try (StepResultParts.Opened source = environment.steps().open(List.of(new StepResultParts.Part(step, part)))) {
             Segment segment = source.next();
             if (segment instanceof Segment.Streamed streamed) {
                 streamed.stream().close();

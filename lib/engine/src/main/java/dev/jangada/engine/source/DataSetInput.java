@@ -8,7 +8,9 @@ import dev.jangada.data.Version;
 import dev.jangada.engine.input.DataRange;
 import dev.jangada.engine.input.Split;
 import dev.jangada.engine.task.TaskEnvironment;
+import dev.jangada.engine.task.TaskException;
 import dev.jangada.storage.StorageException;
+import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedSet;
@@ -22,6 +24,9 @@ import java.util.stream.Stream;
  * @param keys the keys to read, or empty to read all objects
  */
 record DataSetInput(int source, List<Found> dataSets, Optional<SortedSet<Utf8>> keys) implements SourceInput {
+    /** The size of the sample for few partitions. */
+    private static final int MIN_SAMPLE_RECORDS = 2000;
+
     /** A data set and the version of it that the job reads. */
     record Found(DataSetAddress address, Snapshot snapshot) {
         static Found of(InputPattern input, TaskEnvironment environment) throws StorageException {
@@ -88,13 +93,22 @@ record DataSetInput(int source, List<Found> dataSets, Optional<SortedSet<Utf8>> 
      * Samples a narrow range of hashes. The start of a part would be biased, because it holds only the smallest keys.
      */
     @Override
-    public List<Split> probes() {
-        if (keys.isPresent()) {
-            return wanted().limit(InputFiles.PROBES).map(this::split).toList();
+    public void sample(int ranges, Probe.Visitor visitor) throws IOException, TaskException {
+        List<HashPartition> all = wanted().toList();
+        long wantedRecords = Math.max(MIN_SAMPLE_RECORDS, (long) Probe.KEYS_PER_PARTITION * ranges);
+        double fraction = keys.isPresent()
+                ? Math.min(1, (double) Probe.places(ranges) / all.size())
+                : Math.min(
+                        1,
+                        Math.min(
+                                (double) wantedRecords
+                                        / versions().mapToLong(Version::records).sum(),
+                                (double) Probe.MAX_BYTES * ranges / bytes()));
+        int count = (int) Math.ceil(fraction * all.size());
+        int narrowing = (int) Math.max(1, Math.min(Integer.MAX_VALUE, 1 / fraction) / all.size());
+        for (int i = 0; i < count && !visitor.isDone(); i++) {
+            HashPartition narrow = new HashPartition(all.get(i).index() * narrowing, partitions() * narrowing);
+            new Probe(split(narrow), (double) all.size() * narrowing / count, 1.0 / count, Probe.ALL).passTo(visitor);
         }
-        long count =
-                Math.max(versions().mapToLong(Version::records).sum() / PAIRS_PER_PROBE, bytes() / BYTES_PER_PROBE);
-        return List.of(split(new HashPartition(
-                0, (int) Math.min(Integer.MAX_VALUE, Math.max(partitions(), count + 1)))));
     }
 }

@@ -47,7 +47,7 @@ record FileSource(ReadFormat<?> format) implements RecordSource {
         inputs.add(
                 format.isSplittable()
                         ? new SplittableFiles(number, files, format, environment)
-                        : new WholeFiles(number, files));
+                        : new WholeFiles(number, files, format, environment));
         Set<String> dataSets = new HashSet<>();
         for (InputPattern input : request.inputs()) {
             if (branch.reads(input.name()) && input.dataSet().isPresent() && dataSets.add(input.pattern())) {
@@ -94,7 +94,7 @@ record FileSource(ReadFormat<?> format) implements RecordSource {
     public RecordReader open(Split split, TaskEnvironment environment, FailureLatch latch)
             throws IOException, TaskException {
         if (split.data().isEmpty()) {
-            return new FormatReader(format, split, environment.storage(), environment.cancellation());
+            return FormatReader.ofTask(format, split, environment, latch);
         }
         DataRange range = split.data().get(0);
         Snapshot dataSet = range.open(environment.storage(), environment.cache());

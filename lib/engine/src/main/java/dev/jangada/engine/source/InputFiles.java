@@ -1,6 +1,12 @@
 package dev.jangada.engine.source;
 
+import dev.jangada.api.format.ReadFormat;
+import dev.jangada.engine.input.FormatReader;
+import dev.jangada.engine.input.RecordReader;
+import dev.jangada.engine.task.TaskEnvironment;
+import dev.jangada.engine.task.TaskException;
 import dev.jangada.storage.InputFile;
+import java.io.IOException;
 import java.util.List;
 import java.util.stream.IntStream;
 
@@ -10,16 +16,23 @@ abstract class InputFiles implements SourceInput {
     /** The maximum number of files in a split. Each file must be opened, and its name is sent with the split. */
     static final int MAX_RANGES = 4096;
 
-    /** The number of places from which keys are sampled. */
-    static final int PROBES = 64;
+    /** The heap for each reader that is opened in advance. It leaves room for a bzip2 decoder and for other tasks. */
+    static final long SMALL_READER_BYTES = 16 << 20;
+
+    /** The same for a reader that may hold a page of each column, or the window of a decompressor. */
+    static final long LARGE_READER_BYTES = 256 << 20;
 
     /** The number of the branch that reads the files. */
     final int source;
 
     final List<InputFile> files;
+    final ReadFormat<?> format;
+    final TaskEnvironment environment;
     private final long bytes;
 
-    InputFiles(int source, List<InputFile> files) {
+    InputFiles(int source, List<InputFile> files, ReadFormat<?> format, TaskEnvironment environment) {
+        this.format = format;
+        this.environment = environment;
         this.source = source;
         this.files = List.copyOf(files);
         this.bytes = files.stream().mapToLong(InputFile::length).sum();
@@ -35,11 +48,24 @@ abstract class InputFiles implements SourceInput {
         return files.size();
     }
 
-    /** Returns at most {@link #PROBES} files, spread evenly over the input. */
-    final List<InputFile> sampleFiles() {
-        int count = Math.min(PROBES, files.size());
+    /** Returns at most {@code limit} files, spread evenly over the input. */
+    final List<InputFile> sampleFiles(int limit) {
+        int count = Math.min(limit, files.size());
         return IntStream.range(0, count)
                 .mapToObj(i -> files.get((int) ((long) i * files.size() / count)))
                 .toList();
+    }
+
+    /** Opens the probes in parallel, which hides the latency of the storage, and passes them to a visitor in order. */
+    final void visit(List<Probe> probes, long heapBytesPerReader, Probe.Visitor visitor)
+            throws IOException, TaskException {
+        try (Prefetcher<Probe, RecordReader> readers = new Prefetcher<>(
+                probes,
+                heapBytesPerReader,
+                probe -> FormatReader.ofProbe(format, probe.split(), environment, probe.bytes()))) {
+            for (int i = 0; i < probes.size() && !visitor.isDone(); i++) {
+                visitor.visit(probes.get(i), (kind, task, latch) -> readers.next());
+            }
+        }
     }
 }

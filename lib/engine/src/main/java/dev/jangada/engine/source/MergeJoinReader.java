@@ -2,13 +2,16 @@ package dev.jangada.engine.source;
 
 import dev.jangada.api.internal.KeyBytes;
 import dev.jangada.api.type.Type;
+import dev.jangada.data.HashPartition;
 import dev.jangada.engine.input.RecordReader;
 import dev.jangada.engine.run.GroupCursor;
+import dev.jangada.engine.run.MergeCursor;
 import dev.jangada.engine.run.RecordCursor;
 import dev.jangada.engine.run.TwoWayMergeCursor;
 import dev.jangada.engine.shuffle.ResultSegments;
 import dev.jangada.engine.task.FailureLatch;
 import dev.jangada.engine.task.JobContractException;
+import dev.jangada.engine.task.StepResultParts;
 import dev.jangada.engine.task.TaskEnvironment;
 import dev.jangada.engine.task.TaskException;
 import dev.jangada.engine.user.KeyContract;
@@ -18,12 +21,14 @@ import dev.jangada.planner.graph.SourceKind;
 import dev.jangada.planner.transform.JoinValue;
 import dev.jangada.planner.transform.KeyGroup;
 import java.io.IOException;
+import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Optional;
 
 /**
- * Reads one partition of a merge join. It produces a group with the values of both sides for each key. Owned by one
+ * Reads one partition of a merge join. It produces a group with the values of both sides for each key. The side with more parts determines the partitions. Owned by one
  * thread.
  */
 final class MergeJoinReader extends RecordReader {
@@ -44,17 +49,29 @@ final class MergeJoinReader extends RecordReader {
 
     private MergeJoinReader(
             SourceKind.MergeJoin source,
-            int part,
+            HashPartition partition,
             ResultSegments segments,
             TaskEnvironment environment,
             FailureLatch latch)
             throws IOException, TaskException {
         this.segments = segments;
-        this.part = part;
-        this.parts = environment.steps().count(source.build().step());
+        this.part = partition.index();
+        this.parts = partition.count();
         this.keyType = source.probe().types().keyType().orElseThrow();
         this.keys = TypedValues.copyingDecoder(keyType);
-        List<RecordCursor> both = segments.cursors();
+        Iterator<RecordCursor> opened = segments.cursors().iterator();
+        List<RecordCursor> both = new ArrayList<>();
+        for (String step : source.steps()) {
+            List<RecordCursor> side = new ArrayList<>();
+            for (HashPartition stored :
+                    partition.overlapping(environment.steps().count(step))) {
+                side.add(
+                        stored.equals(partition)
+                                ? opened.next()
+                                : new PartitionFilter(opened.next(), stored, partition, keyType));
+            }
+            both.add(MergeCursor.of(side));
+        }
         TwoWayMergeCursor merged = new TwoWayMergeCursor(both.get(0), both.get(1));
         this.groups = new GroupCursor(merged);
         Type.Decoder<Object> build =
@@ -74,10 +91,22 @@ final class MergeJoinReader extends RecordReader {
 
     static MergeJoinReader open(SourceKind.MergeJoin source, int part, TaskEnvironment environment, FailureLatch latch)
             throws IOException, TaskException {
-        ResultSegments segments = ResultSegments.open(source.steps(), part, environment);
+        HashPartition partition = new HashPartition(
+                part,
+                source.steps().stream()
+                        .mapToInt(environment.steps()::count)
+                        .max()
+                        .orElseThrow());
+        List<StepResultParts.Part> parts = new ArrayList<>();
+        for (String step : source.steps()) {
+            partition
+                    .overlapping(environment.steps().count(step))
+                    .forEach(stored -> parts.add(new StepResultParts.Part(step, stored.index())));
+        }
+        ResultSegments segments = ResultSegments.open(parts, environment);
         boolean isOpen = false;
         try {
-            MergeJoinReader input = new MergeJoinReader(source, part, segments, environment, latch);
+            MergeJoinReader input = new MergeJoinReader(source, partition, segments, environment, latch);
             isOpen = true;
             return input;
         } finally {
@@ -85,6 +114,11 @@ final class MergeJoinReader extends RecordReader {
                 segments.close();
             }
         }
+    }
+
+    static JobContractException unstableEncoding(String key) {
+        return new JobContractException("the key " + key + " was encoded differently in an earlier step: a type must"
+                + " always encode equal values to the same bytes");
     }
 
     @Override
@@ -108,9 +142,7 @@ final class MergeJoinReader extends RecordReader {
         boolean isInOrder =
                 previousKeyLength < 0 || Arrays.compareUnsigned(previousKey, 0, previousKeyLength, key, 0, length) < 0;
         if (!isInOrder || KeyBytes.partition(KeyBytes.hash(key, 0, length), parts) != part) {
-            throw new JobContractException("the key " + KeyText.of(keyType, key, 0, length)
-                    + " was encoded differently in an earlier step: a type must"
-                    + " always encode equal values to the same bytes");
+            throw unstableEncoding(KeyText.of(keyType, key, 0, length));
         }
         if (previousKey.length < length) {
             previousKey = new byte[Math.max(length, key.length)];

@@ -2,9 +2,11 @@ package dev.jangada.engine.source;
 
 import dev.jangada.engine.input.Split;
 import dev.jangada.engine.task.TaskEnvironment;
-import java.util.ArrayList;
+import dev.jangada.engine.task.TaskException;
+import java.io.IOException;
 import java.util.List;
 import java.util.function.IntSupplier;
+import java.util.stream.IntStream;
 
 /**
  * The input of a branch whose splits are just numbers: generated tasks, or the parts of an earlier result.
@@ -13,17 +15,14 @@ import java.util.function.IntSupplier;
  * @param count supplies the number of splits
  */
 record NumberedSplits(int source, IntSupplier count) implements SourceInput {
+    /** The budget of a sample, unless {@link Probe#MIN_PLACES} splits are larger. */
+    private static final long SAMPLE_BYTES_PER_PARTITION = 8 << 20;
 
-    /** Returns an input with one split for each part. All the steps must have the same number of parts. */
+    /** Returns an input with one split for each part of the step that has the most parts. */
     static NumberedSplits ofParts(int source, List<String> steps, TaskEnvironment environment) {
-        return new NumberedSplits(source, () -> {
-            List<Integer> counts =
-                    steps.stream().map(environment.steps()::count).distinct().toList();
-            if (counts.size() > 1) {
-                throw new IllegalStateException("results that are read together have " + counts + " parts");
-            }
-            return counts.get(0);
-        });
+        return new NumberedSplits(
+                source,
+                () -> steps.stream().mapToInt(environment.steps()::count).max().orElseThrow());
     }
 
     @Override
@@ -38,7 +37,9 @@ record NumberedSplits(int source, IntSupplier count) implements SourceInput {
 
     @Override
     public List<Split> cut(long splitBytes) {
-        return spread(count.getAsInt());
+        return IntStream.range(0, count.getAsInt())
+                .mapToObj(number -> new Split(number, source, List.of()))
+                .toList();
     }
 
     @Override
@@ -46,19 +47,23 @@ record NumberedSplits(int source, IntSupplier count) implements SourceInput {
         return false;
     }
 
+    /**
+     * Samples one split of each group of consecutive splits. It is read to its end, because a part is often sorted. The mean
+     * size of the splits so far decides how large the next group must be to stay within the budget.
+     */
     @Override
-    public List<Split> probes() {
-        return spread(InputFiles.PROBES);
-    }
-
-    /** Returns a limited number of evenly spaced splits. */
-    private List<Split> spread(int limit) {
+    public void sample(int partitions, Probe.Visitor visitor) throws IOException, TaskException {
         int all = count.getAsInt();
-        int wanted = Math.min(limit, all);
-        List<Split> splits = new ArrayList<>(wanted);
-        for (int i = 0; i < wanted; i++) {
-            splits.add(new Split((int) ((long) i * all / wanted), source, List.of()));
+        long bytes = 0;
+        int read = 0;
+        for (int next = 0; next < all && !visitor.isDone(); read++) {
+            // A generated split has no bytes. Its cost is unknown, so few of them are sampled.
+            long affordable = bytes == 0 ? 0 : SAMPLE_BYTES_PER_PARTITION * partitions * read / bytes;
+            long places = Math.max(Probe.MIN_PLACES, Math.min(Probe.places(partitions), affordable));
+            int group = read == 0 ? 1 : (int) Math.min(all - next, (all + places - 1) / places);
+            Split split = new Split(next + group / 2, source, List.of());
+            bytes += new Probe(split, group, (double) group / all, Probe.ALL).passTo(visitor);
+            next += group;
         }
-        return splits;
     }
 }

@@ -8,12 +8,6 @@ import java.util.List;
 /** The listed input of one branch, which can be divided into splits and sampled. Owned by one thread. */
 public interface SourceInput {
 
-    /** Maximum number of pairs that are sampled from one probe. */
-    int PAIRS_PER_PROBE = 2000;
-
-    /** Maximum number of bytes that are read from one probe. This bounds a probe of a file that cannot be split. */
-    long BYTES_PER_PROBE = 1 << 20;
-
     /** Returns the size of the job's input that is read. Results of earlier steps count as 0. */
     long bytes();
 
@@ -31,6 +25,9 @@ public interface SourceInput {
     /** Returns whether the probes give a representative sample. They do not for whole documents or compressed files. */
     boolean isSampleRepresentative() throws IOException, TaskException;
 
-    /** Returns small splits from which keys are sampled. */
-    List<Split> probes() throws IOException, TaskException;
+    /** Passes enough probes to a visitor to divide the keys of this input into {@code partitions} even ranges. */
+    void sample(int partitions, Probe.Visitor visitor) throws IOException, TaskException;
+
+    /** Announces that tasks will need the offset of each record. Call this before the input is divided or sampled. */
+    default void requireOffsets() {}
 }

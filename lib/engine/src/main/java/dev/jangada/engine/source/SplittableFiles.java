@@ -4,9 +4,11 @@ import dev.jangada.api.format.ReadFormat;
 import dev.jangada.engine.input.FileRange;
 import dev.jangada.engine.input.LineNumbering;
 import dev.jangada.engine.input.Split;
+import dev.jangada.engine.input.Splitting;
 import dev.jangada.engine.input.StorageRange;
 import dev.jangada.engine.task.TaskEnvironment;
 import dev.jangada.engine.task.TaskException;
+import dev.jangada.formats.FixedLengthFormat;
 import dev.jangada.storage.InputFile;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -14,29 +16,43 @@ import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.Random;
+import java.util.stream.LongStream;
 
 /**
  * Divides the files of a splittable format into splits of equal size, as if the files were concatenated. A file that cannot
- * be split, such as a compressed one, belongs to the split in which it starts. Empty files are skipped. Owned by one thread.
+ * be split, such as a gzip file, belongs to the split in which it starts. Empty files are skipped. Owned by one thread.
  */
 final class SplittableFiles extends InputFiles {
 
-    /** The number of bytes that are sampled at each place. */
-    private static final long PROBE_BYTES = 128 << 10;
+    /** The least that is read at each place of a sample. */
+    private static final long PROBE_BYTES = 16 << 10;
 
-    private final ReadFormat<?> format;
-    private final TaskEnvironment environment;
+    /** The least that is read at all places together. */
+    private static final long SAMPLE_BYTES = 8 << 20;
+
+    /** The range of a probe in a columnar file. It has records only if a row group starts in it. */
+    private static final long COLUMNAR_PROBE_BYTES = 16 << 20;
+
+    /**
+     * If neighboring records have similar keys, each place counts as one key. With this many places for each partition,
+     * about 4 partitions in a million are still larger than twice the mean.
+     */
+    private static final int CLUSTERED_PLACES = 32;
+
+    private static final int MAX_CLUSTERED_PLACES = 1 << 15;
 
     /** The offset of each file in the concatenation, followed by the total size. */
     private final long[] starts;
 
-    /** The results of {@link #canSplit} by path. A file is examined only if a split boundary falls inside it. */
-    private final Map<String, Boolean> splittable = new HashMap<>();
+    /** How each file can be split, by path. A file is examined only if a boundary falls inside it, or for a sample. */
+    private final Map<String, Splitting> examined = new HashMap<>();
+
+    private boolean needsOffsets;
 
     SplittableFiles(int source, List<InputFile> files, ReadFormat<?> format, TaskEnvironment environment) {
-        super(source, files);
-        this.format = format;
-        this.environment = environment;
+        super(source, files, format, environment);
         this.starts = new long[files.size() + 1];
         for (int i = 0; i < files.size(); i++) {
             starts[i + 1] = starts[i] + files.get(i).length();
@@ -54,8 +70,9 @@ final class SplittableFiles extends InputFiles {
     @Override
     public List<Split> cut(long splitBytes) throws IOException, TaskException {
         List<Split> splits = new ArrayList<>();
-        for (long from = 0; from < bytes(); from += splitBytes) {
-            List<FileRange> ranges = slice(from, Math.min(bytes(), from + splitBytes));
+        long count = bytes() == 0 ? 0 : (bytes() - 1) / splitBytes + 1;
+        for (List<FileRange> ranges :
+                slices(LongStream.range(0, count).map(i -> i * splitBytes).toArray())) {
             for (int first = 0; first < ranges.size(); first += MAX_RANGES) {
                 int end = Math.min(ranges.size(), first + MAX_RANGES);
                 splits.add(new Split(splits.size(), source, ranges.subList(first, end)));
@@ -64,61 +81,131 @@ final class SplittableFiles extends InputFiles {
         return splits;
     }
 
-    /** Returns the ranges between two offsets in the concatenation. */
-    private List<FileRange> slice(long from, long to) throws IOException, TaskException {
-        int index = Arrays.binarySearch(starts, from);
-        index = index < 0 ? -index - 2 : index;
+    @Override
+    public void requireOffsets() {
+        needsOffsets = true;
+    }
+
+    /** Returns the ranges from each of the ascending offsets in the concatenation to the next one, or to the end. */
+    private List<List<FileRange>> slices(long[] offsets) throws IOException, TaskException {
+        examine(Arrays.stream(offsets)
+                .filter(offset -> starts[fileAt(offset)] < offset)
+                .mapToObj(offset -> files.get(fileAt(offset)))
+                .toList());
+        List<List<FileRange>> slices = new ArrayList<>();
+        for (int i = 0; i < offsets.length; i++) {
+            slices.add(slice(offsets[i], i + 1 < offsets.length ? offsets[i + 1] : bytes()));
+        }
+        return slices;
+    }
+
+    private int fileAt(long offset) {
+        int index = Arrays.binarySearch(starts, offset);
+        return index < 0 ? -index - 2 : index;
+    }
+
+    private List<FileRange> slice(long from, long to) {
         List<FileRange> ranges = new ArrayList<>();
-        for (; index < files.size() && starts[index] < to; index++) {
+        for (int index = fileAt(from); index < files.size() && starts[index] < to; index++) {
             InputFile file = files.get(index);
             long start = Math.max(0, from - starts[index]);
             long end = Math.min(file.length(), to - starts[index]);
             if (end <= start) {
                 continue;
             }
-            if (end - start == file.length() || canSplit(file)) {
-                ranges.add(FileRange.of(file, start, end - start));
+            Splitting splitting =
+                    end - start == file.length() ? Splitting.NONE : Objects.requireNonNull(examined.get(file.path()));
+            FileRange whole = FileRange.of(file, 0, file.length());
+            if (splitting != Splitting.NONE) {
+                ranges.add(whole.part(start, end - start, splitting));
             } else if (start == 0) {
-                ranges.add(FileRange.of(file, 0, file.length()));
+                ranges.add(whole);
             }
         }
         return ranges;
     }
 
-    private boolean canSplit(InputFile file) throws IOException, TaskException {
-        Boolean result = splittable.get(file.path());
-        if (result == null) {
-            environment.cancellation().check();
-            try (StorageRange whole = new StorageRange(
-                    FileRange.of(file, 0, file.length()),
-                    environment.storage().open(file.path()),
-                    environment.cancellation())) {
-                result = whole.canSplit(format);
+    /** Reads the first bytes of the files that have not been examined, in parallel. */
+    private void examine(List<InputFile> wanted) throws IOException, TaskException {
+        List<InputFile> unknown = wanted.stream()
+                .filter(file -> file.length() > 0 && !examined.containsKey(file.path()))
+                .distinct()
+                .toList();
+        try (Prefetcher<InputFile, Splitting> results =
+                new Prefetcher<>(unknown, SMALL_READER_BYTES, this::splitting)) {
+            for (InputFile file : unknown) {
+                environment.cancellation().check();
+                examined.put(file.path(), results.next());
             }
-            splittable.put(file.path(), result);
         }
-        return result;
     }
 
+    private Splitting splitting(InputFile file) throws IOException, TaskException {
+        try (StorageRange whole = new StorageRange(
+                FileRange.of(file, 0, file.length()),
+                environment.storage().open(file.path()),
+                environment.cancellation())) {
+            if (whole.canSplit(format)) {
+                return Splitting.BYTES;
+            }
+            return !needsOffsets && whole.canSplitAtBlocks(format) ? Splitting.BZIP2_BLOCKS : Splitting.NONE;
+        }
+    }
+
+    /**
+     * Divides the input into slices and samples the start of each. The boundaries are pseudorandom, because even
+     * ones would fall at the same few offsets in files of equal size.
+     */
     @Override
-    public List<Split> probes() throws IOException, TaskException {
-        List<Split> probes = new ArrayList<>();
-        for (int i = 0; i < PROBES; i++) {
-            long from = bytes() / PROBES * i;
-            long next = i == PROBES - 1 ? bytes() : bytes() / PROBES * (i + 1);
-            probes.add(new Split(i, source, slice(from, Math.min(next, from + PROBE_BYTES))));
+    public void sample(int partitions, Probe.Visitor visitor) throws IOException, TaskException {
+        boolean isPlain = isSampleRepresentative()
+                && files.stream().allMatch(file -> format.readsSequentially(file.displayName()));
+        long places = Probe.places(partitions);
+        if (isPlain
+                && (format.hasIndependentLines()
+                        || format instanceof FixedLengthFormat)) { // Other formats read much more at each place.
+            places = Math.max(places, Math.min(MAX_CLUSTERED_PLACES, CLUSTERED_PLACES * partitions));
         }
-        return probes;
+        long[] offsets = new long[(int) Math.min(places, 1 + 2 * bytes() / PROBE_BYTES)];
+        Random random = new Random(1);
+        for (int i = 1; i < offsets.length; i++) {
+            offsets[i] = (long) ((i - 0.5 + random.nextDouble()) * bytes() / offsets.length);
+        }
+        List<Probe> probes = new ArrayList<>();
+        for (List<FileRange> slice : slices(offsets)) {
+            if (!slice.isEmpty()) {
+                Split head = new Split(probes.size(), source, head(slice));
+                double sliceBytes =
+                        (double) slice.stream().mapToLong(FileRange::length).sum();
+                double share = sliceBytes / bytes();
+                long wanted = (long) (share * Math.max(SAMPLE_BYTES, offsets.length * PROBE_BYTES));
+                probes.add(new Probe(head, sliceBytes / head.bytes(), share, Math.max(PROBE_BYTES, wanted)));
+            }
+        }
+        visit(probes, isPlain ? SMALL_READER_BYTES : LARGE_READER_BYTES, visitor);
     }
 
-    /** A file that cannot be split is sampled only at its start, which is not representative. */
+    /** Shortens a slice, because a reader that filters its records might otherwise read all of it to find the first. */
+    private List<FileRange> head(List<FileRange> slice) {
+        long left = format.readsSequentially(slice.get(0).displayName()) ? Probe.MAX_BYTES : COLUMNAR_PROBE_BYTES;
+        List<FileRange> head = new ArrayList<>();
+        for (int i = 0; i < slice.size() && left > 0; i++) {
+            FileRange range = slice.get(i);
+            Splitting splitting = examined.getOrDefault(range.path(), Splitting.NONE);
+            head.add(
+                    range.length() <= left || splitting == Splitting.NONE
+                            ? range
+                            : range.part(range.offset(), left, splitting));
+            left -= range.length();
+        }
+        return head;
+    }
+
+    /** The size of a compressed file does not tell how many records it has. */
     @Override
     public boolean isSampleRepresentative() throws IOException, TaskException {
-        for (InputFile file : sampleFiles()) {
-            if (file.length() > 0 && !canSplit(file)) {
-                return false;
-            }
-        }
-        return true;
+        List<InputFile> some = sampleFiles(Probe.MIN_PLACES);
+        examine(some);
+        return some.stream().allMatch(file -> file.length() == 0 || examined.get(file.path()) == Splitting.BYTES);
     }
 }

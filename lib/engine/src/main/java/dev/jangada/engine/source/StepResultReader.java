@@ -6,12 +6,14 @@ import dev.jangada.engine.input.RecordReader;
 import dev.jangada.engine.run.RecordCursor;
 import dev.jangada.engine.run.StoredLocation;
 import dev.jangada.engine.shuffle.ResultSegments;
+import dev.jangada.engine.task.StepResultParts;
 import dev.jangada.engine.task.TaskEnvironment;
 import dev.jangada.engine.task.TaskException;
 import dev.jangada.engine.user.TypedValues;
 import dev.jangada.planner.graph.SourceKind;
 import dev.jangada.planner.transform.Pair;
 import java.io.IOException;
+import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
@@ -37,7 +39,8 @@ final class StepResultReader extends RecordReader {
     /** Opens a part, and fetches it if it is on another worker. */
     static StepResultReader open(SourceKind.StepResult result, int part, TaskEnvironment environment)
             throws IOException, TaskException {
-        ResultSegments segments = ResultSegments.open(result.steps(), part, environment);
+        ResultSegments segments =
+                ResultSegments.open(List.of(new StepResultParts.Part(result.step(), part)), environment);
         boolean isOpen = false;
         try {
             StepResultReader input = new StepResultReader(result.types(), segments);

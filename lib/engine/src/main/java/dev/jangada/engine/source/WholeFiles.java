@@ -1,16 +1,22 @@
 package dev.jangada.engine.source;
 
+import dev.jangada.api.format.ReadFormat;
 import dev.jangada.engine.input.FileRange;
 import dev.jangada.engine.input.Split;
+import dev.jangada.engine.task.TaskEnvironment;
+import dev.jangada.engine.task.TaskException;
 import dev.jangada.storage.InputFile;
+import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 
 /** Groups the files of a format that is not splittable into splits. Empty files are included. */
 final class WholeFiles extends InputFiles {
+    /** Allows for the decompression of a file and for copies of it in a reader. */
+    private static final int EXPANSION = 64;
 
-    WholeFiles(int source, List<InputFile> files) {
-        super(source, files);
+    WholeFiles(int source, List<InputFile> files, ReadFormat<?> format, TaskEnvironment environment) {
+        super(source, files, format, environment);
     }
 
     @Override
@@ -38,12 +44,19 @@ final class WholeFiles extends InputFiles {
         return false;
     }
 
+    /** A file may have only one key, so more files are sampled if they are small. */
     @Override
-    public List<Split> probes() {
-        List<Split> probes = new ArrayList<>();
-        for (InputFile file : sampleFiles()) {
-            probes.add(new Split(probes.size(), source, List.of(FileRange.of(file, 0, file.length()))));
+    public void sample(int partitions, Probe.Visitor visitor) throws IOException, TaskException {
+        int filesPerPartition =
+                (int) Math.min(Probe.KEYS_PER_PARTITION, Probe.MAX_BYTES * files() / Math.max(1, bytes()));
+        List<InputFile> chosen = sampleFiles(Math.max(Probe.places(partitions), filesPerPartition * partitions));
+        List<Probe> probes = new ArrayList<>();
+        long largest = 0;
+        for (InputFile file : chosen) {
+            Split whole = new Split(probes.size(), source, List.of(FileRange.of(file, 0, file.length())));
+            probes.add(new Probe(whole, (double) files() / chosen.size(), 1.0 / chosen.size(), Probe.MAX_BYTES));
+            largest = Math.max(largest, file.length());
         }
-        return probes;
+        visit(probes, Math.max(SMALL_READER_BYTES, EXPANSION * largest), visitor);
     }
 }

@@ -6,8 +6,8 @@ import dev.jangada.api.function.TaskContext;
 import dev.jangada.engine.collect.PairCollectors;
 import dev.jangada.engine.input.RecordReader;
 import dev.jangada.engine.input.Split;
+import dev.jangada.engine.source.Probe;
 import dev.jangada.engine.source.RecordSource;
-import dev.jangada.engine.source.SourceInput;
 import dev.jangada.engine.task.CounterTally;
 import dev.jangada.engine.task.FailureLatch;
 import dev.jangada.engine.task.TaskEnvironment;
@@ -29,31 +29,49 @@ public final class MapSampler {
 
     private MapSampler() {}
 
+    /** Chooses the records of one probe, and receives their pairs. */
+    interface Selection extends PairConsumer {
+        /** Returns whether to read another record, after records with a total size of {@code bytesRead}. */
+        boolean wantsMore(long bytesRead);
+
+        /** Returns whether to pass the record that was just read to the map functions. */
+        default boolean takesRecord() {
+            return true;
+        }
+    }
+
     /**
-     * Runs the map functions on one probe and passes their first pairs to {@code pairs}.
+     * Runs the map functions on one probe.
      *
      * @return the number of input bytes that were read
      */
-    static long run(PhysicalStep plan, Split probe, PairConsumer pairs, TaskEnvironment environment)
+    static long run(
+            PhysicalStep plan, Probe probe, Probe.Opener opener, Selection selection, TaskEnvironment environment)
             throws IOException, TaskException {
         environment.cancellation().check();
         CounterTally discarded = new CounterTally();
-        return discarded.counting(plan.graph(), () -> run(plan, probe, pairs, environment, discarded));
+        return discarded.counting(
+                plan.graph(), () -> run(plan, probe.split(), opener, selection, environment, discarded));
     }
 
     private static long run(
-            PhysicalStep plan, Split probe, PairConsumer pairs, TaskEnvironment environment, CounterTally tally)
+            PhysicalStep plan,
+            Split probe,
+            Probe.Opener opener,
+            Selection selection,
+            TaskEnvironment environment,
+            CounterTally tally)
             throws IOException, TaskException {
         MapBranch branch = plan.branches().get(probe.source());
         try (FailureLatch latch = new FailureLatch();
-                RecordReader reader = RecordSource.of(branch.source()).open(probe, environment, latch);
+                RecordReader reader = opener.open(RecordSource.of(branch.source()), environment, latch);
                 Pipeline pipeline = new Pipeline(branch.transforms(), latch)) {
             TaskContext context =
                     new LocatedTaskContext(Pipeline.locationAfter(branch.transforms(), reader), tally, latch);
-            LimitingConsumer consumer = new LimitingConsumer(pairs);
+
             PairEmitter emitter = PairEmitter.of(
                     PairCollectors.encoding(plan.shuffle().orElseThrow()),
-                    consumer,
+                    selection,
                     context,
                     environment.cancellation(),
                     latch);
@@ -61,10 +79,11 @@ public final class MapSampler {
                     branch.function().orElseThrow();
             Operator<Object, Object> first = pipeline.open(
                     record -> function.map(record, emitter), new LocatedTaskContext(reader, tally, latch));
-            while (consumer.taken < SourceInput.PAIRS_PER_PROBE
-                    && reader.bytesRead() < SourceInput.BYTES_PER_PROBE
-                    && reader.next()) {
-                accept(reader, pipeline, first, latch);
+            while (selection.wantsMore(reader.bytesRead()) && reader.next()) {
+                if (selection.takesRecord()) {
+                    accept(reader, pipeline, first, latch);
+                }
+                environment.cancellation().check();
             }
             pipeline.finish();
             latch.end();
@@ -86,32 +105,5 @@ public final class MapSampler {
             throw UserCodeException.of("the map function failed at " + LocatedTaskContext.describe(reader), e);
         }
         latch.check();
-    }
-
-    /** Forwards the first pairs of a probe and drops the rest. */
-    private static final class LimitingConsumer implements PairConsumer {
-        private final PairConsumer pairs;
-        private int taken;
-
-        LimitingConsumer(PairConsumer pairs) {
-            this.pairs = pairs;
-        }
-
-        @Override
-        public void add(byte[] key, int keyOffset, int keyLength, byte[] value, int valueOffset, int valueLength)
-                throws IOException, TaskException {
-            if (taken < SourceInput.PAIRS_PER_PROBE) {
-                taken++;
-                pairs.add(key, keyOffset, keyLength, value, valueOffset, valueLength);
-            }
-        }
-
-        @Override
-        public void addLong(byte[] key, int keyOffset, int keyLength, long value) throws IOException, TaskException {
-            if (taken < SourceInput.PAIRS_PER_PROBE) {
-                taken++;
-                pairs.addLong(key, keyOffset, keyLength, value);
-            }
-        }
     }
 }

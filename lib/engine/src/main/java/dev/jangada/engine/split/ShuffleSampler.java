@@ -1,11 +1,10 @@
 package dev.jangada.engine.split;
 
-import dev.jangada.engine.input.Split;
+import dev.jangada.engine.source.Probe;
 import dev.jangada.engine.source.SourceInput;
 import dev.jangada.engine.task.TaskEnvironment;
 import dev.jangada.engine.task.TaskException;
 import dev.jangada.engine.user.KeyText;
-import dev.jangada.engine.user.PairEmitter;
 import dev.jangada.planner.PhysicalStep;
 import dev.jangada.planner.shuffle.ShuffleSpec;
 import dev.jangada.planner.transform.Transform;
@@ -19,7 +18,9 @@ import java.util.Map;
 import java.util.Optional;
 
 /** Estimates the size and skew of a shuffle by counting the pairs of a sample. */
-final class ShuffleSampler implements PairEmitter.PairConsumer {
+final class ShuffleSampler implements MapSampler.Selection, Probe.Visitor {
+    private static final int PAIRS_PER_PROBE = 2000;
+
     /** Longer keys are not counted individually. They are rarely frequent. */
     private static final int MAX_KEY_BYTES = 1024;
     /** Sampling gives up after this time, because user functions can be slow. */
@@ -32,8 +33,22 @@ final class ShuffleSampler implements PairEmitter.PairConsumer {
     private final Count all = new Count();
     private final Count bytes = new Count();
 
-    private ShuffleSampler(ShuffleSpec spec) {
-        this.spec = spec;
+    private final PhysicalStep plan;
+    private final TaskEnvironment environment;
+    private final long startNanos = System.nanoTime();
+
+    /** The bytes that were read of the current input. */
+    private long read;
+
+    /** The limits of the current probe. */
+    private long probeBytes;
+
+    private int pairsLeft;
+
+    private ShuffleSampler(PhysicalStep plan, TaskEnvironment environment) {
+        this.spec = plan.shuffle().orElseThrow().spec();
+        this.plan = plan;
+        this.environment = environment;
     }
 
     /**
@@ -50,22 +65,38 @@ final class ShuffleSampler implements PairEmitter.PairConsumer {
         if (plan.branches().stream().anyMatch(branch -> Transform.anyUserDefined(branch.transforms()))) {
             return Optional.empty(); // A preview must not trigger the side effects of an operator.
         }
-        long start = System.nanoTime();
-        ShuffleSampler pairs = new ShuffleSampler(plan.shuffle().get().spec());
+        ShuffleSampler pairs = new ShuffleSampler(plan, environment);
         for (SourceInput input : inputs) {
             if (!input.isSampleRepresentative()) {
                 return Optional.empty();
             }
-            long read = 0;
-            for (Split probe : input.probes()) {
-                if (System.nanoTime() - start > TIMEOUT_NANOS) {
-                    return Optional.empty();
-                }
-                read += MapSampler.run(plan, probe, pairs, environment);
+            pairs.read = 0;
+            input.sample(1, pairs);
+            if (pairs.isDone()) {
+                return Optional.empty();
             }
-            pairs.extrapolate((double) input.bytes() / Math.max(1, read));
+            pairs.extrapolate((double) input.bytes() / Math.max(1, pairs.read));
         }
         return pairs.estimate();
+    }
+
+    @Override
+    public long visit(Probe probe, Probe.Opener opener) throws IOException, TaskException {
+        probeBytes = Math.min(probe.bytes(), Probe.MAX_BYTES);
+        pairsLeft = PAIRS_PER_PROBE;
+        long probed = MapSampler.run(plan, probe, opener, this, environment);
+        read += probed;
+        return probed;
+    }
+
+    @Override
+    public boolean isDone() {
+        return System.nanoTime() - startNanos > TIMEOUT_NANOS;
+    }
+
+    @Override
+    public boolean wantsMore(long bytesRead) {
+        return pairsLeft > 0 && bytesRead < probeBytes;
     }
 
     /** A count for the sample of the current input, and the extrapolated total for the earlier inputs. */
@@ -101,6 +132,10 @@ final class ShuffleSampler implements PairEmitter.PairConsumer {
 
     @Override
     public void add(byte[] key, int keyOffset, int keyLength, byte[] value, int valueOffset, int valueLength) {
+        if (pairsLeft == 0) {
+            return;
+        }
+        pairsLeft--;
         all.sampled++;
         bytes.sampled += keyLength + valueLength;
         if (keyLength <= MAX_KEY_BYTES) {

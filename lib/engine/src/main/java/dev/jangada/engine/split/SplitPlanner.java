@@ -5,6 +5,7 @@ import dev.jangada.engine.input.Split;
 import dev.jangada.engine.source.RecordSource;
 import dev.jangada.engine.source.SourceInput;
 import dev.jangada.engine.source.SplitRequest;
+import dev.jangada.engine.task.InputException;
 import dev.jangada.engine.task.IoFailures;
 import dev.jangada.engine.task.TaskEnvironment;
 import dev.jangada.engine.task.TaskException;
@@ -13,8 +14,11 @@ import dev.jangada.planner.PhysicalStep;
 import dev.jangada.planner.graph.StepResults;
 import dev.jangada.planner.physical.MapBranch;
 import dev.jangada.planner.physical.PlanCursor;
+import dev.jangada.planner.physical.StepSink;
 import dev.jangada.planner.shuffle.Partitioning;
 import dev.jangada.planner.shuffle.ShuffleSpec;
+import dev.jangada.planner.transform.Sampler;
+import dev.jangada.planner.transform.Transform;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -23,11 +27,14 @@ import java.util.Optional;
 
 /** Divides the input of a step into splits. For a total order, it also samples the key ranges of the partitions. */
 public final class SplitPlanner {
+    /** The masters refuse a step with more tasks. */
+    private static final int MAX_SPLITS = 1_000_000;
 
     private SplitPlanner() {}
 
     /**
-     * Plans the splits of a step in the calling thread. The result depends only on the step, the request and the input.
+     * Plans the splits of a step. User functions run in the calling thread.
+     * The result depends only on the step, the request and the input.
      *
      * @throws TaskException if the input is missing or unreadable, user code fails during sampling, or planning is
      *     cancelled
@@ -79,9 +86,32 @@ public final class SplitPlanner {
         List<SourceInput> inputs = new ArrayList<>();
         for (int number = 0; number < plan.branches().size(); number++) {
             MapBranch branch = plan.branches().get(number);
-            inputs.addAll(RecordSource.of(branch.source()).find(number, branch, request, environment));
+            List<SourceInput> found = RecordSource.of(branch.source()).find(number, branch, request, environment);
+            if (usesOffsets(plan, branch)) {
+                found.forEach(SourceInput::requireOffsets);
+            }
+            inputs.addAll(found);
         }
         return inputs;
+    }
+
+    /** Returns whether the engine itself asks for the offset of each record, to store it or for {@code sample}. */
+    private static boolean usesOffsets(PhysicalStep plan, MapBranch branch) {
+        return (plan.sink() instanceof StepSink.Materialized result
+                        && result.types().hasLocations())
+                || branch.transforms().stream()
+                        .anyMatch(each -> each instanceof Transform.FlatMap flat && flat.function() instanceof Sampler);
+    }
+
+    /** Chooses the split size, and refuses one that gives too many splits before they fill the memory. */
+    private static long splitBytes(PhysicalStep plan, SplitRequest request, long bytes) throws InputException {
+        long splitBytes = SplitSizing.choose(plan, request, bytes);
+        if (bytes / splitBytes > MAX_SPLITS) {
+            throw new InputException("a step may have at most " + MAX_SPLITS + " tasks, but " + bytes
+                    + " bytes of input give " + bytes / splitBytes + " splits of " + splitBytes
+                    + " bytes: raise --split-size, or omit it");
+        }
+        return splitBytes;
     }
 
     private static long bytes(List<SourceInput> inputs) {
@@ -98,7 +128,7 @@ public final class SplitPlanner {
         try {
             List<SourceInput> inputs = inputs(plan, request, environment);
             long bytes = bytes(inputs);
-            long splitBytes = SplitSizing.choose(plan, request, bytes);
+            long splitBytes = splitBytes(plan, request, bytes);
             int maps = 0;
             for (SourceInput input : inputs) {
                 maps += input.cut(splitBytes).size();
@@ -115,7 +145,7 @@ public final class SplitPlanner {
         List<SourceInput> inputs = inputs(plan, request, environment);
         long bytes = bytes(inputs);
         int files = inputs.stream().mapToInt(SourceInput::files).sum();
-        long splitBytes = SplitSizing.choose(plan, request, bytes);
+        long splitBytes = splitBytes(plan, request, bytes);
         List<Split> splits = new ArrayList<>();
         for (SourceInput input : inputs) {
             splits.addAll(input.splits(splitBytes));
@@ -126,11 +156,7 @@ public final class SplitPlanner {
         KeyRanges ranges = KeyRanges.NONE;
         Optional<ShuffleSpec> stage = plan.shuffleSpec();
         if (stage.isPresent() && stage.get().partitioning() instanceof Partitioning.ByRange && request.reducers() > 1) {
-            List<Split> probes = new ArrayList<>();
-            for (SourceInput input : inputs) {
-                probes.addAll(input.probes());
-            }
-            ranges = KeySampler.sample(plan, probes, request.reducers(), environment);
+            ranges = KeySampler.sample(plan, inputs, request.reducers(), environment);
         }
         return new SplitPlan(splits, ranges, bytes, files);
     }

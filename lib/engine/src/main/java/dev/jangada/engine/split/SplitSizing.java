@@ -6,13 +6,26 @@ import dev.jangada.planner.physical.StepSink;
 import dev.jangada.planner.shuffle.Reduction;
 import java.util.Optional;
 
-/** Chooses the size of splits. */
-final class SplitSizing {
+/**
+ * Chooses the size of splits and the number of reduce tasks.
+ *
+ * <p>A shuffle has one segment for each pair of a map task and a reduce task. With tasks of a fixed size, the number of
+ * segments would grow with the square of the input. Beyond a few GiB, the number of tasks therefore grows only with the
+ * square root of the input, which keeps the size of a segment constant.
+ */
+public final class SplitSizing {
+    /** The usual input size of a task. It is cheap to repeat after a failure. */
+    static final long TASK_BYTES = 128L << 20;
 
-    /** A larger split takes too long to repeat after a failure. */
-    static final long MAX_BYTES = 128L << 20;
     /** The pairs of a larger split do not fit into the sort buffer of one slot. */
-    static final long MAX_SORTED_BYTES = 64L << 20;
+    static final long SORTED_TASK_BYTES = 64L << 20;
+
+    /** Fetching a smaller segment costs more for the request than for the bytes. */
+    static final long SEGMENT_BYTES = 256L << 10;
+
+    /** The most tasks that are chosen for a stage. A step can read three results with this many parts. */
+    static final int MAX_TASKS = 1 << 15;
+
     /** Below this size, the overhead of a task becomes noticeable. */
     static final long PREFERRED_MIN_BYTES = 32L << 20;
     /** Below this size, the overhead of a task dominates. */
@@ -21,17 +34,16 @@ final class SplitSizing {
     private SplitSizing() {}
 
     /**
-     * Returns the requested split size if there is one. Otherwise a large input gets a multiple of the slot count, with
-     * splits of at most {@link #maxBytes}. A medium input gets two splits for each slot if these have at least 32 MiB.
+     * Returns the requested split size if there is one. Otherwise a large input gets a multiple of the slot count.
+     * A medium input gets two splits for each slot if these have at least 32 MiB.
      * A small input gets at most one split for each slot, and at most one for each started MiB.
      */
     static long choose(PhysicalStep plan, SplitRequest request, long bytes) {
         if (request.splitBytes() > 0) {
             return request.splitBytes();
         }
-        long largest = maxBytes(plan);
         long slots = Math.max(1, request.slots());
-        long splits = divideUp(bytes, largest);
+        long splits = Math.min(divideUp(bytes, usualBytes(plan)), mostTasks(bytes, slots));
         if (splits < 2 * slots) {
             splits = bytes / (2 * slots) >= PREFERRED_MIN_BYTES
                     ? 2 * slots
@@ -39,17 +51,27 @@ final class SplitSizing {
         } else {
             splits = divideUp(splits, slots) * slots;
         }
-        long even = divideUp(bytes, Math.max(1, splits));
-        return Math.max(1, Math.min(largest, even));
+        return Math.max(1, divideUp(bytes, Math.max(1, Math.min(splits, MAX_TASKS))));
+    }
+
+    /** Returns the default number of reduce tasks for a shuffle of about {@code bytes}, at least 1. */
+    public static int reduces(long bytes, int slots) {
+        return (int) Math.max(1, Math.min(divideUp(bytes, TASK_BYTES), mostTasks(bytes, Math.max(1, slots))));
+    }
+
+    /** Returns the number of tasks per stage that gives segments of the preferred size, rounded up to fill all slots. */
+    private static long mostTasks(long bytes, long slots) {
+        long tasks = (long) Math.ceil(Math.sqrt((double) bytes / SEGMENT_BYTES));
+        return Math.min(MAX_TASKS, divideUp(tasks, slots) * slots);
     }
 
     /** Aggregates and map-only steps do not buffer their records, so they use larger splits and fewer tasks. */
-    private static long maxBytes(PhysicalStep plan) {
+    private static long usualBytes(PhysicalStep plan) {
         Optional<Reduction> reduction = plan.isMapOnly() && plan.sink() instanceof StepSink.ShuffleOutput sorted
                 ? Optional.of(sorted.shuffle().reduction())
                 : plan.reduction();
         boolean keepsNoPairs = reduction.isEmpty() || reduction.get() instanceof Reduction.Aggregate;
-        return keepsNoPairs ? MAX_BYTES : MAX_SORTED_BYTES;
+        return keepsNoPairs ? TASK_BYTES : SORTED_TASK_BYTES;
     }
 
     private static long divideUp(long a, long b) {

@@ -9,4 +9,9 @@ public interface CancellationCheck {
 
     /** Throws if the attempt has been cancelled. */
     void check() throws TaskCancelledException;
+
+    /** Like {@link #check()}, for a task that has emitted pairs of the given size so far. */
+    default void check(long emittedBytes) throws TaskCancelledException {
+        check();
+    }
 }

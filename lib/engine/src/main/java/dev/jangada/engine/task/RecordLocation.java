@@ -41,6 +41,11 @@ public interface RecordLocation {
     /** Returns the byte offset of the record, or its number in a generated source. */
     long offset();
 
+    /** Returns whether {@link #offset()} can answer without reading the file from its start. */
+    default boolean isOffsetKnown() {
+        return true;
+    }
+
     /** Describes {@link #offset()} in messages. */
     default String position() {
         return "byte offset " + offset();

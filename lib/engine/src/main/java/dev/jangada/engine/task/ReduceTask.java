@@ -3,9 +3,16 @@ package dev.jangada.engine.task;
 /**
  * The parameters of one reduce attempt.
  *
- * @param partition the partition, which is also the index of the task
+ * @param partition the index of the task, which is also the partition of its output
  * @param attempt a number that is unique among the attempts of the task
  * @param maps the number of segments to fetch, one from each map task
- * @param partitions the number of partitions of the step
+ * @param partitions the number of partitions of the step after coalescing
+ * @param isCoalesced whether each segment consists of several partitions of a run file
  */
-public record ReduceTask(int partition, int attempt, int maps, int partitions) {}
+public record ReduceTask(int partition, int attempt, int maps, int partitions, boolean isCoalesced) {
+
+    /** Creates a task that reads one partition. */
+    public ReduceTask(int partition, int attempt, int maps, int partitions) {
+        this(partition, attempt, maps, partitions, false);
+    }
+}

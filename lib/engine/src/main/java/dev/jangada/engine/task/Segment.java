@@ -3,7 +3,7 @@ package dev.jangada.engine.task;
 import java.io.InputStream;
 import java.nio.file.Path;
 
-/** The part of a map task's run file that belongs to one partition. It may be empty. */
+/** The part of a map task's run file that belongs to one partition, or to consecutive partitions. It may be empty. */
 public sealed interface Segment {
 
     /** Returns the index of the map task that wrote the segment. */

@@ -14,17 +14,20 @@ public interface StepResultParts {
         }
 
         @Override
-        public Opened open(List<String> steps, int part) {
-            throw new IllegalStateException("no step of " + steps + " has a result");
+        public Opened open(List<Part> parts) {
+            throw new IllegalStateException("no step of " + parts + " has a result");
         }
     };
 
     /** Returns the number of parts in a step's result. */
     int count(String step);
 
-    /** Opens the same part of each of the given steps. Such a part has a single partition. */
-    Opened open(List<String> steps, int part) throws IOException;
+    /** Opens parts that have a single partition. */
+    Opened open(List<Part> parts) throws IOException;
 
-    /** Supplies one segment for each step. The map index of a segment is the position of its step in the list. */
+    /** A part of the result of a step. */
+    record Part(String step, int index) {}
+
+    /** Supplies one segment for each part. The map index of a segment is the position of its part in the list. */
     interface Opened extends SegmentSource, Closeable {}
 }

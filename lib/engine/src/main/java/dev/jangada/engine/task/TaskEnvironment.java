@@ -52,6 +52,12 @@ public record TaskEnvironment(
                 PartCache.NONE);
     }
 
+    /** Returns a copy with another storage for input. */
+    public TaskEnvironment with(Storage input) {
+        return new TaskEnvironment(
+                workDirectory, memoryBytes, input, output, progress, cancellation, skipMode, steps, cache);
+    }
+
     /** Returns a copy with another output area. */
     public TaskEnvironment with(OutputArea parts) {
         return new TaskEnvironment(
@@ -62,5 +68,11 @@ public record TaskEnvironment(
     public TaskEnvironment with(StepResultParts earlier) {
         return new TaskEnvironment(
                 workDirectory, memoryBytes, storage, output, progress, cancellation, skipMode, earlier, cache);
+    }
+
+    /** Returns a copy with another cancellation check. */
+    public TaskEnvironment cancelledBy(CancellationCheck other) {
+        return new TaskEnvironment(
+                workDirectory, memoryBytes, storage, output, progress, other, skipMode, steps, cache);
     }
 }

@@ -238,7 +238,7 @@ public sealed class PairEmitter implements Emitter<Object, Object> permits TextC
     private void count(long size) throws TaskException {
         bytes += size;
         if ((++records & (CHECK_EVERY - 1)) == 0) {
-            cancellation.check();
+            cancellation.check(bytes);
         }
     }
 }

@@ -83,7 +83,7 @@ class DecoderFuzzTest {
     private static byte[] runFile() throws IOException {
         Path path = Files.createTempFile("fuzz", ".run");
         byte[] key = "a key".getBytes(StandardCharsets.UTF_8);
-        try (RunWriter out = new RunWriter(path)) {
+        try (RunWriter out = new RunWriter(path, 2)) {
             for (int i = 0; i < 3; i++) {
                 out.append(key, 0, key.length, key, 0, i);
             }
@@ -101,7 +101,7 @@ class DecoderFuzzTest {
         return Stream.of(new byte[0], Arrays.copyOf(whole, whole.length / 2), whole);
     }
 
-    /** Reads the footer and then every partition. */
+    /** Reads the index and then every partition. */
     @MethodSource("runFiles")
     @FuzzTest(maxDuration = TIME)
     void runFile(byte[] bytes) throws Exception {

@@ -42,8 +42,8 @@ class BlockCompressorTest {
     @Test
     void commonPrefixesAreWrittenOnce() throws Exception {
         List<String> keys = keys();
-        RunFile packed = write(RunWriter.ofSorted(work.resolve("packed")), keys);
-        RunFile plain = write(new RunWriter(work.resolve("plain")), keys);
+        RunFile packed = write(RunWriter.ofSorted(work.resolve("packed"), 1), keys);
+        RunFile plain = write(new RunWriter(work.resolve("plain"), 1), keys);
         assertThat(packed.bytes()).isLessThan(plain.bytes() / 4);
         try (SegmentReader one = SegmentReader.ofPartition(packed, 0);
                 SegmentReader other = SegmentReader.ofPartition(plain, 0)) {
@@ -67,8 +67,8 @@ class BlockCompressorTest {
         for (int i = 0; i < RECORDS; i++) {
             keys.add((char) ('A' + i % 50) + "-" + i);
         }
-        assertThat(write(RunWriter.ofSorted(work.resolve("a")), keys).bytes())
-                .isEqualTo(write(new RunWriter(work.resolve("b")), keys).bytes());
+        assertThat(write(RunWriter.ofSorted(work.resolve("a"), 1), keys).bytes())
+                .isEqualTo(write(new RunWriter(work.resolve("b"), 1), keys).bytes());
     }
 
     /** Checksums catch nearly all corruption. The rest may decode to wrong data but must not crash the process. */

@@ -6,8 +6,10 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import dev.jangada.engine.task.CorruptSegmentException;
 import dev.jangada.engine.task.SegmentUnavailableException;
 import dev.jangada.engine.task.TaskException;
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.nio.channels.FileChannel;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -19,6 +21,8 @@ import java.util.OptionalInt;
 import java.util.zip.CRC32C;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class RunFileTest {
 
@@ -34,7 +38,7 @@ class RunFileTest {
     }
 
     private RunFile write(Path path, List<List<String>> partitions) throws IOException {
-        try (RunWriter out = new RunWriter(path)) {
+        try (RunWriter out = new RunWriter(path, partitions.size())) {
             for (List<String> keys : partitions) {
                 for (String key : keys) {
                     append(out, key, "value of " + key);
@@ -82,7 +86,7 @@ class RunFileTest {
         assertThat(run).isEqualTo(written);
         assertThat(run.partitions()).isEqualTo(4);
         assertThat(run.bytes()).isEqualTo(Files.size(path));
-        assertThat(run.extent(1)).isEqualTo(new Extent(run.extent(1).offset(), 0, 0, 0));
+        assertThat(run.extent(1)).isEqualTo(new Extent(run.extent(1).offset(), 0, 0));
         assertThat(run.records()).isEqualTo(20_006);
         for (int partition = 0; partition < 4; partition++) {
             try (SegmentReader reader = SegmentReader.ofPartition(run, partition)) {
@@ -98,8 +102,9 @@ class RunFileTest {
 
     @Test
     void anUnfinishedFileLeavesNothing() throws Exception {
-        try (RunWriter out = new RunWriter(work.resolve("a.run"))) {
+        try (RunWriter out = new RunWriter(work.resolve("a.run"), 1)) {
             append(out, "a", "b");
+            out.endPartition();
         }
         assertThat(work).isEmptyDirectory();
     }
@@ -137,12 +142,11 @@ class RunFileTest {
     }
 
     @Test
-    void aDamagedFooterIsNoticed() throws Exception {
+    void aDamagedIndexIsNoticed() throws Exception {
         Path path = work.resolve("a.run");
         RunFile run = write(path, List.of(List.of("a"), List.of("b")));
         byte[] good = Files.readAllBytes(path);
-        int footer = (int) (run.extent(1).offset() + run.extent(1).length());
-        for (int at = footer; at < good.length; at++) {
+        for (int at = 0; at < run.extent(0).offset(); at++) {
             byte[] damaged = good.clone();
             damaged[at] ^= 1;
             Files.write(path, damaged);
@@ -181,6 +185,65 @@ class RunFileTest {
             assertThat(keys(MergeCursor.of(List.of(first, second))))
                     .hasSize(2 * recordsInBlock + 1)
                     .isSorted();
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {3, 20_000})
+    void locatingPartitionsReadsOnlyTheirEntries(int partitions) throws Exception {
+        RunFile run = write(work.resolve("a.run"), Collections.nCopies(partitions, List.of("a")));
+        List<Integer> reads = new ArrayList<>();
+        try (FileChannel file = FileChannel.open(run.path())) {
+            RunIndex.Source counting = (position, buffer, offset, length) -> {
+                reads.add(length);
+                return RunIndex.source(file).read(position, buffer, offset, length);
+            };
+            assertThat(RunIndex.read(counting, "a", partitions - 1, 1)).containsExactly(run.extent(partitions - 1));
+            assertThat(RunIndex.read(counting, "a", 1, 2)).containsExactly(run.extent(1), run.extent(2));
+            assertThat(reads).containsExactly(24, 48);
+            for (int missing : new int[] {-1, partitions, Integer.MAX_VALUE}) {
+                assertThatExceptionOfType(CorruptSegmentException.class)
+                        .isThrownBy(() -> RunIndex.read(counting, "a", missing, 1));
+            }
+        }
+    }
+
+    @Test
+    void theEntryOfAnotherPartitionIsNoticed() throws Exception {
+        RunFile run = write(work.resolve("a.run"), List.of(List.of("a"), List.of("b")));
+        try (FileChannel file = FileChannel.open(run.path())) {
+            RunIndex.Source shifted = (position, buffer, offset, length) ->
+                    RunIndex.source(file).read(RunIndex.position(1), buffer, offset, length);
+            assertThatExceptionOfType(CorruptSegmentException.class)
+                    .isThrownBy(() -> RunIndex.read(shifted, "a", 0, 1));
+        }
+    }
+
+    private static byte[] copy(Path path) throws IOException, CorruptSegmentException {
+        ByteArrayOutputStream out = new ByteArrayOutputStream();
+        try (FileChannel file = FileChannel.open(path)) {
+            RunFile.copy(file, "a", out::write);
+        }
+        return out.toByteArray();
+    }
+
+    @Test
+    void aCopyIsIdenticalOrRefused() throws Exception {
+        Path path = work.resolve("a.run");
+        write(path, List.of(manyKeys(), List.of(), List.of("b")));
+        assertThat(copy(path)).isEqualTo(Files.readAllBytes(path));
+
+        write(path, List.of(List.of("a"), List.of(), List.of("b")));
+        byte[] good = Files.readAllBytes(path);
+        for (int at = 0; at < good.length; at++) {
+            byte[] flipped = good.clone();
+            flipped[at] ^= 1;
+            for (byte[] damaged : List.of(flipped, Arrays.copyOf(good, at))) {
+                Files.write(path, damaged);
+                assertThatExceptionOfType(CorruptSegmentException.class)
+                        .as("byte %d", at)
+                        .isThrownBy(() -> copy(path));
+            }
         }
     }
 }

@@ -228,6 +228,21 @@ class SortJobTest {
         assertThat(splits(100, 0)).isEqualTo(1);
     }
 
+    @ParameterizedTest
+    @CsvSource({
+        "1, 2, 16, 8",
+        "100, 1, 618, 618",
+        "1000, 160, 2080, 2080",
+        "10000, 1600, 6400, 6400",
+        "100000, 1600, 20800, 20800",
+        "100000, 16000, 32000, 32000",
+        "1000000, 64000, 32768, 32768"
+    })
+    void tasksGrowWithTheInput(long gigabytes, int slots, int maps, int reduces) {
+        assertThat(splits(gigabytes * 1_000_000_000, slots)).isEqualTo(maps);
+        assertThat(SplitSizing.reduces(gigabytes * 1_000_000_000, slots)).isEqualTo(reduces);
+    }
+
     @Test
     void splitsAreLargerWhenTheirPairsAreNotKept() {
         PhysicalStep count = PhysicalStep.of(

@@ -4,6 +4,7 @@ import dev.jangada.api.error.JobDefinitionException;
 import dev.jangada.api.function.BiMapFunction;
 import dev.jangada.api.function.Collector;
 import dev.jangada.api.function.Emitter;
+import dev.jangada.api.function.PairFlatMapFunction;
 import dev.jangada.api.function.ReduceFunction;
 import dev.jangada.api.function.Values;
 import dev.jangada.api.text.ByteSink;
@@ -67,10 +68,21 @@ public final class Join {
     }
 
     private static Node.GroupingInput side(Node pairs, boolean isBuildSide) {
-        return new Node.GroupingInput(pairs, (element, out) -> {
+        return new Node.GroupingInput(pairs, new Side(isBuildSide));
+    }
+
+    /** Emits the pairs of one side into the shuffle. */
+    private record Side(boolean isBuildSide) implements PairFlatMapFunction<Object, Object, Object> {
+        @Override
+        public void map(Object element, Emitter<Object, Object> out) {
             Pair pair = (Pair) element;
             out.emit(new Pair(pair.key(), !isBuildSide), new JoinValue(isBuildSide, pair.value(), 0));
-        });
+        }
+    }
+
+    /** Returns whether a function emits the probe side of a join. */
+    public static boolean isProbeSide(PairFlatMapFunction<Object, Object, Object> function) {
+        return function instanceof Side side && !side.isBuildSide();
     }
 
     /** The reduce function of a join. */

@@ -23,6 +23,8 @@ public final class NodeTable {
     private final IdentityHashMap<Node, Entry> entries = new IdentityHashMap<>();
     private final List<Node> inOrder = new ArrayList<>();
 
+    private final IdentityHashMap<Node, String> sortKeys = new IdentityHashMap<>();
+
     private record Entry(
             int number,
             int chainLength,
@@ -76,6 +78,18 @@ public final class NodeTable {
                 entry.keyType(),
                 LazyType.of(new TaggedValue.ValueType(entry.valueType().type())));
         return tagged;
+    }
+
+    /** Adds a node that tags each element with its sort key. {@code signature} describes the encoding of that key. */
+    public Node withSortKey(Node node, MapFunction<Object, Utf8> function, String signature) {
+        Node tagged = tagged(node, function);
+        sortKeys.put(tagged, signature);
+        return tagged;
+    }
+
+    /** Returns the signature of the sort key that a node adds, or an empty string. */
+    public String sortKey(Node node) {
+        return sortKeys.getOrDefault(node, "");
     }
 
     private Entry entry(Node node) {

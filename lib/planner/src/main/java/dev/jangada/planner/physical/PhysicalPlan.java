@@ -332,7 +332,7 @@ public final class PhysicalPlan {
                         && compute.chain().target().isPresent());
     }
 
-    boolean isMaterialized(Node node) {
+    public boolean isMaterialized(Node node) {
         return materialized.contains(node);
     }
 

@@ -1,5 +1,6 @@
 package dev.jangada.planner.physical;
 
+import dev.jangada.planner.shuffle.Shuffle;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.DataInputStream;
@@ -16,7 +17,8 @@ import java.util.TreeMap;
  * The progress of a job through its physical plan. Each step passes the encoded cursor to the next one. The masters
  * store it without interpreting it. Immutable.
  *
- * @param partitions the job's number of reduce partitions, or 0 before the job starts
+ * @param partitions the number of reduce tasks that the user or the size of the input asks for, or 0 before the job starts
+ * @param slots the number of slots for which an adaptive job is planned, or 0 if the number of reduce tasks is fixed
  * @param inputFingerprint a hash of the state of the input files when the job started, or 0 before that
  * @param versions the pinned version of each named data set that the job reads
  * @param fingerprint the fingerprint of the graph when the job started, or 0 before that
@@ -28,6 +30,7 @@ import java.util.TreeMap;
  */
 public record PlanCursor(
         int partitions,
+        int slots,
         long inputFingerprint,
         SortedMap<String, Long> versions,
         int fingerprint,
@@ -40,6 +43,7 @@ public record PlanCursor(
     public static final PlanCursor START = new PlanCursor(
             0,
             0,
+            0,
             Collections.emptySortedMap(),
             0,
             0,
@@ -49,6 +53,15 @@ public record PlanCursor(
             Collections.emptySortedMap());
 
     private static final byte VERSION = 1;
+
+    /** Adds the slots. A release that would ignore the ranges of reduce tasks cannot decode it, so it runs no task of such a job. */
+    private static final byte ADAPTIVE_VERSION = 2;
+
+    /** Leaves room for workers that join later, and gives all small clusters the same partitions. */
+    private static final int MIN_PARALLELISM = 16;
+
+    /** Limits the cost of nearly empty partitions for a small job on a large cluster. */
+    private static final int MAX_PARALLELISM = 1_024;
 
     /** Copies the maps. */
     public PlanCursor {
@@ -66,19 +79,71 @@ public record PlanCursor(
      * @param graph the fingerprint of the graph
      */
     public PlanCursor started(int reduces, long state, int graph) {
-        return new PlanCursor(reduces, state, versions, graph, entry, iteration, results, loopOutputs, counters);
+        return new PlanCursor(reduces, slots, state, versions, graph, entry, iteration, results, loopOutputs, counters);
+    }
+
+    /** Returns a copy for an adaptive job that is planned for the given number of slots. */
+    public PlanCursor adaptive(int planned) {
+        return new PlanCursor(
+                partitions,
+                planned,
+                inputFingerprint,
+                versions,
+                fingerprint,
+                entry,
+                iteration,
+                results,
+                loopOutputs,
+                counters);
+    }
+
+    /** Returns whether the reduce tasks of each step follow its measured size. */
+    public boolean isAdaptive() {
+        return slots > 0;
+    }
+
+    /** Returns the number of reduce tasks that a step of an adaptive job aims for. */
+    public int parallelism() {
+        return Math.max(MIN_PARALLELISM, Math.min(MAX_PARALLELISM, slots));
+    }
+
+    /** Returns the number of partitions of a shuffle. If they can be coalesced, they make whole waves of tasks. */
+    public int partitions(Shuffle shuffle) {
+        if (!isAdaptive() || !shuffle.canCoalesce()) {
+            return shuffle.partitions(partitions);
+        }
+        int wave = parallelism();
+        return slots >= wave && partitions % slots == 0 ? partitions : (partitions + wave - 1) / wave * wave;
     }
 
     /** Returns a copy with the given versions of named data sets. */
     public PlanCursor withVersions(SortedMap<String, Long> pinned) {
         return new PlanCursor(
-                partitions, inputFingerprint, pinned, fingerprint, entry, iteration, results, loopOutputs, counters);
+                partitions,
+                slots,
+                inputFingerprint,
+                pinned,
+                fingerprint,
+                entry,
+                iteration,
+                results,
+                loopOutputs,
+                counters);
     }
 
     /** Returns a copy with the given counters. */
     public PlanCursor withCounters(SortedMap<String, Long> now) {
         return new PlanCursor(
-                partitions, inputFingerprint, versions, fingerprint, entry, iteration, results, loopOutputs, now);
+                partitions,
+                slots,
+                inputFingerprint,
+                versions,
+                fingerprint,
+                entry,
+                iteration,
+                results,
+                loopOutputs,
+                now);
     }
 
     /** Returns a copy that points at another entry and has no counters. */
@@ -86,6 +151,7 @@ public record PlanCursor(
             int entry, int iterations, SortedMap<Integer, String> results, SortedMap<Integer, List<String>> outputs) {
         return new PlanCursor(
                 partitions,
+                slots,
                 inputFingerprint,
                 versions,
                 fingerprint,
@@ -100,7 +166,10 @@ public record PlanCursor(
     public byte[] encode() {
         ByteArrayOutputStream bytes = new ByteArrayOutputStream();
         try (DataOutputStream out = new DataOutputStream(bytes)) {
-            out.writeByte(VERSION);
+            out.writeByte(isAdaptive() ? ADAPTIVE_VERSION : VERSION);
+            if (isAdaptive()) {
+                out.writeInt(slots);
+            }
             out.writeInt(partitions);
             out.writeLong(inputFingerprint);
             out.writeInt(fingerprint);
@@ -140,9 +209,10 @@ public record PlanCursor(
         }
         try (DataInputStream in = new DataInputStream(new ByteArrayInputStream(bytes))) {
             byte version = in.readByte();
-            if (version != VERSION) {
+            if (version != VERSION && version != ADAPTIVE_VERSION) {
                 throw new IllegalArgumentException("the plan cursor has unknown version " + version);
             }
+            int slots = version == ADAPTIVE_VERSION ? in.readInt() : 0;
             int partitions = in.readInt();
             long inputs = in.readLong();
             int fingerprint = in.readInt();
@@ -166,7 +236,7 @@ public record PlanCursor(
                 throw new IllegalArgumentException("the plan cursor has trailing bytes");
             }
             return new PlanCursor(
-                    partitions, inputs, versions, fingerprint, entry, iteration, results, loopOutputs, counts);
+                    partitions, slots, inputs, versions, fingerprint, entry, iteration, results, loopOutputs, counts);
         } catch (IOException e) {
             throw new IllegalArgumentException("the plan cursor is truncated", e);
         }

@@ -44,9 +44,20 @@ public final class StepCompiler {
      * @param mergedSteps the earlier steps whose shuffle output the reduce tasks merge with the map outputs
      * @param reduceTransforms the transforms that follow the reduction
      * @param sink the destination of the step's records
+     * @param probeSide the inputs that several reduce tasks can divide
      */
     public record CompiledStep(
-            List<MapBranch> branches, List<String> mergedSteps, List<Transform> reduceTransforms, StepSink sink) {}
+            List<MapBranch> branches,
+            List<String> mergedSteps,
+            List<Transform> reduceTransforms,
+            StepSink sink,
+            ProbeSide probeSide) {
+
+        CompiledStep(
+                List<MapBranch> branches, List<String> mergedSteps, List<Transform> reduceTransforms, StepSink sink) {
+            this(branches, mergedSteps, reduceTransforms, sink, ProbeSide.NONE);
+        }
+    }
 
     /**
      * Creates a compiler for one step.
@@ -111,8 +122,13 @@ public final class StepCompiler {
         if (buildStep != null) {
             return broadcastJoin(grouping, buildStep, chain);
         }
+        ProbeSide probeSide = ProbeSide.NONE;
         for (Node.GroupingInput side : grouping.sides()) {
             add(side.pairs(), List.of(), Optional.of(side.function()));
+            if (Join.isProbeSide(side.function())
+                    && Join.perValueMatcher(grouping).isPresent()) {
+                probeSide = new ProbeSide(branches.size(), mergedSteps.size());
+            }
         }
         List<Transform> after = chain.transforms();
         StepSink sink;
@@ -134,7 +150,7 @@ public final class StepCompiler {
             }
             sink = new StepSink.Parts(end.types(), direct);
         }
-        return new CompiledStep(branches, mergedSteps, after, sink);
+        return new CompiledStep(branches, mergedSteps, after, sink, probeSide);
     }
 
     private static StepSink shuffleOutput(PhysicalPlan.ShuffleTarget next) {

@@ -17,4 +17,10 @@ public record Shuffle(ShuffleSpec spec, Reduction reduction) {
     public int partitions(int jobPartitions) {
         return spec.partitioning() instanceof Partitioning.SinglePartition ? 1 : jobPartitions;
     }
+
+    /** Returns whether one reduce task may take several partitions. The partitions of a user's partitioner stay apart. */
+    public boolean canCoalesce() {
+        return spec.partitioning() instanceof Partitioning.ByHash
+                || spec.partitioning() instanceof Partitioning.ByRange;
+    }
 }

@@ -11,11 +11,13 @@ import dev.jangada.planner.transform.Erasure;
 import dev.jangada.planner.transform.FunctionResults;
 import dev.jangada.planner.transform.LazyType;
 import dev.jangada.planner.transform.TaggedValue;
+import dev.jangada.planner.transform.TypeSignature;
 import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.BiConsumer;
 import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -37,7 +39,23 @@ public record SortOrder<T>(List<Key> keys) implements Order<T> {
 
     /** One sort key. */
     public record Key(
-            MapFunction<Object, Object> function, BiConsumer<Object, ByteSink> encoder, boolean isDescending) {}
+            MapFunction<Object, Object> function,
+            BiConsumer<Object, ByteSink> encoder,
+            boolean isDescending,
+            String type) {}
+
+    /** Describes the types and directions of the keys. */
+    public String signature() {
+        return keys.stream()
+                .map(key -> key.type() + (key.isDescending() ? " desc" : " asc"))
+                .collect(Collectors.joining(", "));
+    }
+
+    private static String signature(Object[] type) {
+        return isOptional(type)
+                ? "optional"
+                : TypeSignature.of(Type.of(type.getClass().getComponentType()));
+    }
 
     /** Calls the user's function with an empty order, and returns the order that it builds. */
     public static <T> SortOrder<T> of(UnaryOperator<Order<T>> definition) {
@@ -56,7 +74,8 @@ public record SortOrder<T>(List<Key> keys) implements Order<T> {
                 isOptional(type)
                         ? SortOrder::encodeOptional
                         : LazyType.inferred(type).asKey().type()::encode,
-                false));
+                false,
+                signature(type)));
     }
 
     @Override
@@ -66,7 +85,8 @@ public record SortOrder<T>(List<Key> keys) implements Order<T> {
                 isOptional(type)
                         ? SortOrder::encodeOptional
                         : LazyType.inferred(type).asKey().type()::encode,
-                true));
+                true,
+                signature(type)));
     }
 
     private static boolean isOptional(Object[] type) {

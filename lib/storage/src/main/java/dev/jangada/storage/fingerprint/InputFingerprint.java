@@ -2,6 +2,7 @@ package dev.jangada.storage.fingerprint;
 
 import dev.jangada.storage.InputFile;
 import dev.jangada.storage.StorageException;
+import dev.jangada.storage.StorageRetries;
 import dev.jangada.storage.fs.LocalPaths;
 import dev.jangada.storage.local.LocalStorage;
 import java.io.IOException;
@@ -70,6 +71,7 @@ public record InputFingerprint(int files, long bytes, long listing, long changeT
         for (InputFile file : files) {
             listing.update((file.path() + "\0" + file.length() + "\0" + (file.version() >>> Integer.SIZE) + "\0")
                     .getBytes(StandardCharsets.UTF_8));
+            StorageRetries.reportProgress();
             long changed = changedNanos(file);
             changeTimes.update(ByteBuffer.allocate(Long.BYTES).putLong(changed).array());
             newest = Math.max(newest, changed);

@@ -1,7 +1,6 @@
 package dev.jangada.storage.local;
 
 import dev.jangada.storage.PartSummary;
-import dev.jangada.storage.StorageException;
 import dev.jangada.storage.fs.WriteBehind;
 import java.io.IOException;
 import java.io.InputStream;
@@ -84,13 +83,11 @@ final class AppendedFile {
         } else {
             copy();
         }
-        long length = Files.size(target);
-        if (length != bytes) {
-            throw StorageException.temporary(
-                    "Cannot commit " + target + ": it has " + length + " bytes where " + bytes
-                            + " were written; make sure that no other program writes there.",
-                    null);
-        }
+    }
+
+    /** Reads the synced file, and throws if it differs from what was appended. */
+    void verify(String partName, int attempt) throws IOException {
+        PartChecksum.verifyWritten(target, summary(partName, attempt));
     }
 
     private void syncInPlace() throws IOException {

@@ -11,6 +11,8 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
+import java.nio.file.attribute.BasicFileAttributes;
+import java.nio.file.attribute.FileTime;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -63,6 +65,23 @@ record CommittedFile(PartSummary part, Optional<String> list) {
             return staging.attempt(part.name(), part.attempt());
         }
         return LocalPartFiles.privateFile(staging.files(list.get(), part.attempt()), PartNames.output(part.name()));
+    }
+
+    /**
+     * Returns whether the file's attempt verified it, and nothing has written to it since. Reads only metadata.
+     *
+     * @param now the file's current attributes
+     */
+    boolean isStillVerified(StagingLayout staging, BasicFileAttributes now) throws IOException {
+        try {
+            FileTime verified =
+                    Files.getLastModifiedTime(staging.verificationMarker(list.orElse(part.name()), part.attempt()));
+            return now.isRegularFile()
+                    && now.size() == part.bytes()
+                    && now.lastModifiedTime().compareTo(verified) <= 0;
+        } catch (NoSuchFileException e) {
+            return false; // A worker of an earlier release wrote it.
+        }
     }
 
     private static Manifest listed(OutputLayout layout, PartSummary part) throws IOException {

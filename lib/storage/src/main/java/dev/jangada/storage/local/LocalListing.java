@@ -7,6 +7,7 @@ import dev.jangada.storage.PartNames;
 import dev.jangada.storage.PartSummary;
 import dev.jangada.storage.ReadableFile;
 import dev.jangada.storage.StorageException;
+import dev.jangada.storage.StorageRetries;
 import dev.jangada.storage.fs.LocalPaths;
 import dev.jangada.storage.fs.PathResolver;
 import dev.jangada.storage.support.GlobPattern;
@@ -198,6 +199,7 @@ final class LocalListing {
         if (attributes.size() == 0) {
             checkEmpty(file);
         }
+        StorageRetries.reportProgress();
         String path = LocalPaths.text(file);
         String identity = LocalPaths.identity(file);
         long version = FileVersion.of(file, attributes);

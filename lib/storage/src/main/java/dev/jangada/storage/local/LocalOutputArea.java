@@ -1,12 +1,12 @@
 package dev.jangada.storage.local;
 
-import dev.jangada.storage.CheckpointFiles;
 import dev.jangada.storage.Manifest;
 import dev.jangada.storage.OutputArea;
 import dev.jangada.storage.PartFiles;
 import dev.jangada.storage.PartNames;
 import dev.jangada.storage.PartWriter;
 import dev.jangada.storage.StorageException;
+import dev.jangada.storage.StoredFiles;
 import dev.jangada.storage.fs.DurableFiles;
 import dev.jangada.storage.fs.FileTrees;
 import dev.jangada.storage.fs.LocalPaths;
@@ -231,8 +231,8 @@ final class LocalOutputArea implements OutputArea {
     }
 
     @Override
-    public CheckpointFiles checkpoints() {
-        return new LocalCheckpointFiles(layout);
+    public StoredFiles storedFiles() {
+        return new LocalStoredFiles(layout);
     }
 
     @Override

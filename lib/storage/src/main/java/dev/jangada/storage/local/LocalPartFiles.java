@@ -149,6 +149,8 @@ final class LocalPartFiles implements PartFiles {
         try (PartWriter writer = LocalPartWriter.create(layout, PartNames.list(partName), attempt)) {
             writer.write(bytes, 0, bytes.length);
             PartSummary whole = writer.commit(list.records());
+            // The list's verification marker also applies to its files, so they are verified after it exists.
+            ParallelFiles.each(directory, files.values(), file -> file.verify(partName, attempt));
             committed = true;
             return new PartSummary(whole.name(), attempt, list.records(), list.bytes(), whole.crc32c());
         } catch (IOException e) {

@@ -68,13 +68,10 @@ final class LocalPartWriter implements PartWriter {
             writeBehind.await();
             channel.force(true);
             channel.close();
-            if (Files.size(path) != bytes) {
-                throw StorageException.temporary(
-                        "Cannot commit " + path + ": it does not have the " + bytes
-                                + " bytes that were written; make sure that no other program writes below "
-                                + layout.staging().directory() + ".",
-                        null);
-            }
+            // The marker comes first, so that the publisher notices a change that the verification misses.
+            FileChannel.open(marker(), StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE)
+                    .close();
+            PartChecksum.verifyWritten(path, summary);
             DurableFiles.syncDirectory(layout.staging().attempts());
         } catch (NoSuchFileException e) {
             throw LocalOutputArea.gone(layout, e);
@@ -92,10 +89,15 @@ final class LocalPartWriter implements PartWriter {
         }
         try {
             channel.close();
+            Files.deleteIfExists(marker());
             Files.deleteIfExists(path);
         } catch (IOException e) {
             throw failed(e);
         }
+    }
+
+    private Path marker() {
+        return layout.staging().verificationMarker(partName, attempt);
     }
 
     private StorageException failed(IOException e) {

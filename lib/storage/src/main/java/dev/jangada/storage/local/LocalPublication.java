@@ -1,5 +1,6 @@
 package dev.jangada.storage.local;
 
+import dev.jangada.storage.FileVersion;
 import dev.jangada.storage.Manifest;
 import dev.jangada.storage.OutputArea;
 import dev.jangada.storage.PartNames;
@@ -137,7 +138,7 @@ final class LocalPublication {
         for (CommittedFile file : files) {
             gather(file);
         }
-        inspect(manifest);
+        ParallelFiles.each(staging.directory(), files, this::inspect);
         for (String output : outputs) {
             DurableFiles.syncDirectory(LocalPaths.child(staging.complete(), output));
         }
@@ -213,15 +214,16 @@ final class LocalPublication {
         }
     }
 
-    /** Verifies the checksums of all parts in parallel, so that corrupt data is never published. */
-    private void inspect(Manifest manifest) throws IOException {
-        ParallelFiles.each(staging.directory(), manifest.parts(), this::inspect);
-    }
-
-    private void inspect(PartSummary part) throws IOException {
+    /** Checks that a file is what its attempt committed. Reads the file only if its metadata leaves a doubt. */
+    private void inspect(CommittedFile file) throws IOException {
+        StorageRetries.reportProgress();
+        PartSummary part = file.part();
+        Path path = LocalPaths.child(staging.complete(), part.name());
         Optional<String> damage;
         try {
-            damage = PartChecksum.damage(LocalPaths.child(staging.complete(), part.name()), part);
+            damage = file.isStillVerified(staging, FileVersion.attributes(path))
+                    ? Optional.empty()
+                    : PartChecksum.damage(path, part);
         } catch (NoSuchFileException e) {
             if (!Files.isDirectory(staging.complete())) {
                 throw e;

@@ -1,6 +1,7 @@
 package dev.jangada.storage.local;
 
 import dev.jangada.storage.PartSummary;
+import dev.jangada.storage.StorageException;
 import dev.jangada.storage.StorageRetries;
 import dev.jangada.storage.fs.RegularFiles;
 import java.io.IOException;
@@ -50,6 +51,21 @@ final class PartChecksum {
                 ? Optional.empty()
                 : Optional.of(file + " is damaged: its checksum is " + hex((int) crc.getValue()) + " where "
                         + hex(part.crc32c()) + " was written");
+    }
+
+    /**
+     * Reads a file that the current attempt has written and synced.
+     *
+     * @throws StorageException a retryable one, if the file differs from what was written
+     */
+    static void verifyWritten(Path file, PartSummary part) throws IOException {
+        Optional<String> damage = damage(file, part);
+        if (damage.isPresent()) {
+            throw StorageException.temporary(
+                    "Cannot commit " + part.name() + ": " + damage.get()
+                            + "; check the disk, and make sure that no other program writes there.",
+                    null);
+        }
     }
 
     private static String hex(int crc) {

@@ -38,9 +38,9 @@ record StagingLayout(Path directory) {
         return directory.resolve("notes");
     }
 
-    /** Returns the directory of the job's checkpoints. */
-    Path checkpoints() {
-        return directory.resolve("checkpoints");
+    /** Returns the directory of the job's stored outputs. */
+    Path storedFiles() {
+        return directory.resolve("stored");
     }
 
     /** Returns the directory in which the output is assembled. Publication renames it to the output path. */
@@ -61,5 +61,10 @@ record StagingLayout(Path directory) {
     /** Returns the old output inside {@link #replaceable} or {@link #sealed}. */
     static Path old(Path parent) {
         return parent.resolve("old");
+    }
+
+    /** Returns the empty file that an attempt creates just before it verifies its part. */
+    Path verificationMarker(String partName, int attempt) {
+        return attempts().resolve(partName + "." + attempt + ".verified");
     }
 }

@@ -1,6 +1,5 @@
 package dev.jangada.storage.memory;
 
-import dev.jangada.storage.CheckpointFiles;
 import dev.jangada.storage.InputFile;
 import dev.jangada.storage.JobIdentity;
 import dev.jangada.storage.Manifest;
@@ -11,6 +10,7 @@ import dev.jangada.storage.PartWriter;
 import dev.jangada.storage.ReadableFile;
 import dev.jangada.storage.Storage;
 import dev.jangada.storage.StorageException;
+import dev.jangada.storage.StoredFiles;
 import java.io.ByteArrayOutputStream;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
@@ -153,7 +153,7 @@ public final class InMemoryStorage implements Storage {
         public void publish(Manifest manifest) {}
 
         @Override
-        public CheckpointFiles checkpoints() {
+        public StoredFiles storedFiles() {
             throw new UnsupportedOperationException("only workers write checkpoints");
         }
 

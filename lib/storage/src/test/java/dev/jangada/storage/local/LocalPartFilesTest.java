@@ -10,6 +10,7 @@ import dev.jangada.storage.Manifest;
 import dev.jangada.storage.OutputArea;
 import dev.jangada.storage.PartFiles;
 import dev.jangada.storage.PartSummary;
+import dev.jangada.storage.PartWriter;
 import dev.jangada.storage.Storage;
 import dev.jangada.storage.StorageException;
 import dev.jangada.storage.routing.Storages;
@@ -18,6 +19,8 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.FileTime;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -28,6 +31,8 @@ import java.util.zip.CRC32C;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -160,8 +165,68 @@ class LocalPartFilesTest {
         byte[] bytes = Files.readAllBytes(staged(file));
         bytes[bytes.length / 2] ^= 1;
         Files.write(staged(file), bytes);
+        // The file system's clock may not have advanced since the commit.
+        Files.setLastModifiedTime(staged(file), FileTime.from(Instant.now().plusSeconds(1)));
 
         assertRefused(part, message);
+    }
+
+    @Test
+    @Tag("scenario:storage-bit-flip-part")
+    void attemptDoesNotCommitADamagedFile() throws IOException {
+        byte[] bytes = {'a', 'b'};
+        try (PartWriter single = area.createPart("part-r-00000", 1);
+                PartFiles several = area.createFiles("part-r-00001", 1)) {
+            single.write(bytes, 0, bytes.length);
+            several.append("BR", "", 1, bytes, bytes.length);
+            Files.writeString(staged("part-r-00000.1"), "ac");
+            Files.writeString(staged("part-r-00001.files.1.d/BR"), "ac");
+
+            assertThatThrownBy(() -> single.commit(1))
+                    .hasMessageContaining("part-r-00000.1 is damaged")
+                    .matches(e -> ((StorageException) e).retryable());
+            assertThatThrownBy(several::commit)
+                    .hasMessageContaining("BR is damaged")
+                    .matches(e -> ((StorageException) e).retryable());
+        }
+    }
+
+    @Test
+    void publisherReadsAFileThatItsAttemptHasNotVerified() throws IOException {
+        PartSummary part = write(0, 1, Map.of("BR", "ana\n"));
+        Files.delete(staged("part-r-00000.files.1.verified"));
+        Path file = Files.writeString(staged("part-r-00000.files.1.d/BR"), "eve\n");
+        Files.setLastModifiedTime(file, FileTime.fromMillis(0));
+
+        assertRefused(part, "part-r-00000 is damaged");
+    }
+
+    @Test
+    @EnabledOnOs(OS.LINUX)
+    void publisherReadsLessThanOnePercentOfTheOutput() throws IOException {
+        publish("job-1", write(0, 1, Map.of("BR", "loads the publisher's classes\n")));
+        output = directory.resolve("large");
+        area = area("job-2");
+        area.prepare(false);
+        byte[] bytes = new byte[16 << 20];
+        try (PartWriter single = area.createPart("part-r-00000", 1);
+                PartFiles several = area.createFiles("part-r-00001", 1)) {
+            single.write(bytes, 0, bytes.length);
+            several.append("BR", "", 1, bytes, bytes.length);
+            PartSummary[] parts = {single.commit(1), several.commit()};
+
+            long before = bytesReadByThisProcess();
+            publish("job-2", parts);
+            long read = bytesReadByThisProcess() - before;
+
+            System.out.println("Publishing " + 2 * bytes.length + " bytes read " + read + " bytes.");
+            assertThat(read).isLessThan(2L * bytes.length / 100);
+        }
+    }
+
+    private static long bytesReadByThisProcess() throws IOException {
+        return Long.parseLong(
+                Files.readAllLines(Path.of("/proc/self/io")).get(0).replace("rchar: ", ""));
     }
 
     @ParameterizedTest

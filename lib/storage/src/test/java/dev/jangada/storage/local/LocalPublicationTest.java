@@ -22,6 +22,7 @@ import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.FileTime;
 import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;
@@ -331,7 +332,11 @@ public class LocalPublicationTest {
     void partThatWasDamagedBeforeItWasPublishedIsNotPublished() throws IOException {
         prepareJob(false);
         Path staged = OutputLayout.of(output, output.toString(), JOB).staging().attempt(name(1), 1);
+        FileTime verified = Files.getLastModifiedTime(staged.resolveSibling(staged.getFileName() + ".verified"));
         flipBit(staged, 3);
+        while (Files.getLastModifiedTime(staged).compareTo(verified) <= 0) { // The file system's clock is coarse.
+            Files.write(staged, Files.readAllBytes(staged));
+        }
 
         assertThatThrownBy(() -> area().publish(manifest()))
                 .isInstanceOf(StorageException.class)
@@ -404,9 +409,9 @@ public class LocalPublicationTest {
     @Test
     void checkpointsEndWithTheJob() throws IOException {
         prepareJob(false);
-        CheckpointsContract.use(area());
+        StoredFilesContract.use(area());
         area().publish(manifest());
-        CheckpointsContract.assertOver(area());
+        StoredFilesContract.assertOver(area());
         assertPublished();
     }
 

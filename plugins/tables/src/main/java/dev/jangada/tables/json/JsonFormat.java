@@ -120,6 +120,11 @@ public final class JsonFormat implements FileFormat {
     }
 
     @Override
+    public boolean hasIndependentLines() {
+        return true;
+    }
+
+    @Override
     public RowReader open(Scan scan) throws IOException {
         return new JsonRowReader(scan);
     }

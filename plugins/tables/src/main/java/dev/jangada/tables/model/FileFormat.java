@@ -22,6 +22,11 @@ public interface FileFormat {
         return true;
     }
 
+    /** Returns whether each line of a file can be read without the others. */
+    default boolean hasIndependentLines() {
+        return false;
+    }
+
     /** Opens a reader. */
     RowReader open(Scan scan) throws IOException;
 

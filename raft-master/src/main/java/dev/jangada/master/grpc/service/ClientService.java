@@ -7,9 +7,11 @@ import dev.jangada.core.command.Command;
 import dev.jangada.core.command.EventKind;
 import dev.jangada.core.command.JobSpec;
 import dev.jangada.core.command.Reply;
+import dev.jangada.core.command.ResumeRequest;
 import dev.jangada.core.lifecycle.WorkerState;
 import dev.jangada.master.codec.IdCodec;
 import dev.jangada.master.codec.MalformedMessageException;
+import dev.jangada.master.codec.ResumeCodec;
 import dev.jangada.master.codec.SpecCodec;
 import dev.jangada.master.grpc.Authorization;
 import dev.jangada.master.grpc.RequestGuard;
@@ -47,8 +49,10 @@ import dev.jangada.protocol.v1.ListMastersRequest;
 import dev.jangada.protocol.v1.ListMastersResponse;
 import dev.jangada.protocol.v1.ListWorkersRequest;
 import dev.jangada.protocol.v1.ListWorkersResponse;
+import dev.jangada.protocol.v1.PauseJobRequest;
 import dev.jangada.protocol.v1.QueryStorageRequest;
 import dev.jangada.protocol.v1.QueryStorageResponse;
+import dev.jangada.protocol.v1.ResumeJobRequest;
 import dev.jangada.protocol.v1.RevokeRequest;
 import dev.jangada.protocol.v1.RevokeResponse;
 import dev.jangada.protocol.v1.StatusResponse;
@@ -119,15 +123,20 @@ public final class ClientService extends ClientGrpc.ClientImplBase {
             // Tokens are scoped to the user, so that a guessed token cannot return another user's job.
             String own = person.map(name -> name + "/" + UUID.nameUUIDFromBytes(token.getBytes(StandardCharsets.UTF_8)))
                     .orElse(token);
-            return artifacts.missing(spec.artifacts()).thenCompose(missing -> {
-                if (!missing.isEmpty()) {
-                    throw Errors.exception(
-                            ErrorCode.MISSING_ARTIFACT,
-                            "these artifacts are not stored on a majority of the masters: " + String.join(", ", missing)
-                                    + "; upload them first");
-                }
-                return leader.submit(new Command.SubmitJob(own, spec)).thenApply(this::submitted);
-            });
+            return requireArtifacts(spec.artifacts())
+                    .thenCompose(stored -> leader.submit(new Command.SubmitJob(own, spec)))
+                    .thenApply(this::submitted);
+        });
+    }
+
+    private CompletableFuture<Void> requireArtifacts(List<String> digests) {
+        return artifacts.missing(digests).thenAccept(missing -> {
+            if (!missing.isEmpty()) {
+                throw Errors.exception(
+                        ErrorCode.MISSING_ARTIFACT,
+                        "these artifacts are not stored on a majority of the masters: " + String.join(", ", missing)
+                                + "; upload them first");
+            }
         });
     }
 
@@ -235,6 +244,40 @@ public final class ClientService extends ClientGrpc.ClientImplBase {
             return leader.submit(new Command.CancelJob(id, reason, request.getForce()))
                     .thenApply(Responses::accepted)
                     .thenApply(decided -> queries.readApplied(leader, at -> at.jobResponse(id)));
+        });
+    }
+
+    @Override
+    public void pauseJob(PauseJobRequest request, StreamObserver<JobResponse> call) {
+        Responses.answer(guard, call, () -> {
+            LeaderSession leader = guard.leader(request.getHeader());
+            JobId id = ownedJob(leader, request.getJob());
+            return leader.submit(new Command.PauseJob(id))
+                    .thenApply(Responses::accepted)
+                    .thenApply(decided -> queries.readApplied(leader, at -> at.jobResponse(id)));
+        });
+    }
+
+    @Override
+    public void resumeJob(ResumeJobRequest request, StreamObserver<JobResponse> call) {
+        Responses.answer(guard, call, () -> {
+            LeaderSession leader = guard.leader(request.getHeader());
+            JobId id = ownedJob(leader, request.getJob());
+            ResumeRequest changes = ResumeCodec.decode(request.getChanges());
+            return requireArtifacts(changes.artifacts())
+                    .thenCompose(stored -> leader.submit(new Command.ResumeJob(id, changes)))
+                    .thenApply(Responses::accepted)
+                    .thenApply(decided -> queries.readApplied(leader, at -> at.jobResponse(id)));
+        });
+    }
+
+    /** Returns the id of a job, or throws unless the caller submitted it or is an operator. */
+    private JobId ownedJob(LeaderSession leader, String job) throws MalformedMessageException {
+        JobId id = IdCodec.job(job);
+        Optional<Identity> caller = Authorization.caller();
+        return queries.readApplied(leader, at -> {
+            Authorization.requireOwner(caller, at.job(id));
+            return id;
         });
     }
 

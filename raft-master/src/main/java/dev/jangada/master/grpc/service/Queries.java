@@ -115,7 +115,7 @@ final class Queries {
         checkOneOf(
                 request.getState(),
                 "state",
-                Stream.concat(Stream.of("LIVE"), EnumSet.range(JobPhase.SUBMITTED, JobPhase.FAILED).stream()));
+                Stream.concat(Stream.of("LIVE"), EnumSet.range(JobPhase.SUBMITTED, JobPhase.RESUMING).stream()));
         if (!request.getBefore().matches("|job-[0-9]{1,18}")) {
             throw new MalformedMessageException("'before' must be a job id, such as job-17");
         }

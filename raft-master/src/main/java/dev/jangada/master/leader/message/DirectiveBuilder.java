@@ -7,6 +7,7 @@ import dev.jangada.protocol.v1.Directive;
 import dev.jangada.protocol.v1.JobDescription;
 import dev.jangada.protocol.v1.LeaderMessage;
 import dev.jangada.protocol.v1.MapOutputs;
+import dev.jangada.protocol.v1.WorkerToken;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -44,6 +45,16 @@ public final class DirectiveBuilder {
     public void stop(AttemptRef attempt) {
         makeRoom(SMALL_ITEM_BYTES);
         current.addStop(attempt);
+    }
+
+    public void upload(AttemptRef output) {
+        makeRoom(SMALL_ITEM_BYTES);
+        current.addUpload(output);
+    }
+
+    /** Tells the readers of a step that these workers have left. */
+    public void departed(String step, List<WorkerToken> workers) {
+        mapOutputs(MapOutputs.newBuilder().setJob(step).addAllDeparted(workers).build());
     }
 
     public void settled(AttemptRef attempt) {

@@ -1,37 +1,57 @@
 package dev.jangada.master.leader.message;
 
 import dev.jangada.core.Blob;
+import dev.jangada.core.LogFormat;
 import dev.jangada.core.TaskKind;
+import dev.jangada.core.command.JobSpec;
+import dev.jangada.core.command.PlanSummary;
+import dev.jangada.core.command.ResumeRequest;
+import dev.jangada.core.lifecycle.TaskState;
 import dev.jangada.core.lifecycle.WorkerState;
 import dev.jangada.core.state.Attempt;
 import dev.jangada.core.state.ClusterState;
 import dev.jangada.core.state.Job;
+import dev.jangada.core.state.ResumePoint;
 import dev.jangada.core.state.Stage;
 import dev.jangada.core.state.Task;
 import dev.jangada.core.state.Worker;
+import dev.jangada.core.value.ResumeState;
 import dev.jangada.core.value.RetryRestrictions;
+import dev.jangada.core.value.Step;
 import dev.jangada.master.codec.AttemptCodec;
 import dev.jangada.master.codec.BlobCodec;
 import dev.jangada.master.codec.IdCodec;
+import dev.jangada.master.codec.SizingCodec;
 import dev.jangada.master.codec.SpecCodec;
 import dev.jangada.protocol.v1.Assignment;
 import dev.jangada.protocol.v1.JobDescription;
+import dev.jangada.protocol.v1.KeptWork;
 import dev.jangada.protocol.v1.WinningPart;
 import java.util.List;
 import java.util.Optional;
 
 /** Builds the job descriptions and task assignments that the leader sends to workers. All methods are pure. */
 public final class JobMessages {
+    /** A pool of preemptible workers may have just begun to grow, so jobs are planned for at least this number of slots. */
+    private static final int MIN_POOL_SLOTS = 64;
+
     private JobMessages() {}
 
     public static JobDescription describe(Job job, ClusterState state, String clusterId) {
+        ResumeState resume = state.firstStep(job).resume();
+        // The check of a request runs with the code that the request brings.
+        JobSpec spec = resume.pending()
+                .map(pending -> pending.request().applyTo(job.spec()))
+                .orElse(job.spec());
         JobDescription.Builder description = JobDescription.newBuilder()
                 .setJob(job.id().value())
-                .setRequest(SpecCodec.encode(job.spec()))
+                .setRequest(SpecCodec.encode(spec))
+                .setVersion(resume.version())
                 .setClusterId(clusterId)
                 .setClusterIncarnation(job.incarnation());
         job.plan().ifPresent(plan -> description.setPlan(AttemptCodec.encode(plan)));
         job.steps().step().ifPresent(step -> description.setStep(StepMessages.describe(step, state)));
+        resume.revision().ifPresent(revision -> description.setCheckedInputs(BlobCodec.encode(revision.inputs())));
         return description.build();
     }
 
@@ -41,9 +61,17 @@ public final class JobMessages {
         switch (kind) {
             case MAP ->
                 assignment.setSplit(BlobCodec.encode(split(job, attempt.task().index())));
-            case REDUCE -> assignment.setRequiredVersion(job.mapOutputsVersion());
+            case REDUCE -> {
+                assignment.setRequiredVersion(job.mapOutputsVersion());
+                job.shuffle()
+                        .layout()
+                        .map(layout ->
+                                SizingCodec.encode(layout.slice(attempt.task().index())))
+                        .ifPresent(assignment::setSlice);
+            }
             case PUBLISH -> addWinners(job, state.lastStep(job), assignment);
-            case PLAN -> assignment.setClusterSlots(slots(state));
+            case PLAN -> assignment.setClusterSlots(slots(state)).setAdaptive(canAdapt(state));
+            case CHECK -> assignment.setKept(keptWork(job, state));
             case ABORT -> {
                 // An abort task needs only the job description.
             }
@@ -54,12 +82,48 @@ public final class JobMessages {
         return assignment.build();
     }
 
+    /** Stored outputs and adaptive reduce tasks came with the same release. */
+    private static boolean canAdapt(ClusterState state) {
+        return state.format() >= LogFormat.V9
+                && state.workers().stream()
+                        .filter(Worker::isTrusted)
+                        .allMatch(worker -> worker.profile().canStore());
+    }
+
     private static int slots(ClusterState state) {
         int slots = 0;
         for (Worker worker : state.workers()) {
             slots += worker.state() == WorkerState.ACTIVE ? worker.profile().slots() : 0;
         }
-        return slots;
+        boolean hasPool =
+                state.workers().stream().anyMatch(worker -> worker.profile().isPreemptible());
+        return hasPool ? Math.max(MIN_POOL_SLOTS, slots) : slots;
+    }
+
+    private static KeptWork keptWork(Job job, ClusterState state) {
+        ResumeRequest request = job.resume().pending().orElseThrow().request();
+        Job step = state.currentStep(job);
+        Blob latest = step.plan()
+                .map(PlanSummary::shared)
+                .filter(shared -> shared.size() > 0)
+                .or(() -> step.steps().step().map(Step::from))
+                .orElse(Blob.EMPTY);
+        KeptWork.Builder kept = KeptWork.newBuilder()
+                .setStep(step.id().value())
+                .setStepNumber(state.currentStepNumber(job))
+                .setLatest(BlobCodec.encode(latest))
+                .setChangesCode(!request.artifacts().isEmpty());
+        ResumePoint.of(state, job, request.fromStep())
+                .ifPresent(point -> kept.setFrom(BlobCodec.encode(point.from()))
+                        .setKeepsPlan(point.keepsCurrentStep() && step.plan().isPresent()));
+        for (int i = 0; kept.getKeepsPlan() && i < step.splits().size(); i++) {
+            if (step.stage(TaskKind.MAP).orElseThrow().state(i) == TaskState.COMMITTED) {
+                kept.addCommittedSplits(BlobCodec.encode(split(step, i)));
+            } else {
+                kept.addOpenSplits(BlobCodec.encode(split(step, i)));
+            }
+        }
+        return kept.build();
     }
 
     private static Blob split(Job job, int index) {

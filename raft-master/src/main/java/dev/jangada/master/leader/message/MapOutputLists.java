@@ -94,12 +94,15 @@ public final class MapOutputLists {
             }
         }
         held.values().forEach(packer -> list.addHeld(packer.encode()));
+        held.keySet().stream()
+                .filter(holder -> state.trusted(holder).isEmpty())
+                .forEach(holder -> list.addDeparted(IdCodec.encode(holder)));
         return list;
     }
 
     private HeldOutputsCodec.Encoder packer(WorkerRef holder) {
         WorkerToken token = IdCodec.encode(holder);
-        state.trusted(holder).ifPresent(worker -> locations.putIfAbsent(token, locate(token, worker)));
+        locations.computeIfAbsent(token, unknown -> locate(state, holder));
         return new HeldOutputsCodec.Encoder(token);
     }
 
@@ -110,7 +113,18 @@ public final class MapOutputLists {
                 .orElseThrow();
     }
 
-    static WorkerLocation locate(WorkerToken token, Worker worker) {
+    /** A drained worker keeps its address, because it may be resumed in the same epoch. */
+    static WorkerLocation locate(ClusterState state, WorkerRef holder) {
+        WorkerToken token = IdCodec.encode(holder);
+        Worker worker = state.worker(holder.worker())
+                .filter(known -> known.ref().equals(holder) && (known.isTrusted() || known.isDrained()))
+                .orElse(null);
+        if (worker == null) {
+            return WorkerLocation.newBuilder()
+                    .setWorker(token)
+                    .setAddress(HeldOutputsCodec.NO_ADDRESS)
+                    .build();
+        }
         return WorkerLocation.newBuilder()
                 .setWorker(token)
                 .setAddress(worker.profile().address())

@@ -1,11 +1,13 @@
 package dev.jangada.master.leader.message;
 
 import dev.jangada.api.internal.JobId;
+import dev.jangada.core.TaskKind;
 import dev.jangada.core.WorkerRef;
 import dev.jangada.core.state.Attempt;
 import dev.jangada.core.state.ClusterState;
 import dev.jangada.core.state.Job;
 import dev.jangada.core.state.StepResult;
+import dev.jangada.core.value.Checkpoint;
 import dev.jangada.core.value.Checkpoints;
 import dev.jangada.core.value.Step;
 import dev.jangada.master.codec.BlobCodec;
@@ -16,7 +18,6 @@ import dev.jangada.protocol.v1.MapOutputs;
 import dev.jangada.protocol.v1.Pruning;
 import dev.jangada.protocol.v1.ResultDescription;
 import dev.jangada.protocol.v1.StepDescription;
-import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -43,13 +44,16 @@ final class StepMessages {
                             description.putAllCounters(done.stepCounters().values()));
         }
         state.job(step.first()).ifPresent(first -> {
-            addCheckpoint(step, first.steps().checkpoints(), description);
-            first.steps().taken().ifPresent(taken -> description.setRestarts(taken.undone()));
+            addCheckpoint(step, state, first.steps().checkpoints(), description);
+            // The task of a tentative plan has already passed records to user code.
+            int abandoned = first.hasOutgrownOneTask() ? 1 : 0;
+            first.steps().taken().ifPresent(taken -> description.setRestarts(taken.undone() + abandoned));
         });
         return description.build();
     }
 
-    private static void addCheckpoint(Step step, Checkpoints checkpoints, StepDescription.Builder description) {
+    private static void addCheckpoint(
+            Step step, ClusterState state, Checkpoints checkpoints, StepDescription.Builder description) {
         checkpoints.resultsOf(step.stored()).forEach(result -> description.addStored(CheckpointCodec.encode(result)));
         if (step.reads().isEmpty()) { // the job has just rolled back
             checkpoints
@@ -59,14 +63,33 @@ final class StepMessages {
         }
         if (step.writesCheckpoint()) {
             checkpoints.missing(step.reads()).forEach(result -> description.addCopies(result.value()));
-        } else if (step.number() == checkpoints.lastStep() + 1) {
-            // No other result of an earlier step can be part of a future checkpoint, so a late deletion by the planner
-            // is safe.
-            List<JobId> kept = new ArrayList<>(checkpoints.missing(step.reads()));
-            checkpoints.latest().ifPresent(latest -> kept.addAll(latest.ids()));
-            description.setPruning(Pruning.newBuilder()
-                    .addAllKept(kept.stream().map(JobId::value).toList()));
+        } else if (followsUploads(step, checkpoints)) {
+            description.setPruning(pruning(step, state, checkpoints));
         }
+    }
+
+    /** A step's map outputs are obsolete in the next step, and its result usually in the step after that. Other steps save the listing. */
+    private static boolean followsUploads(Step step, Checkpoints checkpoints) {
+        return checkpoints.lastStep() > 0 && step.number() <= checkpoints.lastStep() + 2;
+    }
+
+    /** No other output of an earlier step can ever be needed again, so a late deletion by the planner is safe. */
+    private static Pruning.Builder pruning(Step step, ClusterState state, Checkpoints checkpoints) {
+        Pruning.Builder pruning = Pruning.newBuilder();
+        for (JobId read : checkpoints.missing(step.reads())) {
+            pruning.addKept(read.value());
+            if (state.job(read).map(StepResult::producerKind).orElse(TaskKind.MAP) == TaskKind.REDUCE) {
+                pruning.addReduced(read.value());
+            }
+        }
+        for (Checkpoint.Result result :
+                checkpoints.latest().map(Checkpoint::results).orElse(List.of())) {
+            pruning.addKept(result.step().value());
+            if (result.files().stream().anyMatch(file -> file.kind() == TaskKind.REDUCE)) {
+                pruning.addReduced(result.step().value());
+            }
+        }
+        return pruning;
     }
 
     private static ResultDescription describe(Job result, ClusterState state) {
@@ -80,8 +103,10 @@ final class StepMessages {
                 MapOutputs.newBuilder().setJob(result.id().value()).setToVersion(1);
         held.forEach((holder, packer) -> {
             places.addHeld(packer.encode());
-            state.trusted(holder)
-                    .ifPresent(worker -> places.addWorkers(MapOutputLists.locate(IdCodec.encode(holder), worker)));
+            places.addWorkers(MapOutputLists.locate(state, holder));
+            if (state.trusted(holder).isEmpty()) {
+                places.addDeparted(IdCodec.encode(holder));
+            }
         });
         return ResultDescription.newBuilder()
                 .setParts(places)

@@ -72,9 +72,18 @@ public final class ClusterDiagnosis {
     /** Returns the number of tasks, in all jobs, that are waiting for a slot. */
     public static long readyTasks(ClusterState state) {
         return state.liveJobs().stream()
-                .flatMap(job -> job.stages().stream())
+                .flatMap(job -> job.stages().stream().filter(stage -> state.isAssignable(job, stage.kind())))
                 .mapToLong(stage -> stage.count(TaskState.READY))
                 .sum();
+    }
+
+    /** Returns the number of slots that the jobs could use now. It does not depend on the number of workers. */
+    public static long runnableTasks(ClusterState state) {
+        long running = state.liveJobs().stream()
+                .flatMap(job -> job.stages().stream())
+                .mapToLong(stage -> stage.count(TaskState.RUNNING))
+                .sum();
+        return running + readyTasks(state);
     }
 
     private static Problem healthy(StatusResponse.Builder status) {

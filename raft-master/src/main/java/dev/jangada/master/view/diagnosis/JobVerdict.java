@@ -5,6 +5,7 @@ import dev.jangada.core.Limits;
 import dev.jangada.core.command.EventKind;
 import dev.jangada.core.state.ClusterState;
 import dev.jangada.core.state.Job;
+import dev.jangada.core.state.ResumePoint;
 import dev.jangada.core.value.FailureCause;
 import dev.jangada.core.value.JobCounts;
 import dev.jangada.master.leader.SoftState;
@@ -22,6 +23,7 @@ public final class JobVerdict {
         return failure(job)
                 .or(() -> ConnectivityProblems.stalled(job, soft))
                 .or(() -> waiting.problem(job))
+                .or(() -> paused(job, state))
                 .or(() -> Skew.problem(job, state, soft))
                 .orElseGet(() -> Problems.healthy(
                         "job/" + job,
@@ -30,6 +32,17 @@ public final class JobVerdict {
                                 + (JobWithSteps.of(job, state).hasUnconvergedLoop()
                                         ? ", but one of its loops did not converge."
                                         : ".")));
+    }
+
+    private static Optional<Problem> paused(Job job, ClusterState state) {
+        return job.resume()
+                .suspension()
+                .map(suspension -> Problems.healthy(
+                        "job/" + job,
+                        Phrases.job(job)
+                                + (suspension.pending().isPresent()
+                                        ? " is being checked before it resumes."
+                                        : " is paused and keeps " + ResumePoint.describeKept(state, job) + ".")));
     }
 
     private static String describeState(Job job, JobCounts attempts) {
@@ -45,6 +58,15 @@ public final class JobVerdict {
     }
 
     static Optional<Problem> failure(Job job) {
+        if (job.resume().heldFailure().isPresent() && job.resume().pending().isEmpty()) {
+            return Optional.of(Problems.of(
+                    EventKind.JOB_FAILED,
+                    "job/" + job,
+                    Phrases.job(job) + " failed and is held: "
+                            + Limits.truncate(job.resume().heldFailure().get().describe(), Limits.REASON_LENGTH) + ".",
+                    "Its finished work is kept. Fix the cause and resume it, with --jar or --skip-records if needed:",
+                    "jangada jobs resume " + job));
+        }
         return job.failureCause()
                 .filter(cause -> cause.kind() != FailureCause.Kind.CANCELLED)
                 .map(cause -> {

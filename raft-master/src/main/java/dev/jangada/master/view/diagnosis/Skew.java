@@ -64,7 +64,7 @@ public final class Skew {
                 .flatMap(step -> delayByHotKey(step).stream())
                 .max(Comparator.comparingLong(StageSpread::getLongestMillis))
                 .map(StageSpread::getSentence)
-                .or(() -> hasReportedHotKey(steps.step())
+                .or(() -> hasReportedHotKey(steps.step()) || isSplit(steps.step())
                         ? Optional.empty()
                         : EngineNotices.of(running, soft).stream()
                                 .filter(notice -> notice.contains(EngineNotices.OF_KEY))
@@ -79,9 +79,17 @@ public final class Skew {
 
     private static Optional<StageSpread> delayByHotKey(Job step) {
         return of(step, TaskKind.REDUCE)
-                .filter(spread -> hasReportedHotKey(step))
+                .filter(spread -> hasReportedHotKey(step) && !isSplit(step))
                 .filter(spread -> spread.getTasks() == 1
                         || standsOut(spread.getMostRecords(), spread.getMedianRecords(), MIN_RECORDS));
+    }
+
+    /** The remedy does not apply to a join whose hot keys several tasks share. */
+    private static boolean isSplit(Job step) {
+        return step.shuffle()
+                .layout()
+                .filter(layout -> !layout.splits().isEmpty())
+                .isPresent();
     }
 
     private static boolean hasReportedHotKey(Job step) {

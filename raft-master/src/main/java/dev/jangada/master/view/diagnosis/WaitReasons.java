@@ -3,6 +3,7 @@ package dev.jangada.master.view.diagnosis;
 import dev.jangada.core.command.EventKind;
 import dev.jangada.core.lifecycle.TaskState;
 import dev.jangada.core.lifecycle.WorkerState;
+import dev.jangada.core.policy.DiskSpace;
 import dev.jangada.core.state.Attempt;
 import dev.jangada.core.state.ClusterState;
 import dev.jangada.core.state.Job;
@@ -14,10 +15,12 @@ import dev.jangada.master.view.Phrases;
 import dev.jangada.master.view.Problems;
 import dev.jangada.protocol.v1.Problem;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * Explains why the tasks of a job are waiting and which jobs occupy the slots. An instance is valid for one read of the
@@ -51,12 +54,18 @@ public final class WaitReasons {
     }
 
     public List<String> reasons(Job job) {
+        Optional<Job> predecessor = job.isEnded() ? Optional.empty() : state.predecessor(job);
+        if (predecessor.isPresent()) {
+            return List.of(
+                    "The job is waiting for the cleanup of " + predecessor.get() + ", which has the same output.");
+        }
         long ready = ready(job);
         if (ready == 0) {
             return List.of();
         }
         List<String> reasons = new ArrayList<>();
-        reasons.add("The job has " + Phrases.count(ready, "task") + " waiting to run: " + reason() + ".");
+        reasons.add("The job has " + Phrases.count(ready, "task") + " waiting to run: "
+                + diskShortage(job).orElseGet(this::reason) + ".");
         if (!others(job).isEmpty()) {
             reasons.add(heldBy(others(job)));
         }
@@ -70,6 +79,7 @@ public final class WaitReasons {
         }
         boolean runs = holders.containsKey(state.firstStep(job));
         return JobWithSteps.of(job, state).stages().stream()
+                .filter(stage -> state.isAssignable(job, stage.kind()))
                 .mapToLong(stage -> (long) stage.count(TaskState.READY) + (runs ? 0 : stage.count(TaskState.RUNNING)))
                 .sum();
     }
@@ -86,6 +96,15 @@ public final class WaitReasons {
                 .reduce(step.submittedMillis(), Math::max);
         if (nowMillis - since < WAIT_THRESHOLD_MILLIS) {
             return Optional.empty();
+        }
+        Optional<String> shortage = diskShortage(job);
+        if (shortage.isPresent()) {
+            return Optional.of(Problems.of(
+                    EventKind.JOB_WAITING,
+                    "job/" + job,
+                    Phrases.job(job) + " is waiting for disk space: " + shortage.get() + ".",
+                    "Free some space or add a worker. For smaller tasks, run the job with more --reducers or a smaller --split-size. To see the free space:",
+                    "jangada status"));
         }
         List<Job> others = others(job);
         if (hasFreeSlots()) {
@@ -111,9 +130,29 @@ public final class WaitReasons {
                                 + (others.get(0).state().isStopping() ? " --force" : "")));
     }
 
+    /** Returns a clause if disk space keeps the job's tasks from every worker that has a free slot. */
+    private Optional<String> diskShortage(Job job) {
+        Job step = JobWithSteps.of(job, state).step();
+        DiskSpace space = soft.availability().diskSpace();
+        if (!hasFreeSlots() || !withFreeSlots().allMatch(worker -> space.holdsBack(state, step, worker))) {
+            return Optional.empty();
+        }
+        return Optional.of(withFreeSlots()
+                .flatMap(worker -> space.shortage(step, worker).stream())
+                .max(Comparator.comparingLong(DiskSpace.Shortage::freeBytes))
+                .map(best -> "a task needs about " + Phrases.number(best.neededBytes() / 1_000_000)
+                        + " MB of local disk, and worker " + best.worker() + " has only "
+                        + Phrases.number(best.freeBytes() / 1_000_000) + " MB free")
+                .orElse("the workers with free slots need their remaining disk space for running tasks"));
+    }
+
     private boolean hasFreeSlots() {
+        return withFreeSlots().findAny().isPresent();
+    }
+
+    private Stream<Worker> withFreeSlots() {
         return state.workers().stream()
-                .anyMatch(worker -> soft.availability().getsTasks(worker)
+                .filter(worker -> soft.availability().getsTasks(worker)
                         && soft.isAttached(worker.id())
                         && worker.live().size() < worker.profile().slots());
     }

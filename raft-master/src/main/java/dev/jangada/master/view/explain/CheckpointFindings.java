@@ -3,12 +3,15 @@ package dev.jangada.master.view.explain;
 import dev.jangada.core.event.HistoryEntry;
 import dev.jangada.core.event.JobHistoryEvent;
 import dev.jangada.core.state.Job;
+import dev.jangada.core.state.StepResult;
+import dev.jangada.core.state.StoredOutputs;
+import dev.jangada.master.view.JobWithSteps;
 import dev.jangada.master.view.Phrases;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** Describes the checkpoints of a job for {@code jobs explain}. */
+/** Describes the checkpoints and uploads of a job for {@code jobs explain}. */
 final class CheckpointFindings {
 
     private CheckpointFindings() {}
@@ -56,6 +59,33 @@ final class CheckpointFindings {
                     + "the output, and the job has no output.");
         } else if (wentBack && job.spec().options().checkpointMillis() == 0) {
             findings.add("The job writes no checkpoints: --checkpoint-every is 0.");
+        }
+        return findings;
+    }
+
+    /** Describes the uploads that the job waits for, and those that have failed. */
+    static List<String> uploads(JobWithSteps job, List<HistoryEntry> history) {
+        List<String> findings = new ArrayList<>();
+        List<String> holders = StoredOutputs.awaited(job.state(), job.step()).stream()
+                .flatMap(result -> StepResult.parts(result).stream())
+                .filter(part -> !part.isStored())
+                .map(part -> part.worker().worker().value())
+                .toList();
+        if (!holders.isEmpty()) {
+            List<String> workers = holders.stream().distinct().sorted().toList();
+            findings.add("The step has finished its tasks and waits for the storage: "
+                    + Phrases.count(holders.size(), "part") + " of its result must still be uploaded by "
+                    + Phrases.list(workers, workers.size()) + ".");
+        }
+        List<JobHistoryEvent.UploadFailed> failed = history.stream()
+                .map(HistoryEntry::event)
+                .filter(JobHistoryEvent.UploadFailed.class::isInstance)
+                .map(JobHistoryEvent.UploadFailed.class::cast)
+                .toList();
+        if (!failed.isEmpty()) {
+            JobHistoryEvent.UploadFailed last = failed.get(failed.size() - 1);
+            findings.add("The upload of " + Phrases.count(failed.size(), "output")
+                    + " failed at least once, last on worker " + last.worker().worker() + ": " + last.cause());
         }
         return findings;
     }

@@ -84,6 +84,11 @@ public final class HistoryText implements JobHistoryEvent.Visitor<HistoryText.Li
     }
 
     @Override
+    public Line suspensionChanged(JobHistoryEvent.SuspensionChanged event) {
+        return new Line("JOB_STATE", "The job " + event.text() + ".");
+    }
+
+    @Override
     public Line cleanupSkipped(JobHistoryEvent.CleanupSkipped event) {
         return new Line(
                 "CLEANUP_SKIPPED", "The job's temporary output files were not removed: " + event.reason() + ".");
@@ -114,6 +119,23 @@ public final class HistoryText implements JobHistoryEvent.Visitor<HistoryText.Li
     }
 
     @Override
+    public Line uploadFailed(JobHistoryEvent.UploadFailed event) {
+        return new Line(
+                "UPLOAD_FAILED",
+                "Worker " + event.worker().worker() + " could not store the output of " + event.output() + ": "
+                        + event.cause());
+    }
+
+    @Override
+    public Line joinSplit(JobHistoryEvent.JoinSplit event) {
+        return new Line(
+                "JOIN_SPLIT",
+                "The join in " + event.step() + " has hot keys, so the input of "
+                        + (event.ranges() == 1 ? "one reduce task" : event.ranges() + " reduce tasks")
+                        + " was split across " + event.tasks() + " tasks.");
+    }
+
+    @Override
     public Line checkpointAbandoned(JobHistoryEvent.CheckpointAbandoned event) {
         return new Line(
                 "CHECKPOINT_ABANDONED",
@@ -126,6 +148,7 @@ public final class HistoryText implements JobHistoryEvent.Visitor<HistoryText.Li
             case ATTEMPT_LOST -> "its attempt was lost with its worker";
             case FETCH_FAILED -> "its attempt could not read a map output";
             case ATTEMPT_RELEASED -> "its worker released its attempt";
+            case JOB_SUSPENDED -> "the job was paused or held";
             case OUTPUT_LOST -> "its output was lost";
             case CONSUMED_LOST_OUTPUT -> "it read a map output that was lost and may differ when it is recomputed";
         };

@@ -34,6 +34,7 @@ import java.util.List;
  */
 public final class JobExplanation {
     private static final int TASKS_SHOWN = 1_000;
+    private static final int JOINS_SHOWN = 3;
 
     private JobExplanation() {}
 
@@ -56,6 +57,7 @@ public final class JobExplanation {
                 .addAllSteps(steps(job, explanation.getJob()))
                 .addAllWaiting(waiting.reasons(job))
                 .addAllFindings(ConnectivityProblems.findings(job, state, soft))
+                .addAllFindings(adaptations(job))
                 .addAllFindings(spreads.stream()
                         .filter(StageSpread::getSkewed)
                         .map(StageSpread::getSentence)
@@ -63,6 +65,20 @@ public final class JobExplanation {
                 .addAllFindings(new JobFindings(job, state, soft.availability(), zone).all())
                 .addAllFindings(EngineNotices.of(JobWithSteps.of(job, state).stages(), soft))
                 .addAllFindings(waiting.reasons(job));
+    }
+
+    /** Returns the changes that the job made to its plan because of the size of its data. */
+    private static List<String> adaptations(Job job) {
+        List<String> findings = new ArrayList<>();
+        if (job.hasOutgrownOneTask()) {
+            findings.add("The job began in one task because its input is small. Its data grew, so it started again"
+                    + " with separate tasks for each step.");
+        }
+        job.history().stream()
+                .filter(entry -> entry.event() instanceof JobHistoryEvent.JoinSplit)
+                .limit(JOINS_SHOWN)
+                .forEach(entry -> findings.add(HistoryText.of(entry).getText()));
+        return findings;
     }
 
     /**

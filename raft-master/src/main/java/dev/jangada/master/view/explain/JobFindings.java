@@ -69,6 +69,7 @@ final class JobFindings {
         findings.addAll(new FailoverFindings(job, state, tasks, this::at).all());
         steps(history);
         findings.addAll(CheckpointFindings.of(job, history));
+        findings.addAll(CheckpointFindings.uploads(withSteps, history));
         losses(history).forEach(loss -> findings.add(loss.sentence()));
         failures(history);
         skips();

@@ -47,7 +47,7 @@ public class MergeKernel {
 
     private static byte[] segment(byte[][] records, int from, int to) throws IOException {
         Path file = Files.createTempFile("jangada-kernel", ".run");
-        try (RunWriter out = new RunWriter(file)) {
+        try (RunWriter out = new RunWriter(file, 1)) {
             for (int i = from; i < to; i++) {
                 out.append(records[i], 0, Samples.KEY_BYTES, records[i], 0, Samples.RECORD_BYTES);
             }

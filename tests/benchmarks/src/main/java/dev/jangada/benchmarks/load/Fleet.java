@@ -1,26 +1,35 @@
 package dev.jangada.benchmarks.load;
 
+import dev.jangada.client.address.MasterAddresses;
+import dev.jangada.protocol.Transport;
+import dev.jangada.protocol.v1.Assignment;
 import dev.jangada.protocol.v1.AttemptRef;
+import dev.jangada.protocol.v1.JobDescription;
 import dev.jangada.protocol.v1.LeaderMessage;
 import dev.jangada.protocol.v1.TaskStage;
 import dev.jangada.protocol.v1.WorkerDetails;
 import dev.jangada.protocol.v1.WorkerGrpc;
 import dev.jangada.protocol.v1.WorkerMessage;
+import dev.jangada.security.Security;
 import dev.jangada.worker.session.WorkerCore;
 import io.grpc.ManagedChannel;
 import io.grpc.netty.NettyChannelBuilder;
 import io.grpc.stub.ClientResponseObserver;
-import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.LongAdder;
+import java.util.function.Function;
 
 /**
- * A set of simulated workers in this process. Each has its own session, and many sessions share a connection.
+ * A set of simulated workers in this process. Each has its own session, and many sessions share a connection unless
+ * the workers have certificates.
  * Thread-safe.
  */
 final class Fleet implements AutoCloseable {
@@ -32,45 +41,60 @@ final class Fleet implements AutoCloseable {
     private static final int MESSAGE_BYTES = 128 << 20;
 
     private final List<Master> masters;
-    private final List<SimulatedWorker> workers = new ArrayList<>();
+    private final List<SimulatedWorker> workers = new CopyOnWriteArrayList<>();
     private final ScheduledExecutorService clock = Executors.newSingleThreadScheduledExecutor();
     private final AtomicInteger attached = new AtomicInteger();
     private final AtomicInteger reduces = new AtomicInteger();
     private final LongAdder attempts = new LongAdder();
     private volatile boolean isHolding = true;
 
+    private final Planner planner;
+
+    /** Produces the plan of a job. */
+    @FunctionalInterface
+    interface Planner {
+        RealPlanner.Result plan(JobDescription job, Assignment assignment);
+    }
+
     /** The connections to one master. */
     static final class Master {
         private final String address;
-        private final List<ManagedChannel> connections = new ArrayList<>();
-        private final AtomicInteger sessions = new AtomicInteger();
+        private final Map<Integer, ManagedChannel> connections = new ConcurrentHashMap<>();
 
-        private Master(String address, int count) {
+        private Master(String address) {
             this.address = address;
-            for (int i = 0; i < count; i++) {
-                connections.add(NettyChannelBuilder.forTarget("dns:///" + address)
-                        .usePlaintext()
-                        .directExecutor()
-                        .disableRetry()
-                        .maxInboundMessageSize(MESSAGE_BYTES)
-                        .build());
-            }
         }
 
-        void open(ClientResponseObserver<WorkerMessage, LeaderMessage> session) {
-            int next = Math.floorMod(sessions.getAndIncrement(), connections.size());
-            WorkerGrpc.newStub(connections.get(next)).session(session);
+        void open(int worker, Security security, ClientResponseObserver<WorkerMessage, LeaderMessage> session) {
+            ManagedChannel connection = connections.computeIfAbsent(
+                    security.credentials().isPresent() ? worker : worker / SESSIONS_PER_CONNECTION,
+                    absent -> Transport.open(
+                            NettyChannelBuilder.forTarget("dns:///" + address)
+                                    .directExecutor()
+                                    .disableRetry()
+                                    .maxInboundMessageSize(MESSAGE_BYTES),
+                            security));
+            WorkerGrpc.newStub(connection).session(session);
         }
     }
 
-    /** Creates the workers, which immediately look for the leader among {@code addresses}. */
-    Fleet(List<String> addresses, int size, int slots) {
-        int connections = (size + SESSIONS_PER_CONNECTION - 1) / SESSIONS_PER_CONNECTION;
-        masters = addresses.stream()
-                .map(address -> new Master(address, connections))
+    /** Creates a fleet without workers. */
+    Fleet(String addresses, Planner planner) {
+        this.masters = MasterAddresses.parse(addresses).addresses().stream()
+                .map(address -> new Master(address.toString()))
                 .toList();
-        for (int i = 1; i <= size; i++) {
-            SimulatedWorker worker = new SimulatedWorker(self(i, slots), this);
+        this.planner = planner;
+    }
+
+    Planner planner() {
+        return planner;
+    }
+
+    /** Adds workers, which immediately look for the leader. {@code security} receives the id of each. */
+    void add(int count, int slots, Function<String, Security> security) {
+        for (int i = 0; i < count; i++) {
+            WorkerCore.Identity self = self(workers.size() + 1, slots);
+            SimulatedWorker worker = new SimulatedWorker(workers.size(), self, security.apply(self.worker()), this);
             workers.add(worker);
             connectAgain(worker, "");
             int phase = ThreadLocalRandom.current().nextInt(HEARTBEAT_MILLIS);
@@ -148,6 +172,6 @@ final class Fleet implements AutoCloseable {
     public void close() {
         clock.shutdownNow();
         workers.forEach(SimulatedWorker::leave);
-        masters.forEach(master -> master.connections.forEach(ManagedChannel::shutdownNow));
+        masters.forEach(master -> master.connections.values().forEach(ManagedChannel::shutdownNow));
     }
 }

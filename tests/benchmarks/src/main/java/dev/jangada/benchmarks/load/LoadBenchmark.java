@@ -7,6 +7,7 @@ import dev.jangada.client.JobHandle;
 import dev.jangada.client.JobStatus;
 import dev.jangada.client.MastersStatus;
 import dev.jangada.client.NoLeaderException;
+import dev.jangada.security.Security;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Path;
@@ -55,7 +56,8 @@ public final class LoadBenchmark {
                                 "-XX:-DisableAttachMechanism "
                                         + System.getenv().getOrDefault("JANGADA_JAVA_OPTS", "")));
                 Jangada jangada = Jangada.connect(cluster.masters());
-                Fleet fleet = new Fleet(List.of(cluster.masters().split(",")), size.workers(), SLOTS)) {
+                Fleet fleet = new Fleet(cluster.masters(), SimulatedWork::plan)) {
+            fleet.add(size.workers(), SLOTS, id -> Security.NONE);
             await("all workers", () -> fleet.attached() == size.workers());
             JvmProbe idle = new JvmProbe(cluster.process(leader(jangada).id()));
             idle.coreShare(IDLE); // Warms up the JIT compiler.
@@ -68,11 +70,11 @@ public final class LoadBenchmark {
             JvmProbe busy = new JvmProbe(cluster.process(leader.id()));
             out.printf("heartbeats with the job: the leader uses %.1f%% of a core%n", 100 * busy.coreShare(IDLE));
             failOver(jangada, fleet, leader, busy.process());
-            finish(job, fleet);
+            finish(job, fleet, out);
         }
     }
 
-    private static MastersStatus.Master leader(Jangada jangada) throws InterruptedException {
+    static MastersStatus.Master leader(Jangada jangada) throws InterruptedException {
         return poll("a leader", () -> jangada.masters().leader());
     }
 
@@ -113,7 +115,7 @@ public final class LoadBenchmark {
                 Duration.between(killedAt, Instant.now()).toMillis() / 1e3);
     }
 
-    private void finish(JobHandle job, Fleet fleet) {
+    static void finish(JobHandle job, Fleet fleet, PrintWriter out) {
         long begin = System.nanoTime();
         fleet.finishReduces();
         JobStatus end = job.await();
@@ -126,7 +128,7 @@ public final class LoadBenchmark {
                 end.attempts().lost());
     }
 
-    private static void await(String what, Supplier<Boolean> condition) throws InterruptedException {
+    static void await(String what, Supplier<Boolean> condition) throws InterruptedException {
         poll(what, () -> condition.get() ? Optional.of(true) : Optional.empty());
     }
 

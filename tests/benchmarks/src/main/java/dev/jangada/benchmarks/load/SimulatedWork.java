@@ -5,6 +5,7 @@ import dev.jangada.engine.input.FileRange;
 import dev.jangada.engine.input.Split;
 import dev.jangada.engine.task.Counter;
 import dev.jangada.protocol.v1.Argument;
+import dev.jangada.protocol.v1.Assignment;
 import dev.jangada.protocol.v1.AttemptOutcome;
 import dev.jangada.protocol.v1.AttemptRef;
 import dev.jangada.protocol.v1.JobDescription;
@@ -32,8 +33,12 @@ final class SimulatedWork {
 
     private SimulatedWork() {}
 
+    static RealPlanner.Result plan(JobDescription job, Assignment assignment) {
+        return new RealPlanner.Result(splits(assignment.getAttempt(), job), outcome(assignment.getAttempt(), job, 0));
+    }
+
     /** Returns the splits of {@code job}, in chunks as a real worker sends them. */
-    static List<PlanChunk> splits(AttemptRef plan, JobDescription job) {
+    private static List<PlanChunk> splits(AttemptRef plan, JobDescription job) {
         List<PlanChunk> chunks = new ArrayList<>();
         int maps = maps(job);
         for (int first = 0; first < maps; first += SPLITS_PER_CHUNK) {

@@ -1,6 +1,7 @@
 package dev.jangada.benchmarks.load;
 
 import dev.jangada.protocol.Errors;
+import dev.jangada.protocol.v1.Assignment;
 import dev.jangada.protocol.v1.AttemptRef;
 import dev.jangada.protocol.v1.ErrorCode;
 import dev.jangada.protocol.v1.JobDescription;
@@ -8,6 +9,7 @@ import dev.jangada.protocol.v1.LeaderMessage;
 import dev.jangada.protocol.v1.Outcome;
 import dev.jangada.protocol.v1.TaskStage;
 import dev.jangada.protocol.v1.WorkerMessage;
+import dev.jangada.security.Security;
 import dev.jangada.worker.session.Instruction;
 import dev.jangada.worker.session.WorkerCore;
 import io.grpc.stub.ClientCallStreamObserver;
@@ -16,6 +18,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -24,6 +27,8 @@ import org.jspecify.annotations.Nullable;
  */
 final class SimulatedWorker {
     private final WorkerCore core;
+    private final int number;
+    private final Security security;
     private final Fleet fleet;
     private final InstructionHandler handler = new InstructionHandler();
     private final Map<String, JobDescription> jobs = new HashMap<>();
@@ -32,7 +37,9 @@ final class SimulatedWorker {
     private @Nullable Stream stream;
     private boolean isAttached;
 
-    SimulatedWorker(WorkerCore.Identity self, Fleet fleet) {
+    SimulatedWorker(int number, WorkerCore.Identity self, Security security, Fleet fleet) {
+        this.number = number;
+        this.security = security;
         this.core = new WorkerCore(self, "");
         this.fleet = fleet;
     }
@@ -43,7 +50,7 @@ final class SimulatedWorker {
         Stream next = new Stream();
         stream = next;
         WorkerMessage hello = core.hello();
-        master.open(next);
+        master.open(number, security, next);
         next.send(hello);
     }
 
@@ -112,11 +119,21 @@ final class SimulatedWorker {
         if (job == null) {
             return; // The job has ended.
         }
-        if (attempt.getStage() == TaskStage.PLAN) {
-            SimulatedWork.splits(attempt, job).forEach(core::planned);
-        }
         core.finished(SimulatedWork.outcome(attempt, job, versions.getOrDefault(attempt.getJob(), 0L)))
                 .forEach(next -> finish(next.getAttempt()));
+    }
+
+    /** Plans in another thread, so that the heartbeats continue. */
+    private void plan(JobDescription job, Assignment assignment) {
+        Thread thread = new Thread(() -> planned(fleet.planner().plan(job, assignment)), "planner");
+        thread.setDaemon(true);
+        thread.start();
+    }
+
+    private synchronized void planned(RealPlanner.Result plan) {
+        plan.chunks().forEach(core::planned);
+        core.finished(plan.outcome()).forEach(next -> finish(next.getAttempt()));
+        report();
     }
 
     /** Carries out the instructions of the worker core, without executors. */
@@ -143,6 +160,8 @@ final class SimulatedWorker {
             fleet.started(attempt);
             if (attempt.getStage() == TaskStage.REDUCE && fleet.holdsReduces()) {
                 held.add(attempt);
+            } else if (attempt.getStage() == TaskStage.PLAN) {
+                plan(Objects.requireNonNull(jobs.get(attempt.getJob())), start.assignment());
             } else {
                 finish(attempt);
             }

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.api.Assumptions.abort;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.introspect.Annotated;
 import com.fasterxml.jackson.databind.introspect.JacksonAnnotationIntrospector;
@@ -33,6 +34,7 @@ class ManifestsIT {
             "apps/v1 Deployment", Deployment.class,
             "apps/v1 StatefulSet", StatefulSet.class,
             "autoscaling/v2 HorizontalPodAutoscaler", HorizontalPodAutoscaler.class,
+            "keda.sh/v1alpha1 ScaledObject", JsonNode.class,
             "policy/v1 PodDisruptionBudget", PodDisruptionBudget.class);
 
     // By default the models accept unknown fields.
@@ -62,6 +64,24 @@ class ManifestsIT {
                 render("data.storage=,data.s3Secret=aws,masters.members.m3=null,masters.members.m4.join=true");
         assertThat(read(rendered)).noneMatch(PersistentVolumeClaim.class::isInstance);
         assertThat(rendered).contains("name: aws", "jangada-m4", "--join").doesNotContain("jangada-m3");
+    }
+
+    @Test
+    void preemptiblePoolScalesFromZeroOnRunnableTasks() throws Exception {
+        String pool = "preemptible.max=50,preemptible.prometheus=http://p:9090,preemptible.nodeSelector.kind=spot";
+        String mixed = render(pool);
+        assertThat(read(mixed)).filteredOn(Deployment.class::isInstance).hasSize(3);
+        assertThat(mixed)
+                .containsOnlyOnce("JANGADA_PREEMPTIBLE")
+                .containsOnlyOnce("spot")
+                .contains("minReplicaCount: 0", "jangada_tasks_runnable", "- 4, 0)");
+
+        String alone = render(pool + ",workers.max=0");
+        assertThat(read(alone))
+                .noneMatch(HorizontalPodAutoscaler.class::isInstance)
+                .filteredOn(Deployment.class::isInstance)
+                .hasSize(2);
+        assertThat(alone).contains("- 0, 0)");
     }
 
     private static List<Object> read(String documents) throws IOException {

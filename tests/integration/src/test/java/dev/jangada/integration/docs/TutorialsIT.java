@@ -1,5 +1,6 @@
 package dev.jangada.integration.docs;
 
+import dev.jangada.s3server.S3Server;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -43,6 +44,19 @@ class TutorialsIT {
                 .add("trap 'jangada cluster stop --dir cluster || true' EXIT")
                 .follow("docs/tutorials/failover.md")
                 .run(clonePath(), Map.of());
+    }
+
+    @Test
+    @Tag("nightly")
+    void replacingAllMachinesAndTheCodeRepeatsNoWork() throws Exception {
+        try (S3Server s3 = S3Server.start(directory.resolve("s3"))) {
+            new PageScript()
+                    .add("PATH=$PWD/bin:$PATH CLASSPATH=$PWD/cli/target/dist/lib/jangada-cli.jar; export CLASSPATH")
+                    .add("STORAGE=s3://" + S3Server.BUCKET)
+                    .add("trap 'kill $(jobs -p) || true' EXIT")
+                    .follow("docs/tutorials/replace-everything.md")
+                    .run(clonePath(), s3.environment());
+        }
     }
 
     private Path clonePath() {

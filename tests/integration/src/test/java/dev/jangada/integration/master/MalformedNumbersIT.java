@@ -115,6 +115,7 @@ class MalformedNumbersIT {
         assertBounds("failure budget", JobOptions.FAILURE_BUDGET_FIELD_NUMBER, false, 0, 1_000);
         assertBounds("loss budget", JobOptions.LOSS_BUDGET_FIELD_NUMBER, false, 0, 1_000);
         assertBounds("skippable records", JobOptions.SKIPPABLE_RECORDS_FIELD_NUMBER, false, 0, Integer.MAX_VALUE);
+        assertBounds("split size", JobOptions.SPLIT_BYTES_FIELD_NUMBER, true, 0, Long.MAX_VALUE);
         long year = Duration.ofDays(365).toMillis();
         assertBounds("attempt timeout", JobOptions.ATTEMPT_TIMEOUT_MILLIS_FIELD_NUMBER, true, 0, year);
         assertBounds("checkpoint interval", JobOptions.CHECKPOINT_MILLIS_FIELD_NUMBER, true, 0, year);
@@ -140,7 +141,7 @@ class MalformedNumbersIT {
                 assertThat(detail.getCode()).as(what + " of " + number).isEqualTo(ErrorCode.INVALID);
                 assertThat(detail.getMessage())
                         .contains(what, Long.toUnsignedString(read))
-                        .endsWith(" to " + most);
+                        .containsPattern(" to " + most + "(; change .+)?$");
             }
         }
     }

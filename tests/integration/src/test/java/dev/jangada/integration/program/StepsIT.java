@@ -196,24 +196,32 @@ class StepsIT {
                 .checkpointEvery(Duration.ofMillis(output.equals("trade") ? 0 : 1));
     }
 
-    private static List<Path> checkpointFiles(JobHandle job) throws IOException {
+    private static Path storedOutputs(JobHandle job) throws IOException {
         try (Stream<Path> beside = Files.list(directory)) {
-            Path staging = beside.filter(path -> path.getFileName().toString().endsWith("-" + job.id()))
+            return beside.filter(path -> path.getFileName().toString().endsWith("-" + job.id()))
                     .findFirst()
-                    .orElseThrow();
-            try (Stream<Path> files = Files.list(staging.resolve("checkpoints"))) {
-                return files.toList();
-            }
+                    .orElseThrow()
+                    .resolve("stored");
         }
     }
 
-    /** Runs a job into its third iteration, and then kills a worker that holds some of its results. */
+    /** Makes the uploads of a job's third iteration fail, and then kills a worker that holds some of its results. */
     private static JobExplanation disturbedTrade(
             Jangada jangada, String output, ThrowingConsumer<List<Path>> withCheckpoint) throws IOException {
-        Gate gate = gate(output).number(3).close();
+        Gate third = gate(output).number(3).close();
+        Gate gate = gate(output).number(4).close();
         JobHandle job = jangada.submit(trade(output));
+        await().atMost(LONG).until(third::isReached);
+        Path stored = storedOutputs(job);
+        Path aside = Files.move(stored, stored.resolveSibling("aside"));
+        Files.createFile(stored);
+        third.open();
         await().atMost(LONG).until(gate::isReached);
-        withCheckpoint.accept(checkpointFiles(job));
+        assertThat(job.explain().findings()).anyMatch(finding -> finding.startsWith("The upload of"));
+        Files.delete(stored);
+        try (Stream<Path> files = Files.list(Files.move(aside, stored))) {
+            withCheckpoint.accept(files.toList());
+        }
         cluster()
                 .kill(jangada.workers().stream()
                         .max(Comparator.comparingInt(WorkerStatus::outputs))
@@ -240,7 +248,7 @@ class StepsIT {
                     .isEqualTo(without.status().steps().orElseThrow().number());
             assertThat(back.findings())
                     .anyMatch(finding -> finding.startsWith("The job rolled back to its checkpoint in round 2,")
-                            && finding.endsWith("0 finished steps had to run again."));
+                            && finding.endsWith("1 finished step had to run again."));
         }
     }
 
@@ -257,8 +265,8 @@ class StepsIT {
 
             assertSameParts("damaged", "trade");
             assertThat(damaged.findings())
-                    .anyMatch(
-                            finding -> finding.startsWith("The job restarted") && finding.contains("checkpoint file"));
+                    .anyMatch(finding -> finding.startsWith("The job restarted")
+                            && finding.contains("its checkpoint can't be read"));
         }
     }
 

@@ -40,20 +40,20 @@ class CheckpointJobsIT {
     private Path directory;
 
     @Test
-    void jobGoesBackToItsCheckpointInS3() throws Exception {
+    void jobContinuesFromStoredResultsInS3() throws Exception {
         try (S3Server server = S3Server.start(directory.resolve("s3"))) {
-            goBack(server.environment(), "s3://bucket/ranks");
+            loseWorker(server.environment(), "s3://bucket/ranks");
         }
     }
 
     @Test
-    void jobGoesBackToItsCheckpointInHdfs() throws Exception {
+    void jobContinuesFromStoredResultsInHdfs() throws Exception {
         try (HdfsServer server = HdfsServer.start(directory.resolve("hdfs"))) {
-            goBack(Map.of(), server.root() + "/results/ranks");
+            loseWorker(Map.of(), server.root() + "/results/ranks");
         }
     }
 
-    private void goBack(Map<String, String> ofStorage, String output) throws Exception {
+    private void loseWorker(Map<String, String> ofStorage, String output) throws Exception {
         Map<String, String> environment = new HashMap<>(ofStorage);
         Commands commands = new Commands(directory, environment);
         String cluster = directory.resolve("cluster").toString();
@@ -79,7 +79,7 @@ class CheckpointJobsIT {
             LocalCluster.open(Path.of(cluster), line -> {}).kill(holder.id());
             JobStatus end = job.await(Duration.ofMinutes(4));
 
-            assertThat(end.steps().orElseThrow().restartIteration()).isPositive();
+            assertThat(end.steps().orElseThrow().restarts()).isZero();
             assertThat(job.explain().history()).noneMatch(event -> event.kind().equals("CHECKPOINT_ABANDONED"));
             assertThat(end.parts())
                     .isNotEmpty()

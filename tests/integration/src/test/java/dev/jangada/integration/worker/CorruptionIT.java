@@ -13,6 +13,7 @@ import dev.jangada.client.JobState;
 import dev.jangada.client.JobStatus;
 import dev.jangada.client.Stage;
 import dev.jangada.client.StageProgress;
+import dev.jangada.engine.run.RunIndex;
 import dev.jangada.integration.jobs.GatedReduce;
 import dev.jangada.integration.jobs.GatedWordCount;
 import dev.jangada.integration.support.Outputs;
@@ -41,7 +42,6 @@ import org.junit.jupiter.api.io.TempDir;
 class CorruptionIT {
     private static final int MEBIBYTE = 1 << 20;
     private static final Duration LONG = Duration.ofMinutes(4);
-    private static final int TRAILER_BYTES = 24;
 
     @TempDir
     private static Path directory;
@@ -111,7 +111,7 @@ class CorruptionIT {
                 .collect(Collectors.joining("\n"));
     }
 
-    /** Corrupts three map outputs: one in its header, one in a block, and one in its footer. */
+    /** Corrupts three map outputs: one in its index, one in its first block, and one in its last block. */
     @Test
     @Tag("scenario:worker-bit-flip-map-output")
     void corruptMapOutputsAreReportedAndRecomputed() throws IOException {
@@ -128,9 +128,9 @@ class CorruptionIT {
                 .filter(file -> file.toString().contains(job.id()))
                 .toList();
         assertThat(outputs).hasSize(3);
-        flipBit(outputs.get(0), 2);
+        flipBit(outputs.get(0), RunIndex.position(1) + 2);
         flipBit(outputs.get(1), 200);
-        flipBit(outputs.get(2), Files.size(outputs.get(2)) - TRAILER_BYTES - 20);
+        flipBit(outputs.get(2), Files.size(outputs.get(2)) - 20);
         Files.createFile(gate);
 
         JobStatus end = job.await(LONG);

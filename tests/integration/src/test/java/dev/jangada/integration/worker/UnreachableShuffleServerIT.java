@@ -70,11 +70,12 @@ class UnreachableShuffleServerIT {
                 directory.resolve(id),
                 2,
                 new DataPortSettings("127.0.0.1", 0, advertisedHost, Security.NONE),
-                new ExecutorSettings(ExecutorKind.CHILD_JVM, MEMORY, List.of(), 0, Set.of(), Sandbox.NONE),
+                new ExecutorSettings(ExecutorKind.CHILD_JVM, MEMORY, List.of(), 0, Set.of(), Sandbox.NONE, List.of()),
                 Duration.ZERO,
                 "machine of " + id,
                 false,
-                0)));
+                0,
+                false)));
     }
 
     @Test

@@ -18,7 +18,6 @@ import dev.jangada.worker.executor.InProcessExecutor;
 import dev.jangada.worker.job.ExecutorContext;
 import dev.jangada.worker.job.JobRuntime;
 import dev.jangada.worker.local.MapOutputMemory;
-import dev.jangada.worker.shuffle.RunFileCache;
 import dev.jangada.worker.task.OutputCapture;
 import java.io.BufferedInputStream;
 import java.io.BufferedOutputStream;
@@ -166,9 +165,10 @@ public final class ExecutorMain {
                 setup.getSlots(),
                 setup.getAttemptMemoryBytes(),
                 new MapOutputMemory(setup.getOutputMemory(), setup.getOutputMemoryForAll()),
-                setup.getCacheBytes());
+                setup.getCacheBytes(),
+                setup.getDisksList().stream().map(Path::of).toList());
         List<Path> jars = setup.getArtifactsList().stream().map(Path::of).toList();
-        return new JobRuntime.SharedResources(context, digests -> jars, new RunFileCache());
+        return new JobRuntime.SharedResources(context, digests -> jars);
     }
 
     private void send(ExecutorEvent event) {

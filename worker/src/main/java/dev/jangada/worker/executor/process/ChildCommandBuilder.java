@@ -46,6 +46,9 @@ public record ChildCommandBuilder(
 
     private static final long MIN_HEAP = 128L << 20;
     private static final long INITIAL_HEAP = 24L << 20;
+    /** A heap of this size doubles when it grows, because on Java 17 each step costs a full collection. */
+    private static final long LARGE_HEAP = 8L << 30;
+
     /** The young generation is at most 1/N of the heap. */
     private static final int YOUNG_PART = 8;
     /** JVMs on other systems than Linux reject the option. */
@@ -106,7 +109,9 @@ public record ChildCommandBuilder(
      */
     @Nullable
     SandboxDirectory newDirectory(ExecutorContext context) throws IOException {
-        return sandbox.isEnabled() ? SandboxDirectory.create(context.directory(), context.memory()) : null;
+        return sandbox.isEnabled()
+                ? SandboxDirectory.create(context.directory(), context.memory(), context.disks())
+                : null;
     }
 
     /**
@@ -146,8 +151,8 @@ public record ChildCommandBuilder(
         // The default is a third of the heap. All of it gets used, and no measured job ran faster with it.
         command.add("-XX:MaxNewSize=" + ((heapBytes / YOUNG_PART) >> 20) + "m");
         // Return free heap to the operating system right after a collection; see IdleHeapShrinker.
-        command.add("-XX:MinHeapFreeRatio=10");
-        command.add("-XX:MaxHeapFreeRatio=20");
+        command.add("-XX:MinHeapFreeRatio=" + (heapBytes < LARGE_HEAP ? 10 : 50));
+        command.add("-XX:MaxHeapFreeRatio=" + (heapBytes < LARGE_HEAP ? 20 : 70));
         command.add("-XX:-ShrinkHeapInSteps");
         command.add(slots <= 2 ? "-XX:+UseSerialGC" : "-XX:+UseParallelGC");
         // Larger compiled methods are not inlined, and on some processors emit() exceeds the default of 2,500 bytes.

@@ -178,7 +178,7 @@ public final class ChildExecutor implements Executor {
     @Override
     public void start(Assignment assignment) {
         AttemptRef attempt = assignment.getAttempt();
-        if (runsInWorker(attempt)) {
+        if (runsInWorker(assignment)) {
             own.start(assignment);
             return;
         }
@@ -188,7 +188,7 @@ public final class ChildExecutor implements Executor {
         if (job == null) {
             listener.finished(Outcomes.failed(
                     attempt, FailureKind.ENVIRONMENT, "the worker has no description of job " + attempt.getJob(), ""));
-        } else if (assignment.getAlone() || !job.isNewTo(attempt)) {
+        } else if (!assignment.getUpload() && (assignment.getAlone() || !job.isNewTo(attempt))) {
             startIsolated(job, assignment);
         } else {
             job.start(assignment);
@@ -223,20 +223,20 @@ public final class ChildExecutor implements Executor {
     }
 
     /**
-     * Publish and abort tasks move and delete files where jobs can plant links. With a sandbox, they must therefore run
+     * Uploads and publish and abort tasks write, move and delete files where jobs can plant links. With a sandbox, they must therefore run
      * inside it.
      */
-    private boolean runsInWorker(AttemptRef attempt) {
-        return (attempt.getStage() == TaskStage.PUBLISH || attempt.getStage() == TaskStage.ABORT)
+    private boolean runsInWorker(Assignment assignment) {
+        AttemptRef attempt = assignment.getAttempt();
+        return (assignment.getUpload()
+                        || attempt.getStage() == TaskStage.PUBLISH
+                        || attempt.getStage() == TaskStage.ABORT)
                 && !resources.commandBuilder().sandbox().isEnabled();
     }
 
     @Override
     public void stop(AttemptRef attempt) {
-        if (runsInWorker(attempt)) {
-            own.stop(attempt);
-            return;
-        }
+        own.stop(attempt);
         JobExecutor job = isolated.containsKey(attempt) ? isolated.get(attempt) : executor(attempt.getJob());
         if (job != null) {
             job.stop(attempt);

@@ -58,12 +58,15 @@ final class JobExecutor implements ChildProcess.Owner {
     private final Map<AttemptRef, Assignment> running = new LinkedHashMap<>();
     private final CompletableFuture<Void> closed = new CompletableFuture<>();
     private final JobLauncher launcher;
-    /** The most recently described step. All steps have the same request. */
+    /** The most recently described step. It has the current request of the job. */
     private JobDescription description;
 
     private @Nullable ChildProcess child;
     private @Nullable ExecutorLastWords exitReport;
     private @Nullable AttemptRef killedFor;
+    /** The version of the job when the child was launched. A child cannot load the jars of a later version. */
+    private int childVersion;
+
     private boolean launching;
     private boolean closing;
     /** The number of former children that have not yet exited or returned to the pool. */
@@ -94,7 +97,7 @@ final class JobExecutor implements ChildProcess.Owner {
         /** Sends the description and all map outputs to a child. */
         void sendTo(ChildProcess child) {
             child.send(ExecutorCommand.newBuilder().setDescribe(description).build());
-            if (outputs.version() > 0) {
+            if (outputs.version() > 0 || outputs.departures() > 0) {
                 child.send(ExecutorCommand.newBuilder()
                         .setMapOutputs(outputs.snapshot())
                         .build());
@@ -146,9 +149,9 @@ final class JobExecutor implements ChildProcess.Owner {
         }
     }
 
-    /** Returns whether the job is still on its first step. */
+    /** Returns whether the job is still on its first step. The check of a resumed job hides its later steps. */
     synchronized boolean isOneStep() {
-        return !description.hasStep();
+        return !description.hasStep() && description.getVersion() == 0;
     }
 
     /** Returns whether no step is open, as happens between two steps. */
@@ -177,13 +180,14 @@ final class JobExecutor implements ChildProcess.Owner {
         }
         idleTurn++;
         resources.idle().remove(this);
-        if (!isBuiltIn()) {
+        if (!isBuiltIn() && !assignment.getUpload()) {
             seen.add(assignment.getAttempt(), stepOf(assignment.getAttempt()).description());
         }
         if (child != null) {
             child.send(ExecutorCommand.newBuilder().setStart(assignment).build());
         } else if (!launching) {
             launching = true;
+            childVersion = description.getVersion();
             resources.threads().execute(this::launch);
         }
     }
@@ -197,7 +201,8 @@ final class JobExecutor implements ChildProcess.Owner {
      * seen them, so that a new child is started.
      */
     synchronized boolean isNewTo(AttemptRef attempt) {
-        if (!seen.hasSeen(attempt, stepOf(attempt).description())) {
+        JobDescription step = stepOf(attempt).description();
+        if ((isBuiltIn() || childVersion >= step.getVersion()) && !seen.hasSeen(attempt, step)) {
             return true;
         }
         retireIfIdle();

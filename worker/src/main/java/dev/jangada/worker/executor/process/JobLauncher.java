@@ -119,6 +119,8 @@ final class JobLauncher {
                 .setAttemptMemoryBytes(context.attemptMemoryBytes())
                 .setOutputMemory(memory)
                 .setOutputMemoryForAll(context.memory().isForAll())
+                .addAllDisks((own == null ? context.disks() : own.writableDisks())
+                        .stream().map(Path::toString).toList())
                 .setCacheBytes(context.cacheBytes())
                 .addAllArtifacts(jars.stream().map(Path::toString).toList())
                 .build();
@@ -160,7 +162,7 @@ final class JobLauncher {
         if (own == null) {
             return true;
         }
-        if (!users.equals(Set.of(user))) {
+        if (!users.equals(Set.of(user)) || !own.hasAllOf(context.disks())) {
             return false;
         }
         try {

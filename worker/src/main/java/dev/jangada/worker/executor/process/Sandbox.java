@@ -45,7 +45,8 @@ public final class Sandbox {
 
         static View of(SandboxDirectory own) {
             List<String> mounts = new ArrayList<>(bind("--bind", own.writable()));
-            own.writableMemory().ifPresent(memory -> mounts.addAll(bind("--bind", memory)));
+            // A path on a broken disk cannot be mounted, and a job cannot reach it either.
+            own.otherRoots().stream().filter(Files::isDirectory).forEach(root -> mounts.addAll(bind("--bind", root)));
             mounts.addAll(bind("--ro-bind", own.jars()));
             mounts.addAll(bind("--ro-bind", own.warmUpSignals()));
             mounts.addAll(bind(
@@ -56,7 +57,11 @@ public final class Sandbox {
                     own.sharedCache().toString(),
                     own.writable().resolve(WorkerDirectory.CACHE).toString()));
             return new View(
-                    Stream.concat(Stream.of(own.worker()), own.memoryOfAllWorkers().stream())
+                    Stream.concat(
+                                    Stream.of(own.worker()),
+                                    own.directoriesOfAllWorkers().stream()
+                                            .filter(Files::isDirectory)
+                                            .map(Sandbox::real))
                             .toList(),
                     mounts);
         }

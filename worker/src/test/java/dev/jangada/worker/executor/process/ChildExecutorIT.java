@@ -17,7 +17,6 @@ import dev.jangada.worker.attempt.Outcomes;
 import dev.jangada.worker.executor.Executor;
 import dev.jangada.worker.job.ExecutorContext;
 import dev.jangada.worker.job.JobRuntime;
-import dev.jangada.worker.shuffle.RunFileCache;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -70,10 +69,7 @@ class ChildExecutorIT {
         WorkerToken self = WorkerToken.newBuilder().setWorker("w1").setEpoch(1).build();
         ExecutorContext context = new ExecutorContext(self, "here", directory, 2, 4 << 20);
         return new ChildExecutor(
-                new JobRuntime.SharedResources(context, digests -> List.of(), new RunFileCache()),
-                launch,
-                idlePolicy,
-                listener);
+                new JobRuntime.SharedResources(context, digests -> List.of()), launch, idlePolicy, listener);
     }
 
     @BeforeEach

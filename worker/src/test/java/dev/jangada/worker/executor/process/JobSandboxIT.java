@@ -22,7 +22,6 @@ import dev.jangada.worker.job.JobRuntime;
 import dev.jangada.worker.local.JobDirectory;
 import dev.jangada.worker.local.MapOutputMemory;
 import dev.jangada.worker.local.SandboxDirectory;
-import dev.jangada.worker.shuffle.RunFileCache;
 import java.io.ByteArrayOutputStream;
 import java.io.FileOutputStream;
 import java.io.IOException;
@@ -110,11 +109,12 @@ class JobSandboxIT {
         MapOutputMemory memory = new MapOutputMemory(
                 Files.createDirectories(root.resolve("memory/w1")).toString(), true);
         Files.writeString(Files.createDirectories(root.resolve("memory/w2")).resolve("secret"), "of another worker");
+        Path disk = Files.createDirectories(root.resolve("disk/w1"));
+        Files.writeString(Files.createDirectories(root.resolve("disk/w2")).resolve("secret"), "of another worker");
         executor = new ChildExecutor(
                 new JobRuntime.SharedResources(
-                        new ExecutorContext(SELF, "here", worker, 2, 4 << 20, memory, 0),
-                        names -> names.stream().map(artifacts::resolve).toList(),
-                        new RunFileCache()),
+                        new ExecutorContext(SELF, "here", worker, 2, 4 << 20, memory, 0, List.of(disk)),
+                        names -> names.stream().map(artifacts::resolve).toList()),
                 ChildCommandBuilder.likeThisProcess(
                         ChildExecutorIT.HEAP, ChildExecutorIT.SHORT_LIVED, Set.of(), sandbox),
                 ChildExecutor.IdlePolicy.defaults(1),
@@ -129,6 +129,7 @@ class JobSandboxIT {
                     .until(() -> names(worker.resolve("sandboxes")).isEmpty());
             assertThat(names(worker.resolve("jobs"))).isEmpty();
             assertThat(names(root.resolve("memory/w1"))).isEmpty();
+            assertThat(names(root.resolve("disk/w1"))).isEmpty();
         }
     }
 
@@ -178,6 +179,9 @@ class JobSandboxIT {
                 worker.resolve("jobs/job-1/jars/secret.jar"),
                 other.resolve("jars/secret.jar"),
                 run,
+                Files.writeString(
+                        SandboxDirectory.rootsOf(worker, "job-1").get(2).resolve("spill"), "secret"),
+                root.resolve("disk/w2/secret"),
                 root.resolve("memory/w2/secret"));
         assertThat(forbidden).allMatch(Files::isRegularFile);
 

@@ -1,11 +1,11 @@
 package dev.jangada.storage.s3.output;
 
-import dev.jangada.storage.CheckpointFiles;
 import dev.jangada.storage.Manifest;
 import dev.jangada.storage.OutputArea;
 import dev.jangada.storage.PartFiles;
 import dev.jangada.storage.PartWriter;
 import dev.jangada.storage.StorageException;
+import dev.jangada.storage.StoredFiles;
 import dev.jangada.storage.s3.client.OpenUpload;
 import dev.jangada.storage.s3.client.S3Errors;
 import dev.jangada.storage.s3.client.S3Location;
@@ -161,7 +161,7 @@ public final class S3OutputArea implements OutputArea {
     }
 
     @Override
-    public CheckpointFiles checkpoints() {
-        return new S3CheckpointFiles(layout, objects);
+    public StoredFiles storedFiles() {
+        return new S3StoredFiles(layout, objects);
     }
 }

@@ -1,0 +1,35 @@
+package dev.jangada.api.internal.text;
+
+import java.math.BigInteger;
+import java.util.Locale;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/** Parses the sizes that users write on a command line. */
+public final class ByteSizes {
+    private static final Pattern SIZE = Pattern.compile("(\\d{1,19}) ?(?:([kmgt])(ib|b)?|b)?");
+
+    private ByteSizes() {}
+
+    /**
+     * Returns the number of bytes in a size. The units kB to TB are powers of 1000. The units KiB to TiB, and their first
+     * letters alone, are powers of 1024. Case is ignored.
+     *
+     * @param option the name of the option, for the error message
+     * @throws IllegalArgumentException if the text is not a positive size that fits into a long
+     */
+    public static long parse(String option, String text) {
+        Matcher size = SIZE.matcher(text.toLowerCase(Locale.ROOT));
+        if (size.matches()) {
+            int power = size.group(2) == null ? 0 : "kmgt".indexOf(size.group(2)) + 1;
+            BigInteger unit =
+                    BigInteger.valueOf("b".equals(size.group(3)) ? 1000 : 1024).pow(power);
+            BigInteger bytes = new BigInteger(size.group(1)).multiply(unit);
+            if (bytes.signum() > 0 && bytes.bitLength() < Long.SIZE) {
+                return bytes.longValue();
+            }
+        }
+        throw new IllegalArgumentException(
+                option + " must be a positive whole number with a unit, such as 256MiB or 2GB, not '" + text + "'");
+    }
+}

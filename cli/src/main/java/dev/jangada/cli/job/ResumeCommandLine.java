@@ -1,0 +1,55 @@
+package dev.jangada.cli.job;
+
+import dev.jangada.cli.terminal.CommandException;
+import dev.jangada.cli.terminal.ExitCode;
+import dev.jangada.client.JobHandle.ResumeOptions;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalInt;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Option;
+
+/** The options of {@code jangada jobs resume} that change the job. */
+final class ResumeCommandLine {
+    @Option(
+            names = "--jar",
+            paramLabel = "FILE",
+            description = "a jar or Java source file with fixed code; it must have the same operators and types")
+    private @Nullable Path jar;
+
+    @Option(
+            names = "--library",
+            paramLabel = "FILE",
+            description = "replace the job's additional jars; may be repeated")
+    private List<Path> libraries = new ArrayList<>();
+
+    @Option(
+            names = "--skip-records",
+            paramLabel = "N",
+            description = "skip up to N records on which the job's code fails")
+    private @Nullable Integer skippableRecords;
+
+    @Option(
+            names = "--from-step",
+            paramLabel = "N",
+            description = "discard the results of step N and of all later steps")
+    private @Nullable Integer fromStep;
+
+    ResumeOptions options() {
+        Optional<Path> code = Optional.ofNullable(jar)
+                .flatMap(file -> file.toString().endsWith(".java")
+                        ? SourceJob.of(file, libraries).jar()
+                        : Optional.of(file));
+        try {
+            return new ResumeOptions(code, libraries, optional(skippableRecords), optional(fromStep));
+        } catch (IllegalArgumentException e) {
+            throw new CommandException(ExitCode.USAGE, String.valueOf(e.getMessage()), e);
+        }
+    }
+
+    private static OptionalInt optional(@Nullable Integer number) {
+        return number == null ? OptionalInt.empty() : OptionalInt.of(number);
+    }
+}

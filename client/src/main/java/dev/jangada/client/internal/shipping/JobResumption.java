@@ -1,0 +1,97 @@
+package dev.jangada.client.internal.shipping;
+
+import dev.jangada.client.InvalidJobException;
+import dev.jangada.client.JobHandle.ResumeOptions;
+import dev.jangada.client.RefusedException;
+import dev.jangada.client.internal.rpc.JobWatch;
+import dev.jangada.client.internal.rpc.MasterClient;
+import dev.jangada.protocol.v1.JobInfo;
+import dev.jangada.protocol.v1.JobPhase;
+import dev.jangada.protocol.v1.ResumeChanges;
+import dev.jangada.protocol.v1.ResumeOutcome;
+import dev.jangada.storage.upload.InputUpload;
+import dev.jangada.storage.upload.UploadedFiles;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.UUID;
+
+/** Resumes a paused or held job, with new jars if it gets any. */
+public final class JobResumption {
+    private JobResumption() {}
+
+    /**
+     * Sends the request and waits for its answer.
+     *
+     * @return a description of the results that are kept
+     * @throws RefusedException if the job is not resumed
+     */
+    public static String resume(MasterClient masters, String job, ResumeOptions options, JobWatch.Options wait) {
+        String token = UUID.randomUUID().toString();
+        ResumeChanges.Builder changes = ResumeChanges.newBuilder().setToken(token);
+        options.skippableRecords().ifPresent(changes::setSkippableRecords);
+        options.fromStep().ifPresent(changes::setFromStep);
+        Map<String, byte[]> jar = read(options.jar().stream().toList());
+        Map<String, byte[]> libraries = read(options.libraries());
+        Map<String, byte[]> uploads = new LinkedHashMap<>(jar);
+        uploads.putAll(libraries);
+        if (!uploads.isEmpty()) {
+            changes.addAllArtifacts(artifacts(masters.job(job), jar.keySet(), libraries.keySet()));
+        }
+        masters.resume(job, changes.build(), uploads);
+        JobInfo info = masters.watch(
+                job,
+                wait,
+                now -> now.getState() != JobPhase.RESUMING
+                        || now.getLastResume().getToken().equals(token));
+        ResumeOutcome outcome = info.getLastResume();
+        if (!outcome.getToken().equals(token)) {
+            throw new RefusedException(
+                    RefusedException.Reason.WRONG_STATE,
+                    job + " was stopped or resumed by another request, and is now " + info.getState(),
+                    null);
+        }
+        if (outcome.getRefused()) {
+            throw new RefusedException(
+                    RefusedException.Reason.INVALID,
+                    job + " was not resumed, and its finished work is still kept: " + outcome.getMessage(),
+                    null);
+        }
+        return outcome.getMessage();
+    }
+
+    private static Map<String, byte[]> read(List<Path> jars) {
+        Map<String, byte[]> contents = new LinkedHashMap<>();
+        for (Path jar : jars) {
+            JobSubmission.checkJar(jar);
+            JobSubmission.put(contents, jar);
+        }
+        return contents;
+    }
+
+    /** Returns the new artifacts of a job: its jar, its libraries, and its uploaded inputs. */
+    private static List<String> artifacts(JobInfo job, Set<String> jar, Set<String> libraries) {
+        if (!job.hasSuspension()) {
+            throw new RefusedException(
+                    RefusedException.Reason.WRONG_STATE,
+                    job.getId() + " is " + job.getState() + ": only a paused or held job can be resumed",
+                    null);
+        }
+        List<String> old = job.getSuspension().getArtifactsList();
+        boolean hasUpload = job.getInputsList().stream().anyMatch(input -> UploadedFiles.isUploaded(input.getPath()));
+        int jars = old.size() - (hasUpload ? InputUpload.ARTIFACTS : 0);
+        if (jars < 1) {
+            throw new InvalidJobException(
+                    InvalidJobException.Fault.REQUEST,
+                    job.getId() + " has no jar that you can replace: it was submitted without one, or by another user",
+                    null);
+        }
+        List<String> artifacts = new ArrayList<>(jar.isEmpty() ? old.subList(0, 1) : jar);
+        artifacts.addAll(libraries.isEmpty() ? old.subList(1, jars) : libraries);
+        artifacts.addAll(old.subList(jars, old.size()));
+        return artifacts;
+    }
+}

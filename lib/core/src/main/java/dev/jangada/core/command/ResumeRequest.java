@@ -1,0 +1,36 @@
+package dev.jangada.core.command;
+
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * A client's request to resume a job.
+ *
+ * @param token identifies the request, so that repeating it has no effect
+ * @param artifacts all artifacts of the job from now on; empty to keep them
+ * @param skippableRecords the new limit on skipped records; empty to keep it
+ * @param fromStep the first step whose results are discarded, counted from 1 as users see it; 0 to keep all results
+ */
+public record ResumeRequest(String token, List<String> artifacts, Optional<Integer> skippableRecords, int fromStep) {
+    public ResumeRequest {
+        artifacts = List.copyOf(artifacts);
+    }
+
+    /** Returns whether the request does more than let the job continue. */
+    public boolean changesJob() {
+        return !artifacts.isEmpty() || skippableRecords.isPresent() || fromStep != 0;
+    }
+
+    /** Returns {@code spec} with the requested changes. */
+    public JobSpec applyTo(JobSpec spec) {
+        return new JobSpec(
+                spec.name(),
+                spec.definition(),
+                artifacts.isEmpty() ? spec.artifacts() : artifacts,
+                spec.arguments(),
+                spec.inputs(),
+                spec.output(),
+                skippableRecords.map(spec.options()::withSkippableRecords).orElse(spec.options()),
+                spec.origin());
+    }
+}

@@ -1,0 +1,94 @@
+package dev.jangada.core.decide;
+
+import dev.jangada.core.Blob;
+import dev.jangada.core.Limits;
+import dev.jangada.core.command.AttemptResult;
+import dev.jangada.core.command.PlanSummary;
+import dev.jangada.core.command.ReduceSizing;
+import dev.jangada.core.command.ShuffleSize;
+import dev.jangada.core.event.Event;
+import dev.jangada.core.lifecycle.JobState;
+import dev.jangada.core.state.Job;
+import dev.jangada.core.value.Checkpoint;
+import dev.jangada.core.value.ReduceLayout;
+import java.util.List;
+import java.util.Optional;
+
+/** Adapts a step to the measured size of its data. Decision record 114 gives the reasons. */
+final class SizingDecisions {
+
+    private SizingDecisions() {}
+
+    /** Removes what a master before log format 9 would not decode. The step then has one task for each partition. */
+    static AttemptResult withoutSizes(AttemptResult result) {
+        if (result instanceof AttemptResult.Planned planned) {
+            return new AttemptResult.Planned(
+                    planned.plan().adapting(Optional.empty(), false), planned.next(), planned.counters());
+        } else if (result instanceof AttemptResult.Mapped mapped) {
+            return new AttemptResult.Mapped(mapped.counters(), mapped.outputBytes(), mapped.part());
+        } else if (result instanceof AttemptResult.Kept kept) {
+            return new AttemptResult.Kept(kept.counters(), kept.outputBytes(), kept.consumedVersion());
+        }
+        return result;
+    }
+
+    /** Returns the first problem with the sizing of a plan or with the size of an output. */
+    static Optional<String> validate(CommandContext context, Job job, AttemptResult result) {
+        if (!(result instanceof AttemptResult.Planned planned)) {
+            return isValid(result.shuffled())
+                    ? Optional.empty()
+                    : Optional.of("the measured size of the output is out of range");
+        }
+        PlanSummary plan = planned.plan();
+        boolean isSingleTask = plan.maps() == 0
+                && plan.maxReduces() == 1
+                && planned.next().isEmpty()
+                && !job.steps().isLaterStep();
+        if (plan.isTentative() && !isSingleTask) {
+            return Optional.of("only a plan with one task for the whole job can be tentative");
+        }
+        return plan.sizing().flatMap(sizing -> {
+            if (plan.reduces() == 0 || sizing.parallelism() < 1 || sizing.probeOutputs() < 0) {
+                return Optional.of("the sizing of the plan needs at least one partition and one task");
+            }
+            return merged(context, job, sizing).size() == sizing.merged().size()
+                    ? Optional.empty()
+                    : Optional.of("the plan merges a result twice, or one that the step may not read");
+        });
+    }
+
+    private static boolean isValid(ShuffleSize size) {
+        return size.bytes() >= 0
+                && size.bytes() <= ShuffleSize.MAX_BYTES
+                && size.hotPartitions().size() <= Limits.HOT_PARTITIONS_PER_ATTEMPT
+                && size.hotPartitions().keySet().stream()
+                        .allMatch(partition -> partition >= 0 && partition < Limits.REDUCES_PER_JOB)
+                && size.hotPartitions().values().stream().allMatch(bytes -> bytes >= 0 && bytes <= size.bytes());
+    }
+
+    private static List<Checkpoint.Result> merged(CommandContext context, Job job, ReduceSizing sizing) {
+        return StepDecisions.results(context, job).stream()
+                .filter(result -> sizing.merged().contains(result.step()))
+                .toList();
+    }
+
+    /** Chooses the reduce tasks of a step whose maps are all committed. They stay the same if a map runs again. */
+    static void sizeReduces(CommandContext context, Job job) {
+        PlanSummary plan = job.plan().orElseThrow();
+        if (plan.sizing().isEmpty() || job.shuffle().layout().isPresent()) {
+            return;
+        }
+        ShuffleSize input = job.shuffle().mapOutputs();
+        for (Checkpoint.Result result : merged(context, job, plan.sizing().get())) {
+            input = input.plus(result.size());
+        }
+        context.emit(new Event.ReducesSized(
+                job.id(), input, ReduceLayout.of(plan.reduces(), plan.sizing().get(), input)));
+    }
+
+    /** Starts a job from its beginning in ordinary steps, because its data has outgrown the single task. */
+    static void distribute(CommandContext context, Job first) {
+        context.emit(new Event.JobStateChanged(first.id(), JobState.STEPPING, Optional.empty()));
+        StepDecisions.begin(context, first, Blob.EMPTY, List.of(), List.of());
+    }
+}

@@ -1,0 +1,112 @@
+package dev.jangada.core.decide;
+
+import dev.jangada.api.internal.JobId;
+import dev.jangada.core.LogFormat;
+import dev.jangada.core.command.Command;
+import dev.jangada.core.command.HoldPolicy;
+import dev.jangada.core.command.JobOrigin;
+import dev.jangada.core.command.PlanSummary;
+import dev.jangada.core.command.Refusal;
+import dev.jangada.core.command.Reply;
+import dev.jangada.core.event.Event;
+import dev.jangada.core.event.RetryReason;
+import dev.jangada.core.event.StopCause;
+import dev.jangada.core.lifecycle.JobState;
+import dev.jangada.core.lifecycle.TaskState;
+import dev.jangada.core.state.Attempt;
+import dev.jangada.core.state.Job;
+import dev.jangada.core.state.Stage;
+import dev.jangada.core.value.FailureCause;
+import java.util.Optional;
+import java.util.function.Function;
+
+/**
+ * Decides when a job is paused, and when it is held after a failure.
+ *
+ * <p>A suspended job has no live attempts and gets no new ones. Its steps stay in their states, so outputs are stored,
+ * lost and released by the same rules as in a running job. Decision record 112 gives the reasons.
+ */
+final class SuspensionDecisions {
+    private SuspensionDecisions() {}
+
+    static Reply pause(CommandContext context, Command.PauseJob command) {
+        return withOpenJob(context, command.job(), "paused", job -> {
+            if (job.resume().pending().isPresent()) {
+                stopAttempts(context, job);
+                context.emit(new Event.ResumeRefused(job.id(), "the request was withdrawn by pausing the job"));
+            } else if (!context.state().isSuspended(job)) {
+                suspend(context, job, Optional.empty());
+            }
+            return CommandContext.accepted();
+        });
+    }
+
+    /** Applies {@code then} to a submitted job that still has tasks to run. Otherwise returns a refusal. */
+    static Reply withOpenJob(CommandContext context, JobId id, String action, Function<Job, Reply> then) {
+        if (context.format() < LogFormat.V9) {
+            return ClusterDecisions.needsNewerFormat("pausing or resuming a job");
+        }
+        Job job = context.state().job(id).orElse(null);
+        if (job == null) {
+            return JobDecisions.unknown(id.value());
+        }
+        if (job.steps().isLaterStep()) {
+            return JobDecisions.refuseLaterStep(context, job);
+        }
+        if (job.state().isWorking() || job.state() == JobState.STEPPING) {
+            return then.apply(job);
+        }
+        String advice = job.failureCause().isEmpty()
+                ? ""
+                : ": its results are not kept, so run it again; --hold-after and --hold-for determine whether and how long a failed job is held";
+        return CommandContext.refused(
+                Refusal.WRONG_STATE, job + " is " + job.state() + " and cannot be " + action + advice);
+    }
+
+    /** Returns whether the failure of a task of {@code step} holds the job. A job without output has no place for its results. */
+    static boolean holdsAfterFailure(CommandContext context, Job step) {
+        Job job = context.state().firstStep(step);
+        HoldPolicy policy = job.spec().options().hold();
+        return context.format() >= LogFormat.V9
+                && step.state().isWorking()
+                && !step.steps().writesCheckpoint()
+                && job.plan().filter(PlanSummary::publishes).isPresent()
+                && policy.forMillis() > 0
+                && context.position().timeMillis() - job.startedMillis() >= policy.afterMillis();
+    }
+
+    /** Holds a job after {@code failure}, or pauses it if there is none. */
+    static void suspend(CommandContext context, Job job, Optional<FailureCause> failure) {
+        stopAttempts(context, context.state().currentStep(job));
+        context.emit(new Event.JobSuspended(job.id(), failure));
+    }
+
+    private static void stopAttempts(CommandContext context, Job step) {
+        for (Stage stage : step.stages()) {
+            for (int i = 0; i < stage.size(); i++) {
+                if (stage.state(i) == TaskState.RUNNING) {
+                    for (Attempt attempt : stage.task(i).orElseThrow().liveAttempts()) {
+                        context.emit(new Event.AttemptStopped(
+                                attempt.id(), StopCause.JOB_SUSPENDED, "the job is paused or held"));
+                    }
+                    context.emit(new Event.TaskRequeued(
+                            stage.id(i), JobTermination.stateToWaitIn(step, stage.kind()), RetryReason.JOB_SUSPENDED));
+                }
+            }
+        }
+    }
+
+    /** Returns whether a new job may take the output of {@code other}. That needs the right to cancel it. */
+    static boolean isReplaceable(Job other, JobOrigin by) {
+        return other.resume().heldFailure().isPresent()
+                && other.resume().pending().isEmpty()
+                && (by.isOperator()
+                        || by.submitter().equals(other.spec().origin().submitter()));
+    }
+
+    /** Lets a held job fail with its original cause, which removes its files. */
+    static void endHold(CommandContext context, Job job) {
+        JobTermination.stop(
+                context, job, JobState.FAILING, job.resume().heldFailure().orElseThrow());
+    }
+}

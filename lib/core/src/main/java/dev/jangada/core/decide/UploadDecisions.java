@@ -1,0 +1,117 @@
+package dev.jangada.core.decide;
+
+import dev.jangada.core.Limits;
+import dev.jangada.core.LogFormat;
+import dev.jangada.core.command.Command;
+import dev.jangada.core.command.Refusal;
+import dev.jangada.core.command.Reply;
+import dev.jangada.core.command.WorkerProfile;
+import dev.jangada.core.event.Event;
+import dev.jangada.core.state.Attempt;
+import dev.jangada.core.state.Job;
+import dev.jangada.core.state.StepResult;
+import dev.jangada.core.state.StoredOutputs;
+import java.util.List;
+
+/** Decides which outputs are stored, and how long a step waits for its result to be stored. Decision record 110 gives the reasons. */
+final class UploadDecisions {
+    private UploadDecisions() {}
+
+    static Reply report(CommandContext context, Command.ReportUpload report) {
+        if (context.format() < LogFormat.V9) {
+            return ClusterDecisions.needsNewerFormat("storing an output");
+        }
+        return AttemptDecisions.withOwnedAttempt(context, report.output(), report.worker(), output -> {
+            if (output.isStored()) {
+                return CommandContext.accepted();
+            }
+            if (!output.worker().equals(report.worker())
+                    || context.state().trusted(report.worker()).isEmpty()) {
+                return WorkerDecisions.stale(report.worker());
+            }
+            Job step = context.state().job(report.output().task().job()).orElseThrow();
+            if (!output.keepsRunFile()
+                    || !StoredOutputs.isPossible(step)
+                    || !StepResult.isOutputNeeded(step, output.task().kind())) {
+                return CommandContext.refused(Refusal.NOT_LIVE, output + " has no output that needs to be stored");
+            }
+            String cause = Limits.truncate(report.cause(), Limits.REASON_LENGTH);
+            switch (report.result()) {
+                case STORED -> stored(context, step, output);
+                case FAILED -> failed(context, step, output, output.uploadFailures() + 1, cause);
+                case REFUSED -> failed(context, step, output, Limits.UPLOAD_FAILURES, cause);
+                case UNREADABLE -> LossDecisions.outputLost(context, step, output, cause);
+            }
+            return CommandContext.accepted();
+        });
+    }
+
+    private static void stored(CommandContext context, Job step, Attempt output) {
+        context.emit(new Event.OutputStored(output.id()));
+        Job current = currentStep(context, step);
+        if (StoredOutputs.isWaiting(current)
+                && StoredOutputs.awaited(context.state(), current).isEmpty()) {
+            advance(context, current);
+        }
+    }
+
+    private static void failed(CommandContext context, Job step, Attempt output, int failures, String cause) {
+        if (output.uploadFailures() < Limits.UPLOAD_FAILURES) {
+            context.emit(new Event.UploadFailed(output.id(), failures, cause));
+        }
+        boolean isAwaited =
+                output.task().kind() == StepResult.producerKind(step) && StoredOutputs.isAwaited(context.state(), step);
+        if (isAwaited && hasFailedTooOften(context, step, output)) {
+            stopWaiting(context, currentStep(context, step), output + " could not be stored: " + cause);
+        }
+    }
+
+    /** Ends a step whose tasks are all committed, unless its result must be stored first. That is the case if a checkpoint is due, or if a preemptible worker holds a part. */
+    static void endOrWait(CommandContext context, Job step) {
+        List<Attempt> parts = StoredOutputs.awaited(context.state(), step).stream()
+                .flatMap(result -> StepResult.parts(result).stream())
+                .filter(part -> !part.isStored())
+                .toList();
+        boolean isPossible = StoredOutputs.isPossible(step)
+                && parts.stream().allMatch(part -> holder(context, part).canStore());
+        boolean isWanted = CheckpointDecisions.isDue(context, context.state().firstStep(step))
+                || parts.stream().anyMatch(part -> holder(context, part).isPreemptible());
+        if (parts.isEmpty() || !isPossible || !isWanted) {
+            advance(context, step);
+            return;
+        }
+        parts.stream()
+                .filter(part -> hasFailedTooOften(context, step, part))
+                .findFirst()
+                .ifPresentOrElse(
+                        part -> stopWaiting(context, step, part + " could not be stored"),
+                        () -> context.emit(new Event.ResultAwaited(step.id())));
+    }
+
+    /** A step waits longer for a preemptible worker, whose loss is likely. */
+    private static boolean hasFailedTooOften(CommandContext context, Job step, Attempt part) {
+        return part.uploadFailures() >= Limits.UPLOAD_FAILURES
+                || (!holder(context, part).isPreemptible()
+                        && part.uploadFailures() >= step.spec().options().failureBudget());
+    }
+
+    /** The wait must end, because the job's own files may be what fills the storage, and only the next step deletes them. */
+    private static void stopWaiting(CommandContext context, Job step, String reason) {
+        context.emit(
+                new Event.CheckpointAbandoned(context.state().firstStep(step).id(), reason));
+        StepDecisions.advance(context, step, step.steps().next().orElseThrow(), false);
+    }
+
+    private static void advance(CommandContext context, Job step) {
+        StepDecisions.advance(context, step, step.steps().next().orElseThrow(), true);
+    }
+
+    private static WorkerProfile holder(CommandContext context, Attempt part) {
+        return context.state().worker(part.worker().worker()).orElseThrow().profile();
+    }
+
+    private static Job currentStep(CommandContext context, Job step) {
+        Job first = context.state().firstStep(step);
+        return context.state().lastStep(first).orElse(first);
+    }
+}

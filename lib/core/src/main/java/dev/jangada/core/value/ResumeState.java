@@ -1,0 +1,76 @@
+package dev.jangada.core.value;
+
+import dev.jangada.api.internal.JobId;
+import dev.jangada.core.Blob;
+import java.util.Optional;
+
+/**
+ * The state of a job that has been paused or held, since log format 9. Only the first step has one.
+ *
+ * @param suspension present while the job is paused or held
+ * @param version increases whenever workers must reload the job's description and code
+ * @param revision present once the job has been resumed after a check
+ * @param outcome the answer to the last request that has one
+ */
+public record ResumeState(
+        Optional<Suspension> suspension, int version, Optional<Revision> revision, Optional<Outcome> outcome) {
+    /** The state of a job that has never been suspended. */
+    public static final ResumeState NONE = new ResumeState(Optional.empty(), 0, Optional.empty(), Optional.empty());
+
+    /**
+     * The last point at which the job's code or inputs may have changed.
+     *
+     * @param step the step that was running; its maps may give different output when they run again
+     * @param inputs the result of the check
+     * @param submittedHash the {@link SpecHash} of the job as it was submitted, to recognize a repeated submission
+     */
+    public record Revision(JobId step, Blob inputs, long submittedHash) {}
+
+    /**
+     * The answer to a request to resume.
+     *
+     * @param message which results are kept, or why the request is refused
+     */
+    public record Outcome(String token, boolean isRefused, String message) {}
+
+    /** Returns the failure after which the job is held, if it is held. */
+    public Optional<FailureCause> heldFailure() {
+        return suspension.flatMap(Suspension::failure);
+    }
+
+    /** Returns the request that is being checked, if any. */
+    public Optional<Suspension.Pending> pending() {
+        return suspension.flatMap(Suspension::pending);
+    }
+
+    /** Returns a copy with another suspension. A check runs the requested code, so its start and end change the version. */
+    public ResumeState with(Optional<Suspension> other) {
+        boolean isSameCode = pending().equals(other.flatMap(Suspension::pending));
+        return new ResumeState(other, isSameCode ? version : version + 1, revision, outcome);
+    }
+
+    public ResumeState with(Revision newer) {
+        return new ResumeState(suspension, version, Optional.of(newer), outcome);
+    }
+
+    public ResumeState with(Outcome newer) {
+        return new ResumeState(suspension, version, revision, Optional.of(newer));
+    }
+
+    /** Returns the size that counts against the limit on the state. */
+    public long bytes() {
+        return revision.map(last -> last.inputs().size()).orElse(0);
+    }
+
+    /** Adds nothing for {@link #NONE}, so that such a job has the same hash as before log format 9. */
+    public void addTo(StableHash hash) {
+        if (!equals(NONE)) {
+            hash.add("resume").add(version);
+            suspension.ifPresent(current -> current.addTo(hash));
+            revision.ifPresent(
+                    last -> hash.add(last.step().value()).add(last.inputs()).add(last.submittedHash()));
+            outcome.ifPresent(
+                    last -> hash.add(last.token()).add(last.isRefused()).add(last.message()));
+        }
+    }
+}

@@ -1,0 +1,36 @@
+package dev.jangada.core.value;
+
+import dev.jangada.api.internal.JobId;
+import dev.jangada.core.command.ResumeRequest;
+import java.util.Optional;
+
+/**
+ * The reason why a job runs no tasks. Its steps keep their states and their results.
+ *
+ * @param failure the failure after which the job is held; empty if it is paused
+ * @param sinceMillis when it was paused or failed
+ * @param pending the request to resume it that a CHECK task is examining
+ */
+public record Suspension(Optional<FailureCause> failure, long sinceMillis, Optional<Pending> pending) {
+    /**
+     * A request that waits for its check.
+     *
+     * @param step the job's current step when the check was queued; the check is valid only for that step
+     */
+    public record Pending(ResumeRequest request, JobId step) {}
+
+    public Suspension with(Optional<Pending> other) {
+        return new Suspension(failure, sinceMillis, other);
+    }
+
+    void addTo(StableHash hash) {
+        hash.add("suspended").add(sinceMillis);
+        failure.ifPresent(cause -> hash.add(cause.describe()).add(cause.logTail()));
+        pending.ifPresent(waiting -> {
+            ResumeRequest request = waiting.request();
+            hash.add(waiting.step().value()).add(request.token()).add(request.fromStep());
+            hash.add(request.skippableRecords().orElse(-1));
+            request.artifacts().forEach(hash::add);
+        });
+    }
+}

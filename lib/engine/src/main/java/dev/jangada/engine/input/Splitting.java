@@ -1,0 +1,11 @@
+package dev.jangada.engine.input;
+
+/** Where a file can be split. */
+public enum Splitting {
+    /** Nowhere. One task reads the whole file. */
+    NONE,
+    /** At any byte. */
+    BYTES,
+    /** Between the blocks of a bzip2 file. */
+    BZIP2_BLOCKS
+}

@@ -1,0 +1,103 @@
+package dev.jangada.master.leader;
+
+import dev.jangada.api.internal.JobId;
+import dev.jangada.core.AttemptId;
+import dev.jangada.core.lifecycle.JobState;
+import dev.jangada.core.policy.Uploads;
+import dev.jangada.core.state.Attempt;
+import dev.jangada.core.state.ClusterState;
+import dev.jangada.core.state.Worker;
+import dev.jangada.core.value.Step;
+import dev.jangada.master.codec.IdCodec;
+import dev.jangada.master.leader.message.DirectiveBuilder;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Predicate;
+
+/** Asks one worker for the uploads that {@link Uploads} selects, and tracks those in flight. Owned by the leader loop. */
+final class UploadRequests {
+    /** More than a worker runs at once, so that it does not wait for the leader between uploads. */
+    private static final int MAX_IN_FLIGHT = 16;
+
+    /** A worker abandons an upload that does not stop within 2 s. */
+    private static final long STOP_MILLIS = 3_000;
+
+    private final Set<AttemptId> inFlight = new LinkedHashSet<>();
+    private final Map<AttemptId, Long> stoppedAt = new HashMap<>();
+    private final Set<AttemptId> justEnded = new HashSet<>();
+    private final Map<AttemptId, Long> endedAt = new HashMap<>();
+
+    /** Records an upload that the worker began on an earlier stream. */
+    void adopt(AttemptId output) {
+        if (inFlight.size() < MAX_IN_FLIGHT) {
+            inFlight.add(output);
+        }
+    }
+
+    /** Records that the report of an upload was decided. If the output is still due, it is requested again after a pause. */
+    void ended(AttemptId output) {
+        stoppedAt.remove(output);
+        if (inFlight.remove(output)) {
+            justEnded.add(output);
+        }
+    }
+
+    boolean isInFlight(AttemptId output) {
+        return inFlight.contains(output);
+    }
+
+    /** Forgets the uploads of an epoch that has ended. */
+    void clear() {
+        inFlight.clear();
+        stoppedAt.clear();
+    }
+
+    /** Returns whether the worker may be writing to the staging area of {@code job}. */
+    boolean isWritingTo(JobId job) {
+        return inFlight.stream()
+                .anyMatch(output -> Step.first(output.task().job()).equals(job));
+    }
+
+    /** Returns whether {@link #update} may have something to do. */
+    boolean hasWork(ClusterState state, Worker worker) {
+        return !inFlight.isEmpty() || !Uploads.due(state, worker, 1).isEmpty();
+    }
+
+    /** Requests the uploads that are due, except those of attempts that the worker still {@code holds}. Stops the uploads of jobs that are ending. */
+    void update(ClusterState state, Worker worker, Predicate<AttemptId> holds, long nowMillis, DirectiveBuilder out) {
+        stopObsolete(state, nowMillis, out);
+        justEnded.forEach(output -> endedAt.put(output, nowMillis));
+        justEnded.clear();
+        List<Attempt> due = Uploads.due(state, worker, MAX_IN_FLIGHT);
+        endedAt.keySet()
+                .removeIf(output -> due.stream().noneMatch(wanted -> wanted.id().equals(output)));
+        for (Attempt output : due) {
+            AttemptId id = output.id();
+            Long failedAt = endedAt.get(id);
+            boolean isPaused = failedAt != null && nowMillis < failedAt + Uploads.retryMillis(output);
+            if (!isPaused && !holds.test(id) && inFlight.size() < MAX_IN_FLIGHT && inFlight.add(id)) {
+                out.upload(IdCodec.encode(id));
+            }
+        }
+    }
+
+    private void stopObsolete(ClusterState state, long nowMillis, DirectiveBuilder out) {
+        for (AttemptId output : List.copyOf(inFlight)) {
+            boolean isRunning = state.job(Step.first(output.task().job()))
+                    .filter(job -> job.state() == JobState.RUNNING || job.state() == JobState.STEPPING)
+                    .isPresent();
+            if (!isRunning) {
+                Long since = stoppedAt.putIfAbsent(output, nowMillis);
+                if (since == null) {
+                    out.stop(IdCodec.encode(output));
+                } else if (nowMillis - since > STOP_MILLIS) {
+                    ended(output);
+                }
+            }
+        }
+    }
+}

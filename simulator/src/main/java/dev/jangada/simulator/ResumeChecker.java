@@ -1,0 +1,164 @@
+package dev.jangada.simulator;
+
+import dev.jangada.api.internal.JobId;
+import dev.jangada.core.AttemptId;
+import dev.jangada.core.TaskId;
+import dev.jangada.core.TaskKind;
+import dev.jangada.core.command.ResumeRequest;
+import dev.jangada.core.event.Event;
+import dev.jangada.core.lifecycle.JobState;
+import dev.jangada.core.value.Step;
+import dev.jangada.protocol.v1.AttemptRef;
+import dev.jangada.protocol.v1.TaskStage;
+import dev.jangada.simulator.check.Coverage;
+import dev.jangada.simulator.check.SimCheck;
+import java.nio.charset.StandardCharsets;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.stream.IntStream;
+
+/** Checks paused, held and resumed jobs. The {@link ShadowState} passes it every event. */
+final class ResumeChecker {
+    /** The jar of a job whose last step fails. */
+    static final List<String> BUGGY_JAR = List.of("b".repeat(64));
+    /** A jar that builds a different graph. */
+    static final List<String> WRONG_JAR = List.of("d".repeat(64));
+
+    static final List<String> FIXED_JAR = List.of("f".repeat(64));
+
+    private final Simulation sim;
+    private final ShadowState shadow;
+    private final Set<JobId> suspended = new HashSet<>();
+    private final Set<JobId> everHeld = new HashSet<>();
+    private final Set<JobId> restarted = new HashSet<>();
+    private final Set<JobId> revisedSteps = new LinkedHashSet<>();
+    private final Map<JobId, ResumeRequest> requests = new HashMap<>();
+    private final Map<JobId, List<String>> jars = new HashMap<>();
+    /** The position of each job's current step in its definition. */
+    private final Map<JobId, Integer> positions = new HashMap<>();
+
+    private int expectedPosition;
+
+    ResumeChecker(Simulation sim, ShadowState shadow) {
+        this.sim = sim;
+        this.shadow = shadow;
+    }
+
+    boolean wasHeld(JobId job) {
+        return everHeld.contains(job);
+    }
+
+    /** Returns whether a resume has discarded the job's first step, which may have been unfinished. */
+    boolean wasRestarted(JobId job) {
+        return restarted.contains(job);
+    }
+
+    void onEvent(Event event) {
+        if (event instanceof Event.JobSubmitted submitted) {
+            jars.put(submitted.job(), submitted.spec().artifacts());
+        } else if (event instanceof Event.StepBegan began) {
+            String from = new String(began.step().from().toByteArray(), StandardCharsets.UTF_8);
+            positions.put(began.step().first(), from.isEmpty() ? 1 : Integer.parseInt(from));
+        } else if (event instanceof Event.JobStateChanged moved && moved.to().isStopping()) {
+            suspended.remove(moved.job());
+        } else if (event instanceof Event.AttemptAssigned assigned) {
+            checkMayRun(assigned.attempt());
+        } else if (event instanceof Event.AttemptCommitted committed) {
+            checkMayRun(committed.attempt());
+        } else if (event instanceof Event.OfSuspension change) {
+            onSuspension(change, change.job());
+        }
+    }
+
+    private void checkMayRun(AttemptId attempt) {
+        ShadowState.require(
+                attempt.task().kind() == TaskKind.CHECK
+                        || !suspended.contains(Step.first(attempt.task().job())),
+                SimCheck.SUSPENDED_RUNS_NOTHING,
+                attempt + " runs although its job is suspended");
+    }
+
+    private void onSuspension(Event.OfSuspension event, JobId job) {
+        if (event instanceof Event.JobSuspended stopped) {
+            suspended.add(job);
+            stopped.failure().ifPresent(cause -> everHeld.add(job));
+            sim.cover(stopped.failure().isPresent() ? Coverage.JOB_HELD : Coverage.JOB_PAUSED);
+        } else if (event instanceof Event.CheckQueued queued) {
+            requests.put(job, queued.request());
+        } else if (event instanceof Event.ResumeRefused) {
+            sim.cover(Coverage.RESUME_REFUSED);
+        } else if (event instanceof Event.JobRevised) {
+            revised(job, Objects.requireNonNull(requests.get(job)));
+        } else if (event instanceof Event.StepsDiscarded discarded) {
+            sim.cover(Coverage.STEPS_DISCARDED);
+            if (discarded.keptSteps() == 0) {
+                restarted.add(job);
+            }
+        } else if (event instanceof Event.JobResumed) {
+            suspended.remove(job);
+            int position = positions.getOrDefault(job, 1);
+            ShadowState.require(
+                    expectedPosition == 0 || position == expectedPosition,
+                    SimCheck.RESUME_KEEPS_FINISHED_STEPS,
+                    job + " resumes at step " + position + " instead of " + expectedPosition);
+            expectedPosition = 0;
+        }
+    }
+
+    private void revised(JobId job, ResumeRequest request) {
+        ShadowState.require(
+                !request.artifacts().equals(WRONG_JAR),
+                SimCheck.RESUMED_RUNS_CHECKED_CODE,
+                job + " accepted a jar with another graph");
+        if (!request.artifacts().isEmpty()) {
+            jars.put(job, request.artifacts());
+            sim.cover(Coverage.RESUMED_WITH_FIX);
+        }
+        revisedSteps.add(shadow.steps().last(job));
+        expectedPosition = request.fromStep() == 0 ? positions.getOrDefault(job, 1) : request.fromStep();
+    }
+
+    /** Checks that no reduce stays committed while a map that it has read may run again with other code. */
+    void checkOutputs() {
+        for (JobId id : revisedSteps) {
+            ShadowState.ShadowJob step = shadow.job(id);
+            if (step != null && step.state() == JobState.RUNNING) {
+                int maps = shadow.steps().maps(id);
+                ShadowState.require(
+                        winners(step, id, TaskKind.MAP, maps) == maps
+                                || winners(
+                                                step,
+                                                id,
+                                                TaskKind.REDUCE,
+                                                step.plan().reduces())
+                                        == 0,
+                        SimCheck.NO_MIXED_OUTPUTS,
+                        id + " keeps a reduce that read a lost output of the old code");
+            }
+        }
+    }
+
+    private static long winners(ShadowState.ShadowJob step, JobId id, TaskKind kind, int tasks) {
+        return IntStream.range(0, tasks)
+                .filter(index -> step.winner(new TaskId(id, kind, index)) != null)
+                .count();
+    }
+
+    /** Checks the jars with which a worker runs an attempt, unless the attempt has been stopped. */
+    void checkCode(AttemptRef ref, List<String> loaded) {
+        JobId step = new JobId(ref.getJob());
+        AttemptId attempt =
+                new TaskId(step, TaskKind.valueOf(ref.getStage().name()), ref.getIndex()).attempt(ref.getNumber());
+        ShadowState.require(
+                loaded.equals(jars.get(Step.first(step)))
+                        || ref.getStage() == TaskStage.CHECK
+                        || shadow.holder(attempt) == null,
+                SimCheck.RESUMED_RUNS_CHECKED_CODE,
+                attempt + " runs " + loaded);
+    }
+}

@@ -1,0 +1,29 @@
+package dev.jangada.integration.jobs;
+
+import dev.jangada.api.JobBuilder;
+import dev.jangada.api.JobDefinition;
+import java.util.concurrent.locks.LockSupport;
+
+/** Counts words, and regroups the counts in several rounds. Each word takes {@code millis} in each round, without using the processor. */
+public final class SlowRounds implements JobDefinition {
+    record Count(String word, long count) {}
+
+    @Override
+    public void define(JobBuilder job) {
+        long nanos = Long.parseLong(job.arguments().string("millis")) * 1_000_000;
+        job.readTsv(Count.class)
+                .keyBy(Count::word)
+                .mapValues(Count::count)
+                .sum()
+                .iterate(
+                        Integer.parseInt(job.arguments().string("rounds")),
+                        (counts, round) -> counts.map((word, count) -> {
+                                    LockSupport.parkNanos(nanos);
+                                    return new Count(word + count % 10, count + 1);
+                                })
+                                .keyBy(Count::word)
+                                .mapValues(Count::count)
+                                .sum())
+                .writeText();
+    }
+}

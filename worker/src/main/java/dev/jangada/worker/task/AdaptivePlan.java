@@ -1,0 +1,67 @@
+package dev.jangada.worker.task;
+
+import dev.jangada.engine.input.Split;
+import dev.jangada.engine.shuffle.ReduceInput;
+import dev.jangada.engine.task.StepResultParts;
+import dev.jangada.planner.PhysicalStep;
+import dev.jangada.planner.graph.SourceKind;
+import dev.jangada.planner.physical.PlanCursor;
+import dev.jangada.planner.physical.ProbeSide;
+import dev.jangada.planner.shuffle.Partitioning;
+import dev.jangada.planner.shuffle.Shuffle;
+import dev.jangada.protocol.v1.JobRequest;
+import dev.jangada.protocol.v1.SizingPlan;
+import java.util.List;
+import java.util.Optional;
+
+/** Decides how many partitions a step writes, and what the masters may do with them. */
+final class AdaptivePlan {
+
+    private AdaptivePlan() {}
+
+    /** Returns the number of partitions of a step's shuffle, or 0 for a map-only step. */
+    static int partitions(PhysicalStep plan, PlanCursor position, StepResultParts results) {
+        boolean needsSample = plan.shuffleSpec()
+                .filter(spec -> spec.partitioning() instanceof Partitioning.ByRange)
+                .isPresent();
+        if (needsSample
+                && position.partitions() == 1
+                && plan.branches().stream().allMatch(branch -> isSmall(branch.source(), results))) {
+            return 1; // Sampling key ranges would make a small sort slower.
+        }
+        return plan.shuffle().map(position::partitions).orElse(0);
+    }
+
+    /** Returns whether nothing suggests that a source is larger than the job's input. */
+    private static boolean isSmall(SourceKind source, StepResultParts results) {
+        return !(source instanceof SourceKind.Generated)
+                && source.steps().stream().allMatch(step -> results.count(step) <= 1);
+    }
+
+    /** Returns whether the masters choose the reduce tasks of a step. */
+    static boolean isMeasured(PhysicalStep plan, PlanCursor position) {
+        return position.isAdaptive()
+                && plan.shuffle().filter(Shuffle::canCoalesce).isPresent();
+    }
+
+    /** A job that skips bad records skips all values of a key together, so its keys stay whole. */
+    static boolean splitsHotKeys(PhysicalStep plan, PlanCursor position, JobRequest request) {
+        return isMeasured(plan, position)
+                && !plan.probeSide().equals(ProbeSide.NONE)
+                && request.getOptions().getSkippableRecords() == 0;
+    }
+
+    /** Returns the sizing of a step, or empty if each partition gets one task. */
+    static Optional<SizingPlan> sizing(
+            PhysicalStep plan, PlanCursor position, JobRequest request, List<Split> splits, StepResultParts results) {
+        if (!isMeasured(plan, position)) {
+            return Optional.empty();
+        }
+        return Optional.of(SizingPlan.newBuilder()
+                .setParallelism(position.parallelism())
+                .addAllMerged(plan.mergedSteps())
+                .setProbeOutputs(
+                        splitsHotKeys(plan, position, request) ? ReduceInput.probeOutputs(plan, splits, results) : 0)
+                .build());
+    }
+}
