@@ -31,8 +31,8 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Checks that stored outputs exist while they are needed, that jobs write checkpoints on time, that the files stay complete, and that rollbacks return to the latest
- * checkpoint. The {@link ShadowState} passes it every event.
+ * Checks that stored outputs exist while they are needed, that jobs write checkpoints on time, that the files stay
+ * complete, and that rollbacks return to the latest checkpoint. The {@link ShadowState} passes it every event.
  */
 final class CheckpointChecker {
 
@@ -66,6 +66,7 @@ final class CheckpointChecker {
 
         private long atRiskSince;
         private long wentBackAt;
+        private boolean hasStarted;
         private boolean goesBack;
         private boolean isResumed;
         private boolean hasStaging;
@@ -88,7 +89,9 @@ final class CheckpointChecker {
                                     ? job.spec().options().checkpointMillis()
                                     : 0));
         } else if (event instanceof Event.JobStateChanged moved && jobs.containsKey(moved.job())) {
-            stateChanged(moved, millis);
+            stateChanged(moved);
+        } else if (event instanceof Event.AttemptAssigned assigned) {
+            started(jobs.get(assigned.attempt().task().job()), millis);
         } else if (event instanceof Event.JobPlanned planned) {
             planned(planned);
         } else if (event instanceof Event.StepBegan began) {
@@ -110,6 +113,7 @@ final class CheckpointChecker {
             JobCheckpoints checkpoints = checkpointsOf(discarded.job());
             checkpoints.isResumed = true;
             if (discarded.keptSteps() == 0) {
+                outputs.keySet().removeIf(task -> task.job().equals(discarded.job()));
                 checkpoints.writer = null;
                 checkpoints.files.clear();
             }
@@ -204,11 +208,17 @@ final class CheckpointChecker {
         return Objects.requireNonNull(jobs.get(job));
     }
 
-    private void stateChanged(Event.JobStateChanged moved, long millis) {
-        JobCheckpoints checkpoints = checkpointsOf(moved.job());
-        if (moved.to() == JobState.PLANNING) {
+    /** A job starts with its first attempt. That is a check task if the job was paused before it was planned. */
+    private static void started(@Nullable JobCheckpoints checkpoints, long millis) {
+        if (checkpoints != null && !checkpoints.hasStarted) {
+            checkpoints.hasStarted = true;
             checkpoints.atRiskSince = millis;
-        } else if (moved.to() != JobState.RUNNING && moved.to() != JobState.STEPPING) {
+        }
+    }
+
+    private void stateChanged(Event.JobStateChanged moved) {
+        JobCheckpoints checkpoints = checkpointsOf(moved.job());
+        if (moved.to() != JobState.PLANNING && moved.to() != JobState.RUNNING && moved.to() != JobState.STEPPING) {
             jobs.remove(moved.job());
             Optional<JobId> culprit = moved.failureCause()
                     .flatMap(FailureCause::attempt)

@@ -19,6 +19,10 @@ final class FaultCostChecker {
 
     private final Simulation sim;
     private final Set<String> touched = new HashSet<>();
+    private final Set<String> welcomed = new HashSet<>();
+
+    /** The term in which the only master was first isolated, or -1. */
+    private long isolatedTerm = -1;
 
     FaultCostChecker(Simulation sim) {
         this.sim = sim;
@@ -38,6 +42,31 @@ final class FaultCostChecker {
         }
     }
 
+    /** Records that a worker has received a Welcome. Before its first one, it has no work that a fence could cost. */
+    void welcomed(SimWorker worker) {
+        welcomed.add(worker.id());
+    }
+
+    /** Records that a node has lost all of its links. */
+    void isolated(int node) {
+        if (sim.masters().size() == 1 && sim.masters().get(0).node() == node && isolatedTerm < 0) {
+            isolatedTerm = sim.masters().get(0).leadingTerm();
+        }
+    }
+
+    /**
+     * Returns whether the only master was isolated and could not know it. A leader suspects its own network only if
+     * several workers that it has heard in its term fall silent together.
+     */
+    private boolean isIsolationUndetectable() {
+        return isolatedTerm >= 0
+                && (sim.masters().get(0).leadingTerm() != isolatedTerm
+                        || welcomed.stream()
+                                        .filter(worker -> !touched.contains(worker))
+                                        .count()
+                                < 2);
+    }
+
     /** Checks that tasks stop reading across a lasting cut, once the leader has had time to find it. */
     void fetchMeetsCut(SimWorker reader, SimWorker holder) {
         ShadowState.require(
@@ -48,6 +77,10 @@ final class FaultCostChecker {
 
     void onEvent(Event event) {
         if (event instanceof Event.WorkerFenced fenced) {
+            String worker = fenced.worker().worker().value();
+            if (!welcomed.contains(worker) || isIsolationUndetectable()) {
+                touched.add(worker);
+            }
             require(fenced.worker(), SimCheck.HEALTHY_IS_NOT_FENCED, "is fenced: " + fenced.reason());
         } else if (event instanceof Event.MapOutputsLost lost) {
             require(lost.holder(), SimCheck.FINISHED_WORK_IS_KEPT, "loses map outputs: " + lost.cause());

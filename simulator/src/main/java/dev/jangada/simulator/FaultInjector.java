@@ -141,6 +141,7 @@ final class FaultInjector {
     }
 
     private void isolate(int target, long length) {
+        sim.costs().isolated(target);
         for (int node = 0; node < sim.network().nodes(); node++) {
             cut(target, node, length);
             cut(node, target, length);

@@ -229,6 +229,7 @@ final class SimSession implements Instruction.Visitor, SimStream.Caller {
 
     @Override
     public void attach(Instruction.Attach attach) {
+        sim.costs().welcomed(self);
         if (!attach.welcome().getRelayedBy().isEmpty()) {
             sim.cover(Coverage.SESSION_RELAYED);
         }

@@ -234,7 +234,10 @@ public final class Worker implements AutoCloseable {
     public void drain() {
         CompletableFuture<Void> drained = session.drain();
         if (!waitFor(drained, configuration.drainGrace())) {
-            LOG.warn("worker {}: the grace period has ended; releasing the running attempts", configuration.id());
+            LOG.warn(
+                    "worker {}: the grace period has ended; releasing the running attempts. Outputs that are not stored yet are lost:"
+                            + " raise --drain-grace if tasks or uploads need longer",
+                    configuration.id());
             session.releaseAll();
             waitFor(drained, RELEASE_GRACE);
         }

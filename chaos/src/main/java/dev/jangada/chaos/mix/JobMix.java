@@ -129,6 +129,7 @@ public final class JobMix {
         Path output = outputs().resolve(name);
         Job complete = job.named(name)
                 .token(name)
+                .holdFor(Duration.ZERO) // Nobody resumes a failed job of the mix, so it must end.
                 .input(inCluster.apply(input.toString()))
                 .output(inCluster.apply(output.toString()));
         return new MixedJob(complete, output, expectation, Optional.empty(), twice);

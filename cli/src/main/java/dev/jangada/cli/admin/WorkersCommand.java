@@ -6,6 +6,7 @@ import dev.jangada.cli.options.OutputOption;
 import dev.jangada.cli.render.Format;
 import dev.jangada.cli.render.Table;
 import dev.jangada.cli.terminal.Terminal;
+import dev.jangada.client.WorkerStatus;
 import dev.jangada.client.internal.rpc.MasterClient;
 import dev.jangada.client.internal.rpc.StatusDecoder;
 import dev.jangada.protocol.v1.ClientGrpc;
@@ -85,19 +86,21 @@ public final class WorkersCommand {
                             "LAST SEEN",
                             "ADDRESS",
                             "");
-                    workers.stream()
-                            .map(StatusDecoder::worker)
-                            .forEach(worker -> table.row(
-                                    worker.id(),
-                                    worker.epoch(),
-                                    worker.state(),
-                                    worker.attached() ? "yes" : "no",
-                                    worker.liveAttempts(),
-                                    worker.slots(),
-                                    worker.outputs(),
-                                    worker.attached() ? Format.duration(worker.lastHeard()) + " ago" : "",
-                                    worker.address(),
-                                    worker.reason()));
+                    for (WorkerInfo info : workers) {
+                        WorkerStatus worker = StatusDecoder.worker(info);
+                        boolean isPreemptible = info.getDetails().getPreemptible();
+                        table.row(
+                                worker.id(),
+                                worker.epoch(),
+                                worker.state(),
+                                worker.attached() ? "yes" : "no",
+                                worker.liveAttempts(),
+                                worker.slots(),
+                                worker.outputs(),
+                                worker.attached() ? Format.duration(worker.lastHeard()) + " ago" : "",
+                                worker.address(),
+                                isPreemptible && worker.reason().isEmpty() ? "preemptible" : worker.reason());
+                    }
                     table.print(terminal.out());
                 });
     }

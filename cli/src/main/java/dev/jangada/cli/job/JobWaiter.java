@@ -84,7 +84,9 @@ final class JobWaiter {
             PrintStream to = form.json() ? terminal.err() : terminal.out();
             to.println(job + " is resumed and keeps " + kept + ".");
             if (changes.jar().isPresent() && changes.fromStep().isEmpty()) {
-                to.println("Kept results were computed by the old code.");
+                to.println(
+                        "Kept results were computed by the old code. If the fix changes keys or results of records that did not fail,");
+                to.println("the output will be wrong: pause the job, and resume it with --from-step 1.");
             }
             to.flush();
         } finally {

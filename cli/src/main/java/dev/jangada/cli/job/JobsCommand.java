@@ -18,6 +18,7 @@ import dev.jangada.client.Jangada;
 import dev.jangada.client.JobExplanation;
 import dev.jangada.client.JobHandle.ResumeOptions;
 import dev.jangada.client.JobStatus;
+import dev.jangada.client.WaitTimedOutException;
 import dev.jangada.client.address.MasterAddresses;
 import dev.jangada.client.internal.rpc.JobWatch;
 import dev.jangada.client.internal.rpc.MasterClient;
@@ -171,13 +172,7 @@ public final class JobsCommand {
             @Mixin OutputOption output) {
         try (MasterClient client = options.client(terminal)) {
             JobInfo paused = client.pause(job);
-            JobInfo info = waits && paused.hasOutput()
-                    ? client.watch(
-                            job,
-                            new JobWatch.Options(
-                                    Optional.ofNullable(timeout), Jangada.WAIT_TIMEOUT, now -> {}, notice -> {}),
-                            now -> now.getSuspension().getUnstoredOutputs() == 0)
-                    : paused;
+            JobInfo info = waits && paused.hasOutput() ? awaitStored(client, job, timeout) : paused;
             JobStatus status = StatusDecoder.job(info);
             output.print(terminal, info, () -> {
                 terminal.out().println(JobReport.headline(status));
@@ -189,6 +184,21 @@ public final class JobsCommand {
                             .orElse(!status.isTerminal())) {
                 throw new CommandException(ExitCode.FAILED, job + " still needs its workers", null);
             }
+        }
+    }
+
+    private JobInfo awaitStored(MasterClient client, String job, @Nullable Duration timeout) {
+        try {
+            return client.watch(
+                    job,
+                    new JobWatch.Options(Optional.ofNullable(timeout), Jangada.WAIT_TIMEOUT, now -> {}, notice -> {}),
+                    now -> now.getSuspension().getUnstoredOutputs() == 0);
+        } catch (WaitTimedOutException e) {
+            StatusDecoder.explanation(client.explain(job)).findings().forEach(terminal::printMessage);
+            throw new CommandException(
+                    ExitCode.TIMED_OUT,
+                    job + " is paused, but its workers have not stored all of its outputs yet: do not remove them",
+                    e);
         }
     }
 

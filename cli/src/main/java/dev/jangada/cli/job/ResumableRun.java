@@ -78,6 +78,12 @@ final class ResumableRun implements AutoCloseable {
     /** Resumes a job and returns its waiter. A job whose process was killed is still running. */
     JobWaiter resume(String id, ResumeOptions changes, OutputOption form) {
         JobInfo info = client.job(id);
+        if (StatusDecoder.job(info).isTerminal()) {
+            throw new CommandException(
+                    ExitCode.FAILED,
+                    id + " is " + info.getState() + " and cannot be resumed: start a new job with jangada run",
+                    null);
+        }
         JobWaiter waiter = attach(id);
         if (info.hasSuspension() || !changes.equals(ResumeOptions.NONE)) {
             client.pause(id);

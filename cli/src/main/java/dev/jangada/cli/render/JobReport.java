@@ -51,7 +51,7 @@ public final class JobReport {
             suspension.heldUntil().ifPresent(end -> to.println("  until    " + end.truncatedTo(ChronoUnit.SECONDS)));
             String unstored = "still needed for " + Format.count(suspension.unstoredOutputs(), "task output")
                     + (job.output().isPresent()
-                            ? " not yet stored"
+                            ? " not yet stored; jangada jobs explain shows failed uploads"
                             : ", because a job without output cannot store any");
             to.println("  workers  "
                     + (suspension.needsWorkers()

@@ -40,6 +40,7 @@ import dev.jangada.planner.graph.SaveTarget;
 import dev.jangada.planner.graph.SinkNode;
 import dev.jangada.planner.graph.SourceKind;
 import dev.jangada.planner.transform.LazyType;
+import dev.jangada.planner.transform.Literals;
 import dev.jangada.planner.transform.NamedOutputRecord;
 import dev.jangada.planner.transform.Transform;
 import java.util.ArrayList;
@@ -204,7 +205,7 @@ final class GraphBuilder implements JobBuilder {
     @SuppressWarnings("unchecked") // The R... array only carries the class of R.
     public <R> DataSet<R> of(List<R> records, R... type) {
         List<Object> all = erase(List.copyOf(records));
-        Transform each = new Transform.FlatMap((number, out) -> all.forEach(out::emit));
+        Transform each = new Transform.FlatMap(new Literals(all, LazyType.inferred(type)));
         DataSet<Long> once = generate(1);
         use(once);
         Node node = new Node.Transformed(nodes.all().get(nodes.all().size() - 1), each);

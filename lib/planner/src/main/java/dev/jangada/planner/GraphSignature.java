@@ -5,6 +5,7 @@ import dev.jangada.api.internal.ElementTypes;
 import dev.jangada.planner.graph.Node;
 import dev.jangada.planner.graph.SinkNode;
 import dev.jangada.planner.shuffle.ShuffleSpec;
+import dev.jangada.planner.transform.Transform;
 import dev.jangada.planner.transform.TypeSignature;
 import java.util.ArrayList;
 import java.util.List;
@@ -47,7 +48,7 @@ public final class GraphSignature {
             if (!now.get(i).equals(earlier.get(i))) {
                 return Optional.of(
                         "the operator " + graph.callSite(graph.nodes().get(i))
-                                + " is new, or has other inputs, types, partitioning or order");
+                                + " is new, or has other inputs, parameters, types, partitioning or order");
             }
         }
         return now.equals(earlier)
@@ -58,6 +59,12 @@ public final class GraphSignature {
     private static String describe(JobGraph graph, Node node) {
         String text =
                 node.id() + " " + node.inputs().stream().map(graph::number).toList() + " " + graph.sortKey(node);
+        text += " " + graph.callSite(node).method(); // Distinguishes the kinds of joins.
+        if (node instanceof Node.Transformed transformed
+                && transformed.transform() instanceof Transform.FlatMap flatMap
+                && flatMap.function() instanceof Transform.Parameterized function) {
+            text += " " + function.parameters();
+        }
         if (node instanceof Node.Grouping grouping) {
             ShuffleSpec spec = grouping.spec();
             text += " " + describe(new ElementTypes(Optional.of(spec.keyType()), spec.valueType())) + " "

@@ -216,6 +216,11 @@ public final class JobGraph {
         return isMapOnly() || (entries.size() == 1 && physicalPlan.lastEntryWritesOutput());
     }
 
+    /** Returns whether the job has a loop. */
+    public boolean iterates() {
+        return nodes.all().stream().anyMatch(Node.Loop.class::isInstance);
+    }
+
     /** Returns whether the job has a generated source. */
     public boolean generates() {
         return nodes.all().stream()

@@ -130,7 +130,10 @@ public final class LeaderTerm {
         }
     }
 
-    /** Returns the cluster-wide commands that are due: raising the log format, starting an incarnation, and completing worker profiles. */
+    /**
+     * Returns the cluster-wide commands that are due: raising the log format, starting an incarnation, and completing
+     * worker profiles.
+     */
     private List<Command> maintenanceCommands(ClusterState state) {
         List<Command> due = new ArrayList<>();
         Optional<Command.RaiseFormat> raise = FormatUpgrade.due(state, core.knownFormats());
@@ -343,7 +346,10 @@ public final class LeaderTerm {
             } else if (fact instanceof Event.UploadFailed failed) {
                 LOG.warn("attempt={} term={} could not store its output: {}", failed.output(), term, failed.cause());
             } else if (fact instanceof Event.WorkerFenced fenced) {
-                LOG.warn("worker={} term={} is fenced: {}", fenced.worker(), term, fenced.reason());
+                // A restart is routine. It happens whenever an embedded run is resumed.
+                boolean isRestart = fenced.reason().startsWith("a new process");
+                (isRestart ? LOG.atInfo() : LOG.atWarn())
+                        .log("worker={} term={} is fenced: {}", fenced.worker(), term, fenced.reason());
             }
         }
 

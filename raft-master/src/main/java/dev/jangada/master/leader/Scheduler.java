@@ -243,7 +243,10 @@ final class Scheduler implements WorkerReports.Listener {
                         state, open, withheld(state), MAX_ASSIGNMENTS_PER_ROUND, wallClock.getAsLong(), exclusion));
     }
 
-    /** Returns the tasks that must not be assigned now. A job's cleanup waits until its uploads have stopped, so that they leave no files behind. */
+    /**
+     * Returns the tasks that must not be assigned now. A job's cleanup waits until its uploads have stopped, so that
+     * they leave no files behind.
+     */
     private Set<TaskId> withheld(ClusterState state) {
         Set<TaskId> tasks = new HashSet<>();
         for (Job job : state.liveJobs()) {

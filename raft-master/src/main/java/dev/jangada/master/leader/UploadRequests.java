@@ -67,7 +67,10 @@ final class UploadRequests {
         return !inFlight.isEmpty() || !Uploads.due(state, worker, 1).isEmpty();
     }
 
-    /** Requests the uploads that are due, except those of attempts that the worker still {@code holds}. Stops the uploads of jobs that are ending. */
+    /**
+     * Requests the uploads that are due, except those of attempts that the worker still {@code holds}. Stops the
+     * uploads of jobs that are ending.
+     */
     void update(ClusterState state, Worker worker, Predicate<AttemptId> holds, long nowMillis, DirectiveBuilder out) {
         stopObsolete(state, nowMillis, out);
         justEnded.forEach(output -> endedAt.put(output, nowMillis));

@@ -78,11 +78,15 @@ final class WorkerHealth {
     /** Starts tracking a worker's new session. */
     void attached(WorkerSession session) {
         if (session.answersProbes()) {
-            rounds.put(session.worker(), new Round(0, clock.getAsLong() - ROUND_TIMEOUT_MILLIS, List.of()));
+            startProbing(session.worker());
         } else {
             rounds.remove(session.worker());
         }
         measured(session.worker(), session.resources());
+    }
+
+    private void startProbing(WorkerId worker) {
+        rounds.put(worker, new Round(0, clock.getAsLong() - ROUND_TIMEOUT_MILLIS, List.of()));
     }
 
     /** Records a worker's disk measurement. */
@@ -152,6 +156,11 @@ final class WorkerHealth {
                 .toList();
         for (WorkerSession session : sessions) {
             WorkerId worker = session.worker();
+            if (session.answersProbes()
+                    && !rounds.containsKey(worker)
+                    && core.read(state -> isTrusted(state, worker))) {
+                startProbing(worker); // A drained worker that is resumed keeps its session.
+            }
             Round last = rounds.get(worker);
             if (last == null || !session.channel().isReady()) {
                 continue;

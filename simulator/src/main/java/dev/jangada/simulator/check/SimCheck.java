@@ -96,7 +96,10 @@ public enum SimCheck {
     RESULTS_ARE_KEPT,
     /** A step receives the counters of the preceding step, which may end a loop. */
     STEPS_KNOW_THE_LAST_COUNTERS,
-    /** A checkpoint is written between two steps if the checkpoint interval has passed. A step on ordinary workers waits for no other one. */
+    /**
+     * A checkpoint is written between two steps if the checkpoint interval has passed. A step on ordinary workers waits
+     * for no other one.
+     */
     CHECKPOINTS_ARE_ON_TIME,
     /** Every file of a job's checkpoint was written, and no attempt has deleted it. */
     CHECKPOINTS_ARE_WHOLE,

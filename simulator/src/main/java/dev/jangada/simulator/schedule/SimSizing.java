@@ -29,7 +29,10 @@ public final class SimSizing {
                         .build());
     }
 
-    /** Returns the size of some records. It claims that all are in one partition, so that this partition is split if possible. */
+    /**
+     * Returns the size of some records. It claims that all are in one partition, so that this partition is split if
+     * possible.
+     */
     public static MeasuredSize size(SimJobPlan job, int records) {
         long bytes = records * RECORD_BYTES;
         return MeasuredSize.newBuilder()

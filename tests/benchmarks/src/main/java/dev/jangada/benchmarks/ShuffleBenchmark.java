@@ -15,7 +15,8 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Measures the bytes that workers read and the CPU time that they use, for the same data in more and more segments. Each worker has its own mount namespace, so it fetches the other's outputs through the data port. Needs Linux.
+ * Measures the bytes that workers read and the CPU time that they use, for the same data in more and more segments.
+ * Each worker has its own mount namespace, so it fetches the other's outputs through the data port. Needs Linux.
  */
 final class ShuffleBenchmark {
     private static final int MAX_READS_PER_SHUFFLED_BYTE = 3;

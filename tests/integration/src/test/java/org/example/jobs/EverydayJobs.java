@@ -21,8 +21,9 @@ import java.util.List;
 import java.util.Properties;
 import java.util.ServiceLoader;
 import java.util.Set;
+import java.util.concurrent.ForkJoinPool;
+import java.util.concurrent.FutureTask;
 import java.util.logging.Logger;
-import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /** Jobs that users have reported as failing in similar systems. Each is packaged in its own jar. */
@@ -160,12 +161,10 @@ public final class EverydayJobs {
             job.readText()
                     .filter(line -> rules.stream().allMatch(rule -> rule.keeps(line.toString())))
                     .flatMap(STRING, (line, out) -> {
-                        int least = IntStream.range(0, 64)
-                                .parallel()
-                                .map(i -> rules().size())
-                                .min()
-                                .orElse(0);
-                        out.emit(line + " " + rules().size() + " " + least);
+                        // A parallel stream might run entirely in the calling thread.
+                        FutureTask<Integer> inCommonPool = new FutureTask<>(() -> rules().size());
+                        ForkJoinPool.commonPool().execute(inCommonPool);
+                        out.emit(line + " " + rules().size() + " " + inCommonPool.get());
                     })
                     .writeText();
         }

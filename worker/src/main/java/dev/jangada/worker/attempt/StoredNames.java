@@ -25,12 +25,19 @@ public final class StoredNames {
 
     private StoredNames() {}
 
-    /** Returns the name of an output, such as {@code job-7-3.map-12-0.e1}. It determines the content. It includes the epoch of the worker, because masters that were recovered from a loss of data may reuse an attempt id, but never an epoch. */
+    /**
+     * Returns the name of an output, such as {@code job-7-3.map-12-0.e1}. It determines the content. It includes the
+     * epoch of the worker, because masters that were recovered from a loss of data may reuse an attempt id, but never
+     * an epoch.
+     */
     public static String of(AttemptRef output, long epoch) {
         return output.getJob() + "." + AttemptNames.fileName(output) + ".e" + epoch;
     }
 
-    /** Returns a predicate for the files that a step's planner deletes. It keeps the files of this and later steps, because the plan attempt may be stale. */
+    /**
+     * Returns a predicate for the files that a step's planner deletes. It keeps the files of this and later steps,
+     * because the plan attempt may be stale.
+     */
     public static Predicate<String> obsolete(StepDescription step) {
         Set<String> kept = new HashSet<>(step.getPruning().getKeptList());
         Set<String> reduced = new HashSet<>(step.getPruning().getReducedList());
@@ -46,7 +53,10 @@ public final class StoredNames {
         };
     }
 
-    /** Describes a result in the checkpoint as a result whose workers have all left. The parts that a copy step of an older release wrote will be reported as missing. */
+    /**
+     * Describes a result in the checkpoint as a result whose workers have all left. The parts that a copy step of an
+     * older release wrote will be reported as missing.
+     */
     public static ResultDescription describe(StoredResult result) {
         StoredPart unknown = StoredPart.newBuilder().setStage(TaskStage.MAP).build();
         ResultDescription.Builder description = ResultDescription.newBuilder().setCount(result.getParts());

@@ -21,7 +21,10 @@ public interface Executor extends AutoCloseable {
     /** Applies changes to the map outputs of a registered job. */
     void mapOutputs(MapOutputs changes);
 
-    /** Starts an attempt of a registered job, or the upload of a finished attempt's output. An upload takes no slot, and reports only its outcome. */
+    /**
+     * Starts an attempt of a registered job, or the upload of a finished attempt's output. An upload takes no slot, and
+     * reports only its outcome.
+     */
     void start(Assignment assignment);
 
     /** Stops an attempt, which then finishes soon, usually as released. Does nothing if the attempt is not running. */

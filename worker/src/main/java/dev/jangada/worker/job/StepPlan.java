@@ -39,7 +39,10 @@ public record StepPlan(KeyRanges ranges, PlanCursor position, boolean isWhole) {
         return decode(plan.getShared().toByteArray()).ranges().partitions() > 1;
     }
 
-    /** Encodes the plan. A single-step job with fixed reduce tasks has only its ranges, for compatibility with earlier releases. */
+    /**
+     * Encodes the plan. A single-step job with fixed reduce tasks has only its ranges, for compatibility with earlier
+     * releases.
+     */
     public byte[] encode() {
         byte[] keys = ranges.encode();
         if (position.equals(PlanCursor.START)) {

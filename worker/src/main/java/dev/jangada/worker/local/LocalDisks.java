@@ -18,7 +18,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The additional disks on which a worker keeps the files of attempts. The worker has one {@link ProcessDirectory} on each, with the layout of a worker's directory. Thread-safe.
+ * The additional disks on which a worker keeps the files of attempts. The worker has one {@link ProcessDirectory} on
+ * each, with the layout of a worker's directory. Thread-safe.
  */
 public final class LocalDisks {
 
@@ -74,7 +75,8 @@ public final class LocalDisks {
     }
 
     /**
-     * Returns the order in which an attempt tries the disks. The order is random and weighted by free space, so executors spread their files without coordination. Full disks come last.
+     * Returns the order in which an attempt tries the disks. The order is random and weighted by free space, so
+     * executors spread their files without coordination. Full disks come last.
      */
     public static List<Path> inOrderOfUse(List<Path> roots) {
         record Draw(Path root, boolean isFull, double rank) {}
@@ -90,7 +92,8 @@ public final class LocalDisks {
     }
 
     /**
-     * Measures the space that attempts can use, and logs the disks that have failed or recovered. The result counts as full if every disk is full or broken. Blocks if a disk hangs.
+     * Measures the space that attempts can use, and logs the disks that have failed or recovered. The result counts as
+     * full if every disk is full or broken. Blocks if a disk hangs.
      *
      * @param own the measurement of the worker's directory, without which no attempt can run
      */

@@ -23,7 +23,8 @@ public final class PrivateDirectories {
     }
 
     /**
-     * Creates the directory that all workers of an operating system user share on a file system. A sandbox hides it, and so also hides workers that start later.
+     * Creates the directory that all workers of an operating system user share on a file system. A sandbox hides it,
+     * and so also hides workers that start later.
      */
     static Path ofWorkers(Path fileSystem, UserPrincipal self) throws IOException {
         Path directory = fileSystem.resolve("jangada-workers-" + self.getName());

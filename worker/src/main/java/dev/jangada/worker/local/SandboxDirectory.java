@@ -100,8 +100,8 @@ public final class SandboxDirectory {
 
     /**
      * Returns the directories, on disk and in memory, that hold the files of a job or one of its steps. Each has the
-     * layout of a worker's directory, and the first is in the worker's directory. The list is empty if the job has no sandbox on
-     * this worker.
+     * layout of a worker's directory, and the first is in the worker's directory. The list is empty if the job has no
+     * sandbox on this worker.
      *
      * @param step an id from the masters, or one that {@link AttemptNames#checkJob} has accepted
      */

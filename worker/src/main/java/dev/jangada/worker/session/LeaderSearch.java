@@ -136,7 +136,9 @@ final class LeaderSearch {
     private Set<String> unreachable(long now) {
         Set<String> addresses = new LinkedHashSet<>(failed);
         open.forEach((address, hello) -> {
-            if (hello.stream().isReady()) {
+            // A link can fail after the connection is made. The longer timeout of a second Hello would outlast the
+            // lease.
+            if (hello.stream().isReady() && now - hello.sentAt() < HELLO_TIMEOUT * slowness) {
                 addresses.remove(address);
             } else if (now - hello.sentAt() >= HEDGE * slowness) {
                 addresses.add(address);

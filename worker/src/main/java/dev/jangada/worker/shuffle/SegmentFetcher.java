@@ -319,7 +319,10 @@ public final class SegmentFetcher implements SegmentSource, Closeable {
                         consumed.values().stream().map(Location::attempt).toList());
     }
 
-    /** Returns the report for an unreadable segment. It is empty if the segment was never requested, or if a retry will find a stored copy. */
+    /**
+     * Returns the report for an unreadable segment. It is empty if the segment was never requested, or if a retry will
+     * find a stored copy.
+     */
     public Optional<LostOutput> lost(int map, FetchErrorKind problem, String cause) {
         Location place = consumed.get(map);
         Path file = localFiles.get(map);

@@ -24,7 +24,8 @@ import java.util.concurrent.TimeUnit;
 public final class ShuffleServer implements Closeable {
 
     /**
-     * One thread per core, because TLS encrypts in these threads. Small hosts get more, because a thread that sends an uncached file blocks on the disk, which stalls its other connections.
+     * One thread per core, because TLS encrypts in these threads. Small hosts get more, because a thread that sends an
+     * uncached file blocks on the disk, which stalls its other connections.
      */
     private static final int THREADS =
             Math.max(4, Math.min(64, Runtime.getRuntime().availableProcessors()));

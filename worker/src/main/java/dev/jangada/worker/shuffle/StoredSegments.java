@@ -26,7 +26,10 @@ import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
-/** Reads one attempt's segments from stored outputs. Requests run ahead in other threads, to hide the latency of the storage. Used by the attempt's thread. */
+/**
+ * Reads one attempt's segments from stored outputs. Requests run ahead in other threads, to hide the latency of the
+ * storage. Used by the attempt's thread.
+ */
 public final class StoredSegments implements Closeable {
     /** With {@link #MAX_BUFFERED_BYTES}, this bounds the read-ahead to 8 MiB. */
     static final int REQUESTS_AHEAD = 16;
@@ -113,7 +116,8 @@ public final class StoredSegments implements Closeable {
     }
 
     /**
-     * Returns a segment without its first {@code skipped} bytes, or empty if the output is not stored. The engine verifies the bytes, as it does for any segment. The result holds no open file until it is read.
+     * Returns a segment without its first {@code skipped} bytes, or empty if the output is not stored. The engine
+     * verifies the bytes, as it does for any segment. The result holds no open file until it is read.
      *
      * @throws FetchException a permanent failure if the file is damaged, and a temporary one if the storage fails
      */
@@ -123,7 +127,7 @@ public final class StoredSegments implements Closeable {
             if (file == null) {
                 return Optional.empty();
             }
-            List<Extent> extents = RunIndex.read(file::read, name, partition, partitions);
+            List<Extent> extents = RunIndex.readCopy(file::read, name, partition, partitions);
             long from = extents.get(0).offset() + skipped;
             long length = extents.get(partitions - 1).end() - from;
             if (length < 0) {

@@ -58,7 +58,7 @@ final class AdaptivePlan {
             return Optional.empty();
         }
         return Optional.of(SizingPlan.newBuilder()
-                .setParallelism(position.parallelism())
+                .setParallelism(plan.graph().iterates() ? position.loopParallelism() : position.parallelism())
                 .addAllMerged(plan.mergedSteps())
                 .setProbeOutputs(
                         splitsHotKeys(plan, position, request) ? ReduceInput.probeOutputs(plan, splits, results) : 0)

@@ -28,6 +28,7 @@ import dev.jangada.storage.StorageRetries;
 import dev.jangada.storage.support.CachedListings;
 import dev.jangada.worker.attempt.AttemptControl;
 import dev.jangada.worker.attempt.AttemptListener;
+import dev.jangada.worker.attempt.FullStorageBackoff;
 import dev.jangada.worker.attempt.Outcomes;
 import dev.jangada.worker.job.JobClasses;
 import dev.jangada.worker.job.JobInputs;
@@ -262,6 +263,9 @@ public final class AttemptRunner {
         OutOfMemoryError outOfMemory = FailureClassifier.outOfMemory(thrown);
         if (outOfMemory != null) {
             throw outOfMemory;
+        }
+        if (thrown instanceof StorageException storage && storage.isFull()) {
+            FullStorageBackoff.await(attempt, job.request().getOptions(), control);
         }
         if (control.isStopped()) {
             return Outcomes.released(attempt, "stopped on request");

@@ -51,10 +51,10 @@ public final class OutputUpload {
             throws IOException, CorruptSegmentException {
         WorkerToken self = job.context().worker();
         Path file = JobDirectory.mapOutput(job.context().directory(), self, output);
+        String name = StoredNames.of(output, self.getEpoch());
         try (FileChannel in = FileChannel.open(file);
-                StoredFiles.Writer out =
-                        job.output().area().storedFiles().create(StoredNames.of(output, self.getEpoch()))) {
-            RunFile.copy(in, file.toString(), (bytes, offset, length) -> {
+                StoredFiles.Writer out = job.output().area().storedFiles().create(name)) {
+            RunFile.copy(in, file.toString(), name, (bytes, offset, length) -> {
                 if (control.isStopped()) {
                     throw new InterruptedIOException();
                 }

@@ -11,7 +11,6 @@ import dev.jangada.engine.run.Extent;
 import dev.jangada.engine.run.RunFile;
 import dev.jangada.engine.run.RunIndex;
 import dev.jangada.engine.run.RunWriter;
-import dev.jangada.engine.task.CorruptSegmentException;
 import dev.jangada.engine.task.Segment;
 import dev.jangada.engine.task.SegmentUnavailableException;
 import dev.jangada.protocol.HeldOutputsCodec;
@@ -48,6 +47,7 @@ import java.io.RandomAccessFile;
 import java.io.UncheckedIOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -257,11 +257,8 @@ class ShuffleIT {
 
     private static void truncate(Path file) throws IOException {
         try (FileChannel channel = FileChannel.open(file, StandardOpenOption.READ, StandardOpenOption.WRITE)) {
-            channel.truncate(
-                    RunIndex.read(RunIndex.source(channel), "run", 0, 1).get(0).offset()
-                            + 12); // within the first block
-        } catch (CorruptSegmentException e) {
-            throw new IOException(e);
+            channel.truncate(ByteBuffer.wrap(Files.readAllBytes(file)).getLong((int) RunIndex.position(0))
+                    + 12); // within the first block
         }
     }
 
@@ -350,11 +347,21 @@ class ShuffleIT {
         Outcome before = reduceOn("elsewhere");
         uploadAll();
         closeServer();
-        assertThat(storedFile(0).orElseThrow()).hasSameBinaryContentAs(runFile(0));
         assertThat(List.of(reduceOn("elsewhere"), reduceAfterDeparture()))
                 .allSatisfy(after -> assertThat(after.getCommitted().getReduced())
                         .isEqualTo(before.getCommitted().getReduced()));
         assertThat(losses).isEmpty();
+    }
+
+    @Test
+    void storedCopyOfAnotherOutputIsReportedAsLost() throws Exception {
+        uploadAll();
+        closeServer();
+        Files.write(
+                storedFile(0).orElseThrow(), Files.readAllBytes(storedFile(1).orElseThrow()));
+
+        assertThat(reduceAfterDeparture().hasFailed()).isTrue();
+        assertThat(losses).extracting(LostOutput::getLost).containsExactly(map(0));
     }
 
     @Test

@@ -108,6 +108,12 @@ public record JobSubmission(
     }
 
     static void checkJar(Path jar) {
+        if (jar.toString().endsWith(".java")) {
+            throw new InvalidJobException(
+                    Fault.REQUEST,
+                    jar + " is a source file, not a jar: compile it and pack its classes into a jar",
+                    null);
+        }
         if (Files.isDirectory(jar)) {
             throw new InvalidJobException(
                     Fault.REQUEST,

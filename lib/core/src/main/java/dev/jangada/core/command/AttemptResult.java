@@ -72,7 +72,8 @@ public sealed interface AttemptResult {
     }
 
     /**
-     * The result of a REDUCE task in an intermediate step. The worker keeps it as a run file for later steps. The task of a tentative plan commits this result, without a file, to ask for ordinary steps.
+     * The result of a REDUCE task in an intermediate step. The worker keeps it as a run file for later steps. The task
+     * of a tentative plan commits this result, without a file, to ask for ordinary steps.
      *
      * @param outputBytes the length of the run file
      * @param consumedVersion the version of the map outputs that the attempt read

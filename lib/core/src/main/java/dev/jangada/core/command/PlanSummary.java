@@ -7,7 +7,8 @@ import java.util.Optional;
  * The result of a PLAN task, apart from the splits.
  *
  * @param maps the number of map tasks, which equals the number of splits
- * @param reduces the number of partitions, which is the number of reduce tasks unless there is a {@code sizing}; 0 for a map-only step
+ * @param reduces the number of partitions, which is the number of reduce tasks unless there is a {@code sizing}; 0 for
+ *     a map-only step
  * @param deterministic whether rerunning a map task gives the same output
  * @param publishes whether the job has an output to publish
  * @param shared data that is sent to every task, such as partition boundaries

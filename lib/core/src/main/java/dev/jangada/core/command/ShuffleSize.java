@@ -6,7 +6,8 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * The measured size of the pairs that one or more tasks wrote for a shuffle. It depends only on the tasks' input, not on their memory or spills.
+ * The measured size of the pairs that one or more tasks wrote for a shuffle. It depends only on the tasks' input, not
+ * on their memory or spills.
  *
  * @param bytes the encoded size of the pairs
  * @param hotPartitions the bytes of unusually large partitions, by partition; only the probe side of a join has any

@@ -25,7 +25,9 @@ import java.util.Optional;
 /**
  * Decides when a job writes a checkpoint, when the checkpoint is complete, and when it is lost.
  *
- * <p>A checkpoint records a step boundary at which all needed results are stored. Before log format 9, and for workers that cannot store outputs, an extra step copies the results instead. Only workers of older releases run such a copy step.
+ * <p>A checkpoint records a step boundary at which all needed results are stored. Before log format 9, and for workers
+ * that cannot store outputs, an extra step copies the results instead. Only workers of older releases run such a copy
+ * step.
  */
 final class CheckpointDecisions {
 
@@ -170,7 +172,10 @@ final class CheckpointDecisions {
         StepDecisions.rollBack(context, reader, Limits.truncate(cause, Limits.REASON_LENGTH));
     }
 
-    /** Returns whether the reader's task tries again after it could not reach the storage. Since log format 9, lost workers do not count as tries. */
+    /**
+     * Returns whether the reader's task tries again after it could not reach the storage. Since log format 9, lost
+     * workers do not count as tries.
+     */
     static boolean mayReadAgain(CommandContext context, Attempt reader) {
         long failed = context.format() < LogFormat.V9
                 ? reader.task().losses()

@@ -109,7 +109,10 @@ final class FetchFailureDecisions {
         return CommandContext.accepted();
     }
 
-    /** No worker is blamed if a stored output cannot be reached. After a few tries, the stored outputs of its holder are recomputed together, because one at a time would exhaust the reader's loss budget. */
+    /**
+     * No worker is blamed if a stored output cannot be reached. After a few tries, the stored outputs of its holder are
+     * recomputed together, because one at a time would exhaust the reader's loss budget.
+     */
     private static void storageUnreachable(
             CommandContext context, Job job, Attempt reader, Attempt output, String why) {
         if (CheckpointDecisions.mayReadAgain(context, reader)) {

@@ -66,8 +66,9 @@ final class JobDecisions {
                     Refusal.OUTPUT_IN_USE,
                     other.get().id().value() + " writes to " + spec.output().orElse("") + " and is "
                             + (state.isSuspended(other.get())
-                                    ? "paused or held"
-                                    : other.get().state()) + ": wait for it, cancel it, or choose another output");
+                                    ? "paused or held: resume it with jangada jobs resume"
+                                    : other.get().state() + ": wait for it")
+                            + ", cancel it, or choose another output");
         }
         if (state.liveSubmitted() >= Limits.LIVE_JOBS) {
             return CommandContext.refused(

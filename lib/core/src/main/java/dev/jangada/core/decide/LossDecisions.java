@@ -26,7 +26,10 @@ import java.util.Map;
 final class LossDecisions {
     private LossDecisions() {}
 
-    /** Invalidates the worker's epoch. Its live attempts and its needed outputs that are not stored are lost in one decision. */
+    /**
+     * Invalidates the worker's epoch. Its live attempts and its needed outputs that are not stored are lost in one
+     * decision.
+     */
     static void fence(CommandContext context, Worker worker, String reason) {
         fence(context, worker, reason, List.of());
     }

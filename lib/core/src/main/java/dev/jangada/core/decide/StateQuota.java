@@ -16,7 +16,10 @@ import java.util.stream.Stream;
 final class StateQuota {
     private StateQuota() {}
 
-    /** Returns a refusal if {@code bytes} more would exceed a limit. The message starts with {@code who} and ends with {@code remedy}. */
+    /**
+     * Returns a refusal if {@code bytes} more would exceed a limit. The message starts with {@code who} and ends with
+     * {@code remedy}.
+     */
     static Optional<Reply> checkBytes(CommandContext context, JobSpec spec, String who, long bytes, String remedy) {
         if (context.format() < LogFormat.V3) {
             return Optional.empty();

@@ -141,7 +141,10 @@ final class StepDecisions {
         return step.steps().step().map(Step::reads).orElse(List.of());
     }
 
-    /** Ends the step {@code done}, whose tasks are all committed, and starts the next step. If all that it may read is stored, that is a checkpoint. */
+    /**
+     * Ends the step {@code done}, whose tasks are all committed, and starts the next step. If all that it may read is
+     * stored, that is a checkpoint.
+     */
     static void advance(CommandContext context, Job done, NextStep next, boolean mayCheckpoint) {
         boolean isStored = context.format() >= LogFormat.V9
                 && StoredOutputs.awaited(context.state(), done).isEmpty();

@@ -63,7 +63,10 @@ final class SuspensionDecisions {
                 Refusal.WRONG_STATE, job + " is " + job.state() + " and cannot be " + action + advice);
     }
 
-    /** Returns whether the failure of a task of {@code step} holds the job. A job without output has no place for its results. */
+    /**
+     * Returns whether the failure of a task of {@code step} holds the job. A job without output has no place for its
+     * results.
+     */
     static boolean holdsAfterFailure(CommandContext context, Job step) {
         Job job = context.state().firstStep(step);
         HoldPolicy policy = job.spec().options().hold();

@@ -13,7 +13,10 @@ import dev.jangada.core.state.StepResult;
 import dev.jangada.core.state.StoredOutputs;
 import java.util.List;
 
-/** Decides which outputs are stored, and how long a step waits for its result to be stored. Decision record 110 gives the reasons. */
+/**
+ * Decides which outputs are stored, and how long a step waits for its result to be stored. Decision record 110 gives
+ * the reasons.
+ */
 final class UploadDecisions {
     private UploadDecisions() {}
 
@@ -66,7 +69,10 @@ final class UploadDecisions {
         }
     }
 
-    /** Ends a step whose tasks are all committed, unless its result must be stored first. That is the case if a checkpoint is due, or if a preemptible worker holds a part. */
+    /**
+     * Ends a step whose tasks are all committed, unless its result must be stored first. That is the case if a
+     * checkpoint is due, or if a preemptible worker holds a part.
+     */
     static void endOrWait(CommandContext context, Job step) {
         List<Attempt> parts = StoredOutputs.awaited(context.state(), step).stream()
                 .flatMap(result -> StepResult.parts(result).stream())

@@ -23,9 +23,13 @@ import java.util.stream.Stream;
 /**
  * Decides whether a worker has the disk space for another task. Immutable.
  *
- * <p>A task is expected to write as much as the committed tasks of its stage did on average. A reduce task needs at least the space for the map outputs that it fetches from other workers. Nothing is assumed before a task has committed, because the size of an input says little about the size of the map output.
+ * <p>A task is expected to write as much as the committed tasks of its stage did on average. A reduce task needs at
+ * least the space for the map outputs that it fetches from other workers. Nothing is assumed before a task has
+ * committed, because the size of an input says little about the size of the map output.
  *
- * <p>A worker must have that space free, in addition to twice the estimate for each attempt that it already has. A merge briefly keeps both its input and its output. A worker with little space therefore runs fewer tasks at once before it runs none.
+ * <p>A worker must have that space free, in addition to twice the estimate for each attempt that it already has. A
+ * merge briefly keeps both its input and its output. A worker with little space therefore runs fewer tasks at once
+ * before it runs none.
  */
 public final class DiskSpace {
     /** No worker has reported its free space, so every task fits. */

@@ -6,6 +6,7 @@ import dev.jangada.core.WorkerId;
 import dev.jangada.core.WorkerRef;
 import dev.jangada.core.command.Command;
 import dev.jangada.core.command.Failure;
+import dev.jangada.core.command.PlanSummary;
 import dev.jangada.core.lifecycle.AttemptState;
 import dev.jangada.core.lifecycle.TaskState;
 import dev.jangada.core.lifecycle.WorkerState;
@@ -35,7 +36,8 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>The worker with the most free capacity is chosen. A worker on which the task has failed is a last resort. For
  * tasks that cannot be speculated, so is a worker that was a straggler in the same job. Excluded workers get no tasks,
- * {@link DiskSpace} keeps large tasks from workers with little free space, and {@link CleanupPlacement} restricts where a cleanup runs.
+ * {@link DiskSpace} keeps large tasks from workers with little free space, and {@link CleanupPlacement} restricts where
+ * a cleanup runs.
  *
  * <p>A call takes O((jobs + assignments + waiting tasks) log (jobs + workers)) time, plus a scan of the job's tasks for
  * each task that cannot be speculated.
@@ -188,7 +190,7 @@ public final class Placement {
             Candidate candidate = candidateByWorker.get(preferred.getValue());
             if (candidate != null
                     && candidate.free == candidates.element().free
-                    && hasSpace(candidate, task)
+                    && isSuitable(candidate, task)
                     && exclusion.from(queue.job.id(), candidate.worker.worker()).isEmpty()) {
                 candidates.remove(candidate);
                 assign(queue.takeEarly(task), candidate, "it is the one to cache this partition");
@@ -249,14 +251,14 @@ public final class Placement {
         while (chosen == null && !candidates.isEmpty()) {
             Candidate next = candidates.remove();
             WorkerId worker = next.worker.worker();
-            boolean hasSpace = hasSpace(next, task);
-            boolean mayRun = hasSpace && exclusion.from(job.id(), worker).isEmpty();
+            boolean isSuitable = isSuitable(next, task);
+            boolean mayRun = isSuitable && exclusion.from(job.id(), worker).isEmpty();
             boolean hasFailed = tried.isPresent() && failedOn(tried.get(), worker);
             if (mayRun && !hasFailed && !overtaken.contains(worker)) {
                 chosen = next;
             } else {
                 passed.add(next);
-                lastResort = lastResort == null && hasSpace && isLastResort(job, task, worker) ? next : lastResort;
+                lastResort = lastResort == null && isSuitable && isLastResort(job, task, worker) ? next : lastResort;
             }
         }
         candidates.addAll(passed);
@@ -275,8 +277,22 @@ public final class Placement {
         return true;
     }
 
-    private boolean hasSpace(Candidate candidate, TaskId task) {
-        return exclusion.diskSpace().fits(state, task, candidate.worker.worker(), candidate.free);
+    private boolean isSuitable(Candidate candidate, TaskId task) {
+        WorkerId worker = candidate.worker.worker();
+        return isSupported(state, task, worker) && exclusion.diskSpace().fits(state, task, worker, candidate.free);
+    }
+
+    /**
+     * Returns whether a worker's release can run a task. A worker from before log format 9 would keep using the old
+     * jars of a resumed job, and cannot decode an adaptive plan.
+     */
+    static boolean isSupported(ClusterState state, TaskId task, WorkerId worker) {
+        if (state.worker(worker).orElseThrow().profile().canStore() || task.kind() == TaskKind.ABORT) {
+            return true;
+        }
+        Job step = state.job(task.job()).orElseThrow();
+        return state.firstStep(step).resume().version() == 0
+                && step.plan().flatMap(PlanSummary::sizing).isEmpty();
     }
 
     /** Returns whether a worker may get a task when no better worker has free capacity. */
@@ -306,6 +322,7 @@ public final class Placement {
                 && state.workers().stream()
                         .anyMatch(other -> other.state() == WorkerState.ACTIVE
                                 && !failedOn(task, other.id())
+                                && isSupported(state, task.id(), other.id())
                                 && exclusion.diskSpace().shortage(job, other).isEmpty()
                                 && exclusion.from(job.id(), other.id()).isEmpty());
     }

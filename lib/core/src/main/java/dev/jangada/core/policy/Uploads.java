@@ -12,7 +12,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** Selects the outputs that a worker should copy to the storage now. The choice affects only the cost of a job, never its result. */
+/**
+ * Selects the outputs that a worker should copy to the storage now. The choice affects only the cost of a job, never
+ * its result.
+ */
 public final class Uploads {
     private static final long FIRST_RETRY_MILLIS = 1_000;
     private static final long MAX_RETRY_MILLIS = 30_000;

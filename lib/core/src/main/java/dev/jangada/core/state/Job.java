@@ -560,7 +560,7 @@ public final class Job {
 
     /** Counts the output of a task that is about to commit, unless it has committed before. */
     void measure(Task task, ShuffleSize size) {
-        if (!size.equals(ShuffleSize.NONE) && task.lastCommitted().isEmpty()) {
+        if (!size.equals(ShuffleSize.NONE) && !task.hasCommittedBefore()) {
             shuffle = shuffle.plus(size, task.kind() == StepResult.producerKind(this));
         }
     }

@@ -53,7 +53,10 @@ public final class StoredOutputs {
                 && step.isCommitted(TaskKind.REDUCE);
     }
 
-    /** Returns the steps for whose results {@code step} waits: those that the next step may read, and that have parts that are not stored. */
+    /**
+     * Returns the steps for whose results {@code step} waits: those that the next step may read, and that have parts
+     * that are not stored.
+     */
     public static List<Job> awaited(ClusterState state, Job step) {
         if (!isWaiting(step)) {
             return List.of();

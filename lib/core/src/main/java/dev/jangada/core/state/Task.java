@@ -136,6 +136,11 @@ public final class Task {
         return committed.isPresent() ? committed : inState(AttemptState.OUTPUT_LOST);
     }
 
+    /** Returns whether a retained attempt has committed, even if its output has since been lost or voided. */
+    boolean hasCommittedBefore() {
+        return lastCommitted().isPresent() || inState(AttemptState.VOIDED).isPresent();
+    }
+
     private Optional<Attempt> inState(AttemptState state) {
         for (int i = attempts.size() - 1; i >= 0; i--) {
             if (attempts.get(i).state() == state) {

@@ -146,7 +146,10 @@ public final class Worker {
         return outputs.getOrDefault(job, Set.of()).size();
     }
 
-    /** Returns the needed outputs that are not stored, by step. The order may differ between replicas. The caller must not change the sets. */
+    /**
+     * Returns the needed outputs that are not stored, by step. The order may differ between replicas. The caller must
+     * not change the sets.
+     */
     public Map<JobId, Set<Attempt>> unstoredOutputs() {
         return Collections.unmodifiableMap(outputs);
     }

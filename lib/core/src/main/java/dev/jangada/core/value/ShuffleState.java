@@ -5,7 +5,8 @@ import dev.jangada.core.command.ShuffleSize;
 import java.util.Optional;
 
 /**
- * The measured sizes of a step, and the reduce tasks that follow from them, since log format 9. Each task is counted at its first commit, so lost outputs do not change the sizes.
+ * The measured sizes of a step, and the reduce tasks that follow from them, since log format 9. Each task is counted at
+ * its first commit, so lost outputs do not change the sizes.
  *
  * @param mapOutputs the size of the map outputs that the step's own reduce tasks read
  * @param result the size of the step's result, if it is written for the shuffle of a later step

@@ -31,7 +31,8 @@ import java.util.Random;
 import org.junit.jupiter.api.Test;
 
 /**
- * Simulates a job with steps of 10 minutes on 1,000 preemptible workers, one of which is replaced every minute. The core and the upload policy are real. Tasks and uploads only take virtual time, and a loss is noticed at once.
+ * Simulates a job with steps of 10 minutes on 1,000 preemptible workers, one of which is replaced every minute. The
+ * core and the upload policy are real. Tasks and uploads only take virtual time, and a loss is noticed at once.
  */
 class PreemptionSimTest {
     private static final long SEED = Long.getLong("sim.seed", 1L);

@@ -14,7 +14,9 @@ import java.util.TreeMap;
 import java.util.stream.IntStream;
 
 /**
- * The size of the pairs that a task wrote for a shuffle. It determines the reduce tasks, and thereby the parts of the output, so every attempt of a task must measure the same. The length of the run file does not qualify, because the output of a combiner can depend on the number of spills.
+ * The size of the pairs that a task wrote for a shuffle. It determines the reduce tasks, and thereby the parts of the
+ * output, so every attempt of a task must measure the same. The length of the run file does not qualify, because the
+ * output of a combiner can depend on the number of spills.
  *
  * @param bytes the encoded size of the pairs, estimated if a combiner ran
  * @param hotPartitions the bytes of unusually large partitions on the probe side of a join, by partition

@@ -73,16 +73,18 @@ public record RunFile(Path path, long bytes, long records, List<Extent> extents)
     }
 
     /**
-     * Copies a run file unchanged, and verifies every byte.
+     * Copies a run file, and verifies every byte. The copy differs only in the checksums of its index.
      *
      * @param name the file's name in messages
+     * @param storedName the name of the copy, which those checksums cover
      * @throws CorruptSegmentException if the file is damaged; the caller must then discard the copy
      */
-    public static void copy(FileChannel file, String name, Sink out) throws IOException, CorruptSegmentException {
+    public static void copy(FileChannel file, String name, String storedName, Sink out)
+            throws IOException, CorruptSegmentException {
         RunIndex.Source in = RunIndex.source(file);
         RunIndex.Header header = RunIndex.header(in, name);
         List<Extent> extents = readIndex(file, name, header);
-        byte[] index = RunIndex.encode(header.records(), extents);
+        byte[] index = RunIndex.encode(header.records(), extents, storedName);
         out.write(index, 0, index.length);
         byte[] chunk = new byte[Block.TARGET_BYTES];
         for (Extent extent : extents) {

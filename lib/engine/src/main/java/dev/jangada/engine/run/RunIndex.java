@@ -4,6 +4,7 @@ import dev.jangada.engine.task.CorruptSegmentException;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.zip.CRC32C;
@@ -27,6 +28,9 @@ public final class RunIndex {
 
     /** Bounds the memory that a forged header or request can make a reader allocate. */
     private static final int MAX_PARTITIONS = 1 << 21;
+
+    /** The stored name of a file on a worker. */
+    static final String LOCAL = "";
 
     private RunIndex() {}
 
@@ -63,7 +67,7 @@ public final class RunIndex {
      */
     public static Header header(Source file, String name) throws IOException, CorruptSegmentException {
         ByteBuffer bytes = readEntries(file, name, HEADER, 1);
-        if (!isIntact(bytes, HEADER) || bytes.getLong() != MAGIC) {
+        if (!isIntact(bytes, HEADER, LOCAL) || bytes.getLong() != MAGIC) {
             throw corrupt(name, "its header is damaged, or another release wrote it");
         }
         return new Header(bytes.getLong(), bytes.getInt());
@@ -77,13 +81,24 @@ public final class RunIndex {
      */
     public static List<Extent> read(Source file, String name, int first, int count)
             throws IOException, CorruptSegmentException {
+        return read(file, name, first, count, LOCAL);
+    }
+
+    /** Like {@link #read}, for a copy that {@link RunFile#copy} wrote. A copy that was written under another name counts as damaged. */
+    public static List<Extent> readCopy(Source file, String name, int first, int count)
+            throws IOException, CorruptSegmentException {
+        return read(file, name, first, count, name);
+    }
+
+    private static List<Extent> read(Source file, String name, int first, int count, String storedName)
+            throws IOException, CorruptSegmentException {
         if (first < 0 || count < 0 || (long) first + count > MAX_PARTITIONS) {
             throw corrupt(name, "it cannot have " + count + " partitions starting at " + first);
         }
         ByteBuffer bytes = readEntries(file, name, first, count);
         List<Extent> extents = new ArrayList<>(count);
         for (int i = 0; i < count; i++) {
-            if (!isIntact(bytes.position(i * ENTRY_BYTES), first + i)) {
+            if (!isIntact(bytes.position(i * ENTRY_BYTES), first + i, storedName)) {
                 throw corrupt(name, "the index entry of partition " + (first + i) + " is damaged or missing");
             }
             Extent extent = new Extent(bytes.getLong(), bytes.getLong(), bytes.getInt());
@@ -99,33 +114,36 @@ public final class RunIndex {
     }
 
     /** Returns the header and the index of a file. */
-    static byte[] encode(long records, List<Extent> extents) {
+    static byte[] encode(long records, List<Extent> extents, String storedName) {
         ByteBuffer bytes = ByteBuffer.allocate(Math.toIntExact(position(extents.size())));
-        appendChecksum(bytes.putLong(MAGIC).putLong(records).putInt(extents.size()), HEADER);
+        appendChecksum(bytes.putLong(MAGIC).putLong(records).putInt(extents.size()), HEADER, storedName);
         for (int partition = 0; partition < extents.size(); partition++) {
             Extent extent = extents.get(partition);
             appendChecksum(
-                    bytes.putLong(extent.offset()).putLong(extent.length()).putInt(extent.crc32c()), partition);
+                    bytes.putLong(extent.offset()).putLong(extent.length()).putInt(extent.crc32c()),
+                    partition,
+                    storedName);
         }
         return bytes.array();
     }
 
-    private static void appendChecksum(ByteBuffer bytes, int number) {
-        bytes.putInt(checksum(bytes, bytes.position() - CHECKED_BYTES, number));
+    private static void appendChecksum(ByteBuffer bytes, int number, String storedName) {
+        bytes.putInt(checksum(bytes, bytes.position() - CHECKED_BYTES, number, storedName));
     }
 
-    private static boolean isIntact(ByteBuffer bytes, int number) {
-        return bytes.getInt(bytes.position() + CHECKED_BYTES) == checksum(bytes, bytes.position(), number);
+    private static boolean isIntact(ByteBuffer bytes, int number, String storedName) {
+        return bytes.getInt(bytes.position() + CHECKED_BYTES) == checksum(bytes, bytes.position(), number, storedName);
     }
 
     /** The checksum also covers the format and the entry's number, so a reader does not need the header. */
-    private static int checksum(ByteBuffer bytes, int offset, int number) {
+    private static int checksum(ByteBuffer bytes, int offset, int number, String storedName) {
         CRC32C crc = new CRC32C();
         crc.update(ByteBuffer.allocate(Long.BYTES + Integer.BYTES)
                 .putLong(MAGIC)
                 .putInt(number)
                 .flip());
         crc.update(bytes.slice(offset, CHECKED_BYTES));
+        crc.update(storedName.getBytes(StandardCharsets.UTF_8));
         return (int) crc.getValue();
     }
 

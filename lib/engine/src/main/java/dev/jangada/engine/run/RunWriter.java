@@ -129,7 +129,7 @@ public final class RunWriter implements Closeable {
         if (extents.size() != partitions) {
             throw new IllegalStateException(extents.size() + " of " + partitions + " partitions were written");
         }
-        writeFully(ByteBuffer.wrap(RunIndex.encode(records, extents)), 0);
+        writeFully(ByteBuffer.wrap(RunIndex.encode(records, extents, RunIndex.LOCAL)), 0);
         channel().close();
         Files.move(temporary, target, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
         finished = true;

@@ -67,7 +67,8 @@ public final class SegmentReader extends RecordCursor implements Closeable {
     }
 
     /**
-     * Skips the next non-empty partition of a segment that has several, and returns its length, or 0 at the end. It reads only the block headers. Their checksums are verified when another reader reads the partition.
+     * Skips the next non-empty partition of a segment that has several, and returns its length, or 0 at the end. It
+     * reads only the block headers. Their checksums are verified when another reader reads the partition.
      */
     public long skipPartition() throws TaskException {
         long before = source.remaining();

@@ -11,7 +11,9 @@ import java.util.Optional;
 import java.util.function.Predicate;
 
 /**
- * The input of a reduce task: a range of partitions. If several tasks share the range, each reads its share of the run files on the probe side of the join, and all run files on the build side. The shares are consecutive, so the values of a key keep their order across the tasks.
+ * The input of a reduce task: a range of partitions. If several tasks share the range, each reads its share of the run
+ * files on the probe side of the join, and all run files on the build side. The shares are consecutive, so the values
+ * of a key keep their order across the tasks.
  *
  * @param firstPartition the start of the range
  * @param partitions the length of the range

@@ -32,8 +32,9 @@ import org.jspecify.annotations.Nullable;
 /**
  * Fetches and merges the segments of a reduce attempt. Owned by one thread.
  *
- * <p>Segments may arrive in any order. Remote segments are held in memory up to half of the memory budget, and appended to one file
- * beyond that. They are merged in map task order, in several passes if necessary. A temporary file is deleted as soon as all of its content has been merged.
+ * <p>Segments may arrive in any order. Remote segments are held in memory up to half of the memory budget, and appended
+ * to one file beyond that. They are merged in map task order, in several passes if necessary. A temporary file is
+ * deleted as soon as all of its content has been merged.
  */
 public final class ShuffledSegments implements Closeable {
 

@@ -28,8 +28,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Reads one partition of a merge join. It produces a group with the values of both sides for each key. The side with more parts determines the partitions. Owned by one
- * thread.
+ * Reads one partition of a merge join. It produces a group with the values of both sides for each key. The side with
+ * more parts determines the partitions. Owned by one thread.
  */
 final class MergeJoinReader extends RecordReader {
     private final ResultSegments segments;

@@ -222,7 +222,7 @@ class RunFileTest {
     private static byte[] copy(Path path) throws IOException, CorruptSegmentException {
         ByteArrayOutputStream out = new ByteArrayOutputStream();
         try (FileChannel file = FileChannel.open(path)) {
-            RunFile.copy(file, "a", out::write);
+            RunFile.copy(file, "a", RunIndex.LOCAL, out::write);
         }
         return out.toByteArray();
     }

@@ -54,11 +54,17 @@ public record PlanCursor(
 
     private static final byte VERSION = 1;
 
-    /** Adds the slots. A release that would ignore the ranges of reduce tasks cannot decode it, so it runs no task of such a job. */
+    /**
+     * Adds the slots. A release that would ignore the ranges of reduce tasks cannot decode it, so it runs no task of
+     * such a job.
+     */
     private static final byte ADAPTIVE_VERSION = 2;
 
     /** Leaves room for workers that join later, and gives all small clusters the same partitions. */
     private static final int MIN_PARALLELISM = 16;
+
+    /** Small tasks combine fewer records, and a loop pays for that in every iteration. See decision 114. */
+    private static final int SMALL_LOOP_PARALLELISM = 4;
 
     /** Limits the cost of nearly empty partitions for a small job on a large cluster. */
     private static final int MAX_PARALLELISM = 1_024;
@@ -105,6 +111,11 @@ public record PlanCursor(
     /** Returns the number of reduce tasks that a step of an adaptive job aims for. */
     public int parallelism() {
         return Math.max(MIN_PARALLELISM, Math.min(MAX_PARALLELISM, slots));
+    }
+
+    /** Like {@link #parallelism}, for a job with a loop. */
+    public int loopParallelism() {
+        return slots <= MIN_PARALLELISM ? SMALL_LOOP_PARALLELISM : parallelism();
     }
 
     /** Returns the number of partitions of a shuffle. If they can be coalesced, they make whole waves of tasks. */

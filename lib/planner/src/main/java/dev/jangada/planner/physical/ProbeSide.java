@@ -1,7 +1,8 @@
 package dev.jangada.planner.physical;
 
 /**
- * The inputs of a step that form the probe side of a shuffle join. Several reduce tasks can divide these inputs among them if each reads the whole build side.
+ * The inputs of a step that form the probe side of a shuffle join. Several reduce tasks can divide these inputs among
+ * them if each reads the whole build side.
  *
  * @param branches the number of leading branches
  * @param steps the number of leading merged steps

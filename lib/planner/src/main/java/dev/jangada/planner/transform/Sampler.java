@@ -2,7 +2,6 @@ package dev.jangada.planner.transform;
 
 import dev.jangada.api.error.JobDefinitionException;
 import dev.jangada.api.function.Collector;
-import dev.jangada.api.function.FlatMapFunction;
 import dev.jangada.api.internal.KeyBytes;
 import dev.jangada.api.text.ByteSink;
 import dev.jangada.api.type.Type;
@@ -11,7 +10,7 @@ import dev.jangada.api.type.Type;
  * Keeps a random sample that is the same in every run. A record is chosen by a hash of the seed, its encoding and its
  * offset in the input, so the sample does not depend on splits, tasks or file names. Owned by the task's thread.
  */
-public final class Sampler implements FlatMapFunction<Object, Object> {
+public final class Sampler implements Transform.Parameterized {
 
     private static final int FRACTION_BITS = 53;
 
@@ -27,6 +26,11 @@ public final class Sampler implements FlatMapFunction<Object, Object> {
         this.type = type;
         this.fraction = fraction;
         this.seed = seed;
+    }
+
+    @Override
+    public String parameters() {
+        return Double.toHexString(fraction) + " " + seed;
     }
 
     @Override

@@ -117,6 +117,12 @@ public sealed interface Transform {
      */
     interface Joining extends FlatMapFunction<Object, Object> {}
 
+    /** A built-in function whose result depends on values from the job definition. A resumed job must not change them. */
+    interface Parameterized extends FlatMapFunction<Object, Object> {
+        /** Describes the values. The text is the same in every process. */
+        String parameters();
+    }
+
     /**
      * Transforms each record into any number of {@link Pair pairs}.
      *

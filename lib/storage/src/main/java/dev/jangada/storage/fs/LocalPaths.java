@@ -235,8 +235,11 @@ public final class LocalPaths {
         }
         String reason = reason(e);
         String lower = reason.toLowerCase(Locale.ROOT);
-        boolean isFull = lower.contains("no space left") || lower.contains("quota exceeded");
+        boolean isFull = lower.contains("no space left") || lower.matches("(?s).*quota.* exceeded.*");
         String message = tried + ": " + reason + "; " + (isFull ? "free some space there" : remedy) + ".";
+        if (isFull) {
+            return StorageException.full(message, e);
+        }
         return e instanceof AccessDeniedException
                 ? StorageException.permanent(message, e)
                 : StorageException.temporary(message, e);

@@ -68,7 +68,10 @@ final class StepMessages {
         }
     }
 
-    /** A step's map outputs are obsolete in the next step, and its result usually in the step after that. Other steps save the listing. */
+    /**
+     * A step's map outputs are obsolete in the next step, and its result usually in the step after that. Other steps
+     * save the listing.
+     */
     private static boolean followsUploads(Step step, Checkpoints checkpoints) {
         return checkpoints.lastStep() > 0 && step.number() <= checkpoints.lastStep() + 2;
     }

@@ -1,10 +1,13 @@
 package dev.jangada.master.view.explain;
 
+import dev.jangada.api.internal.JobId;
 import dev.jangada.core.event.HistoryEntry;
 import dev.jangada.core.event.JobHistoryEvent;
+import dev.jangada.core.policy.Uploads;
 import dev.jangada.core.state.Job;
 import dev.jangada.core.state.StepResult;
 import dev.jangada.core.state.StoredOutputs;
+import dev.jangada.core.value.Step;
 import dev.jangada.master.view.JobWithSteps;
 import dev.jangada.master.view.Phrases;
 import java.util.ArrayList;
@@ -76,6 +79,8 @@ final class CheckpointFindings {
             findings.add("The step has finished its tasks and waits for the storage: "
                     + Phrases.count(holders.size(), "part") + " of its result must still be uploaded by "
                     + Phrases.list(workers, workers.size()) + ".");
+        } else {
+            backlog(job).ifPresent(findings::add);
         }
         List<JobHistoryEvent.UploadFailed> failed = history.stream()
                 .map(HistoryEntry::event)
@@ -88,5 +93,22 @@ final class CheckpointFindings {
                     + " failed at least once, last on worker " + last.worker().worker() + ": " + last.cause());
         }
         return findings;
+    }
+
+    /** Describes the outputs that workers should have stored by now. */
+    private static Optional<String> backlog(JobWithSteps job) {
+        JobId first = Step.first(job.step().id());
+        List<String> holders = job.state().workers().stream()
+                .flatMap(worker -> Uploads.due(job.state(), worker, Integer.MAX_VALUE).stream())
+                .filter(output -> Step.first(output.task().id().job()).equals(first))
+                .map(output -> output.worker().worker().value())
+                .toList();
+        List<String> workers = holders.stream().distinct().toList();
+        return holders.isEmpty()
+                ? Optional.empty()
+                : Optional.of(
+                        Phrases.count(holders.size(), "finished output") + " must still be uploaded by "
+                                + Phrases.list(workers, workers.size())
+                                + ". An output that is not stored is lost with its worker. If this number grows, the storage is slower than the tasks.");
     }
 }

@@ -6,6 +6,7 @@ import dev.jangada.core.TaskKind;
 import dev.jangada.core.WorkerRef;
 import dev.jangada.core.event.HistoryEntry;
 import dev.jangada.core.event.JobHistoryEvent;
+import dev.jangada.core.event.RetryReason;
 import dev.jangada.core.lifecycle.AttemptState;
 import dev.jangada.core.policy.Availability;
 import dev.jangada.core.policy.Exclusion;
@@ -196,6 +197,7 @@ final class JobFindings {
         private final Map<TaskId, Long> lost = new TreeMap<>();
 
         private int outputs;
+        private int parts;
         private int attempts;
 
         private Loss(WorkerRef worker, long timeMillis, String cause) {
@@ -213,12 +215,14 @@ final class JobFindings {
         }
 
         private String sentence() {
-            String what = Phrases.count(outputs, "finished map output") + " and "
+            String what = Phrases.count(outputs, "finished map output")
+                    + (parts == 0 ? "" : ", " + Phrases.count(parts, "finished reduce output")) + " and "
                     + Phrases.count(attempts, "running attempt");
             String head = isFence
                     ? Phrases.workersWere(List.copyOf(workers)) + " lost at " + at(timeMillis) + " (" + cause + "): "
                             + what + " of this job were lost; "
-                    : Phrases.count(outputs, "map output") + (workers.size() == 1 ? " on worker " : " on workers ")
+                    : Phrases.count(outputs + parts, parts == 0 ? "map output" : "output")
+                            + (workers.size() == 1 ? " on worker " : " on workers ")
                             + Phrases.and(List.copyOf(workers)) + " could not be read, first at " + at(timeMillis)
                             + " (" + cause + "); ";
             List<String> again = new ArrayList<>();
@@ -282,9 +286,26 @@ final class JobFindings {
                 Loss loss = lossFor(losses, ended.worker(), millis, ended.reason());
                 loss.attempts++;
                 loss.lost.put(ended.attempt().task(), millis);
+            } else if (entry.event() instanceof JobHistoryEvent.TaskRequeued again
+                    && again.reason() == RetryReason.OUTPUT_LOST
+                    && again.task().kind() == TaskKind.REDUCE) {
+                addLostPart(losses, again.task(), millis);
             }
         }
         return losses;
+    }
+
+    /** Adds the lost output of a reduce task. The history does not name its worker, so the task must still be known. */
+    private void addLostPart(List<Loss> losses, TaskId reduce, long millis) {
+        withSteps.task(reduce).stream()
+                .flatMap(task -> task.attempts().stream())
+                .filter(attempt -> attempt.state() == AttemptState.OUTPUT_LOST && attempt.assignedMillis() <= millis)
+                .reduce((earlier, later) -> later)
+                .ifPresent(attempt -> {
+                    Loss loss = lossFor(losses, attempt.worker(), millis, attempt.endReason());
+                    loss.parts++;
+                    loss.lost.put(reduce, millis);
+                });
     }
 
     /** Returns the loss with this cause, which is added to {@code losses} if it is new. */

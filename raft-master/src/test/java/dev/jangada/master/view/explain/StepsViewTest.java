@@ -166,6 +166,22 @@ class StepsViewTest {
     }
 
     @Test
+    void outstandingUploadsAndLostReduceOutputsAreExplained() {
+        WorkerRef spot = new WorkerRef(new WorkerId("spot"), 1);
+        after(new Command.RegisterWorker(spot.worker(), "a", new WorkerProfile("h:1", "h", "/d", 2, "0", true, true)));
+        plan(SECOND, true);
+        run(map(SECOND), spot, new AttemptResult.Mapped(words(5), 10, Optional.empty()));
+        assertThat(explained().getFindingsList())
+                .anyMatch(finding -> finding.startsWith("1 finished output must still be uploaded by spot."));
+
+        run(reduce(SECOND), spot, new AttemptResult.Kept(words(4), 10, 1));
+        after(new Command.FenceWorker(spot, "preempted"));
+        assertThat(explained().getFindingsList())
+                .anyMatch(finding ->
+                        finding.contains("1 finished map output, 1 finished reduce output and 0 running attempts"));
+    }
+
+    @Test
     void partsAreThoseOfTheLastStep() {
         plan(SECOND, false);
         run(map(SECOND), ONE, new AttemptResult.Mapped(CounterSet.EMPTY, 10, Optional.empty()));

@@ -23,7 +23,10 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Measures the plan task on a simulated S3 bucket, which invents its objects and answers each request after 30 ms. Thread-safe. */
+/**
+ * Measures the plan task on a simulated S3 bucket, which invents its objects and answers each request after 30 ms.
+ * Thread-safe.
+ */
 public final class PlanningBenchmark {
     private static final long OBJECT_BYTES = 256_000_000;
     private static final int LATENCY_MILLIS = 30;

@@ -116,8 +116,8 @@ class ClientFaultIT {
     @Tag("nightly")
     @Tag("scenario:client-token-shared")
     void twoClientsThatUseOneTokenAtOnceGetOneJob() {
-        String leader = cluster.leader();
-        cluster.hook(leader, SUBMIT_ARRIVES);
+        // The leader can change while a busy machine installs the hook.
+        cluster.masters().forEach(master -> cluster.hook(master, SUBMIT_ARRIVES));
         Job job = RUNS.job("shared").token("shared");
         CompletableFuture<JobHandle> first = CompletableFuture.supplyAsync(() -> cluster.submit(job), background);
         try (Jangada second = Jangada.connect(cluster.masterAddresses())) {
@@ -125,8 +125,9 @@ class ClientFaultIT {
                     CompletableFuture.supplyAsync(() -> second.submit(job.named("shared")), background);
             cluster.awaitThat(
                     "both submits have arrived",
-                    () -> cluster.cluster().hooks(leader).timesReached(SUBMIT_ARRIVES) >= 2);
-            cluster.release(leader, SUBMIT_ARRIVES);
+                    () -> cluster.masters().stream()
+                            .anyMatch(master -> cluster.cluster().hooks(master).timesReached(SUBMIT_ARRIVES) >= 2));
+            cluster.masters().forEach(master -> cluster.release(master, SUBMIT_ARRIVES));
             assertThat(again.join().id()).isEqualTo(first.join().id());
         }
         RUNS.awaitSame("shared", first.join());

@@ -4,7 +4,10 @@ import dev.jangada.api.JobBuilder;
 import dev.jangada.api.JobDefinition;
 import java.util.concurrent.locks.LockSupport;
 
-/** Counts words, and regroups the counts in several rounds. Each word takes {@code millis} in each round, without using the processor. */
+/**
+ * Counts words, and regroups the counts in several rounds. Each word takes {@code millis} in each round, without using
+ * the processor.
+ */
 public final class SlowRounds implements JobDefinition {
     record Count(String word, long count) {}
 

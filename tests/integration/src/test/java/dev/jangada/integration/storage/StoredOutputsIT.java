@@ -13,6 +13,7 @@ import dev.jangada.client.Stage;
 import dev.jangada.integration.jobs.GatedReduce;
 import dev.jangada.integration.jobs.SlowRounds;
 import dev.jangada.s3server.S3Server;
+import dev.jangada.storage.hadoop.HdfsPaths;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -25,6 +26,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.assertj.core.api.ThrowingConsumer;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -42,6 +44,14 @@ class StoredOutputsIT {
 
     private final Map<String, String> environment =
             new HashMap<>(Map.of("JANGADA_DRAIN_GRACE", "5s", "JANGADA_SPARE_EXECUTORS", "0"));
+
+    /** The directory that contains the staging directory or the S3 server's files. */
+    private Path storage;
+
+    @BeforeEach
+    void useLocalStorage() {
+        storage = directory;
+    }
 
     private String cluster(String... arguments) throws Exception {
         List<String> line = new ArrayList<>(List.of("cluster"));
@@ -65,6 +75,15 @@ class StoredOutputsIT {
         try (S3Server server = S3Server.start(directory.resolve("s3"))) {
             environment.putAll(server.environment());
             assertThat(mapsRepeatedAfterDrain("s3://bucket/counts", files -> {}))
+                    .isZero();
+        }
+    }
+
+    @Test
+    void drainInMidReduceRepeatsNoMapInHdfs() throws Exception {
+        try (HdfsServer server = HdfsServer.start(directory.resolve("hdfs"))) {
+            storage = Files.createDirectories(HdfsPaths.of(server.root() + "/files"));
+            assertThat(mapsRepeatedAfterDrain(server.root() + "/files/counts", files -> {}))
                     .isZero();
         }
     }
@@ -132,8 +151,9 @@ class StoredOutputsIT {
     /** Lists the stored outputs in the staging directory, or in the directory of the S3 server. */
     private List<Path> storedFiles() throws IOException {
         List<Path> stored = new ArrayList<>();
-        try (Stream<Path> children = Files.list(directory)) {
-            for (Path child : children.filter(path -> !path.endsWith("cluster")).toList()) {
+        try (Stream<Path> children = Files.list(storage)) {
+            for (Path child : children.filter(path -> !path.toString().endsWith("/cluster"))
+                    .toList()) {
                 try (Stream<Path> files = Files.walk(child)) {
                     files.filter(file ->
                                     Files.isRegularFile(file) && file.toString().contains("/stored/job-"))

@@ -115,7 +115,8 @@ class TablesIT {
         Path sales = Files.writeString(strict.resolve("sales.csv"), SALES);
         TestTerminal terminal = new TestTerminal();
 
-        assertThat(terminal.run("run", source.toString(), sales.toString(), "--output", strict + "/out"))
+        assertThat(terminal.run(
+                        "run", source.toString(), sales.toString(), "--output", strict + "/out", "--masters", masters))
                 .isNotZero();
 
         assertThat(terminal.err())

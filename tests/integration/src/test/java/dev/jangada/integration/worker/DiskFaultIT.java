@@ -16,6 +16,7 @@ import dev.jangada.integration.support.GeneratedRuns;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -161,7 +162,8 @@ class DiskFaultIT {
     void jobWhoseOutputHasNoRoomFailsAndRunsOnceThereIsSome() throws IOException {
         String name = OUTPUTS + "/full";
         try (LoopDisk disk = mountOutputs()) {
-            JobHandle writes = RUNS.startGated(name);
+            JobHandle writes = cluster.submit(RUNS.gatedJob(name).holdFor(Duration.ZERO));
+            RUNS.awaitOnlyGated(writes);
             disk.fill();
             RUNS.openGate(name);
             assertFailsForWantOfRoom(writes, "Cannot write ");
@@ -170,6 +172,26 @@ class DiskFaultIT {
             disk.free();
             RUNS.awaitSame(name, RUNS.start(name));
             assertThat(outputs()).containsExactly("full");
+        }
+    }
+
+    @Test
+    @Tag("nightly")
+    void fullOutputStorageDelaysAJobAndThenHoldsIt() throws IOException {
+        String name = OUTPUTS + "/held";
+        try (LoopDisk disk = mountOutputs()) {
+            JobHandle job = RUNS.startGated(name);
+            disk.fill();
+            RUNS.openGate(name);
+            cluster.awaitThat(
+                    "the full storage is reported",
+                    () -> job.explain().findings().stream().anyMatch(finding -> finding.contains(NO_SPACE)));
+            assertThat(job.watch(status -> {}).state()).isEqualTo(JobState.HELD);
+
+            disk.free();
+            job.resume(JobHandle.ResumeOptions.NONE);
+            RUNS.awaitSame(name, job);
+            assertThat(outputs()).containsExactly("held");
         }
     }
 

@@ -223,8 +223,8 @@ public final class ChildExecutor implements Executor {
     }
 
     /**
-     * Uploads and publish and abort tasks write, move and delete files where jobs can plant links. With a sandbox, they must therefore run
-     * inside it.
+     * Uploads and publish and abort tasks write, move and delete files where jobs can plant links. With a sandbox, they
+     * must therefore run inside it.
      */
     private boolean runsInWorker(Assignment assignment) {
         AttemptRef attempt = assignment.getAttempt();

@@ -15,6 +15,7 @@ public final class S3Errors {
     private static final int RANGE_NOT_SATISFIABLE = 416;
     private static final int TOO_MANY_REQUESTS = 429;
     private static final int FIRST_SERVER_ERROR = 500;
+    private static final int INSUFFICIENT_STORAGE = 507;
 
     private static final Set<String> REGION =
             Set.of("PermanentRedirect", "AuthorizationHeaderMalformed", "IllegalLocationConstraintException");
@@ -77,6 +78,10 @@ public final class S3Errors {
         int status = status(e);
         if (status == 0) {
             return withoutAnswer(tried, e);
+        }
+        if (status == INSUFFICIENT_STORAGE || code(e).endsWith("QuotaExceeded")) {
+            return StorageException.full(
+                    tried + ": the store responded with " + answer(e) + "; free some space there.", e);
         }
         if (status >= FIRST_SERVER_ERROR || status == TOO_MANY_REQUESTS || status == HttpURLConnection.HTTP_CONFLICT) {
             return StorageException.temporary(

@@ -1,6 +1,7 @@
 package dev.jangada.storage.s3.client;
 
 import dev.jangada.storage.StorageException;
+import dev.jangada.storage.StorageRetries;
 import java.io.ByteArrayInputStream;
 import java.util.ArrayList;
 import java.util.List;
@@ -14,6 +15,7 @@ import software.amazon.awssdk.core.sync.RequestBody;
 import software.amazon.awssdk.services.s3.S3Client;
 import software.amazon.awssdk.services.s3.model.CompletedPart;
 import software.amazon.awssdk.services.s3.model.HeadObjectResponse;
+import software.amazon.awssdk.services.s3.model.MultipartUpload;
 
 /** Starts, completes and aborts multipart uploads. An upload becomes an object at most once. Thread-safe. */
 public final class S3Uploads {
@@ -157,6 +159,22 @@ public final class S3Uploads {
             if (!S3Errors.isAbsent(e)) {
                 throw S3Errors.failure("Cannot abort the upload of " + upload.location(), upload.location(), e);
             }
+        }
+    }
+
+    /** Aborts the open uploads below a key prefix. Does nothing if the store does not let this process list uploads. */
+    public void abortAll(S3Location prefix) throws StorageException {
+        try {
+            for (MultipartUpload open : client.listMultipartUploadsPaginator(
+                            request -> request.bucket(prefix.bucket()).prefix(prefix.key()))
+                    .uploads()) {
+                if (open.key().startsWith(prefix.key())) { // Not every store applies the prefix.
+                    abort(new OpenUpload(prefix.with(open.key()), open.uploadId(), List.of(), OpenUpload.Content.NONE));
+                    StorageRetries.reportProgress();
+                }
+            }
+        } catch (SdkException e) {
+            // The permission is optional, and the bucket's lifecycle rule removes the uploads later.
         }
     }
 

@@ -4,6 +4,7 @@ import dev.jangada.storage.StorageException;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Optional;
 import java.util.zip.CRC32C;
 import org.jspecify.annotations.Nullable;
 
@@ -70,6 +71,11 @@ public final class UploadStream {
             open = send();
         }
         return new OpenUpload(location, open.id(), etags, new OpenUpload.Content(records, bytes, (int) crc.getValue()));
+    }
+
+    /** Returns the whole content if it is so short that no upload has begun. */
+    public Optional<byte[]> unsent() {
+        return upload == null ? Optional.of(Arrays.copyOf(buffer, buffered)) : Optional.empty();
     }
 
     /** Aborts the upload so that it never becomes an object. */

@@ -119,6 +119,7 @@ final class PendingUploadStore {
      * @param deletesObjects whether to also delete objects that the other attempts' uploads have become
      */
     void discard(Set<S3Location> winners, boolean deletesObjects) throws StorageException {
+        uploads.abortAll(layout.storedPrefix());
         ParallelRequests.each(attempts(), ParallelRequests.DEFAULT_PARALLELISM, pending -> {
             if (layout.isUploadRecord(pending) && !winners.contains(pending)) {
                 for (OpenUpload upload :

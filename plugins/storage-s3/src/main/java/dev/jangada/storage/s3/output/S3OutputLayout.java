@@ -134,4 +134,9 @@ public record S3OutputLayout(S3Location output, String displayAs, JobIdentity jo
         return StorageException.permanent("The job that was to write " + displayAs + " has ended: " + jobRecord()
                 + " does not exist; if the job is still running, find out what removed it, and run the job again.");
     }
+
+    /** Returns the key prefix of the job's stored outputs. */
+    S3Location storedPrefix() {
+        return privatePrefix().with(privatePrefix().key() + "stored/");
+    }
 }

@@ -29,7 +29,7 @@ final class S3StoredFiles implements StoredFiles {
         this.layout = layout;
         this.objects = objects;
         this.uploads = new S3Uploads(objects);
-        this.directory = layout.privatePrefix().with(layout.privatePrefix().key() + "stored/");
+        this.directory = layout.storedPrefix();
     }
 
     private S3Location location(String name) {
@@ -47,7 +47,12 @@ final class S3StoredFiles implements StoredFiles {
 
             @Override
             public void commit() throws StorageException {
-                uploads.complete(stream.finish(0), layout.mark());
+                Optional<byte[]> whole = stream.unsent();
+                if (whole.isPresent()) {
+                    objects.putOnce(location(name), whole.get()); // A multipart upload takes four requests.
+                } else {
+                    uploads.complete(stream.finish(0), layout.mark());
+                }
                 if (objects.head(layout.jobRecord()).isEmpty()) { // The job's cleanup missed this object.
                     objects.delete(location(name));
                     throw layout.gone();
