@@ -72,7 +72,7 @@ class CoordinatorSimTest {
                 if (random.nextInt(40) == 0) {
                     second = new Coordinator(ClusterState.of(second.state().image()));
                 }
-                apply(commands.next());
+                apply(random.nextInt(10) == 0 ? commands.upload().orElseGet(commands::next) : commands.next());
             }
             heal();
             int ended = 0;
@@ -93,7 +93,7 @@ class CoordinatorSimTest {
                 if (live.isPresent()) {
                     apply(commands.commit(live.get()));
                 } else {
-                    apply(placed.or(commands::resume).orElseGet(commands::register));
+                    apply(placed.or(commands::upload).or(commands::resume).orElseGet(commands::register));
                 }
             }
         }

@@ -18,9 +18,11 @@ import dev.jangada.core.command.PoisonRecord;
 import dev.jangada.core.command.ReduceSizing;
 import dev.jangada.core.command.ResumeRequest;
 import dev.jangada.core.command.ShuffleSize;
+import dev.jangada.core.command.UploadResult;
 import dev.jangada.core.command.WorkerProfile;
 import dev.jangada.core.policy.Exclusion;
 import dev.jangada.core.policy.Placement;
+import dev.jangada.core.policy.Uploads;
 import dev.jangada.core.state.Attempt;
 import dev.jangada.core.state.ClusterState;
 import dev.jangada.core.state.Job;
@@ -159,12 +161,28 @@ final class RandomCommands {
                 token, new JobSpec(token, "builtin:drawn", List.of(), List.of(), List.of(), output, options, origin()));
     }
 
+    /** Returns the report of a successful upload, if one is due. */
+    Optional<Command> upload() {
+        return state.workers().stream()
+                .flatMap(worker -> Uploads.due(state, worker, 1).stream())
+                .findFirst()
+                .map(output -> new Command.ReportUpload(output.id(), output.worker(), UploadResult.STORED, ""));
+    }
+
     Command register() {
         WorkerId id = new WorkerId("w" + random.nextInt(WORKERS));
         Optional<Worker> known = state.worker(id);
         boolean same = known.isPresent() && random.nextInt(4) > 0;
         String incarnation = same ? known.get().incarnation() : "i" + (random.nextInt(3) == 0 ? 0 : incarnations++);
-        WorkerProfile profile = new WorkerProfile(id + ":1", "machine", "/tmp", 1 + random.nextInt(2), "test");
+        // One worker runs an older release, and one is preemptible.
+        WorkerProfile profile = new WorkerProfile(
+                id + ":1",
+                "machine",
+                "/tmp",
+                1 + random.nextInt(2),
+                "test",
+                !id.value().equals("w0"),
+                id.value().equals("w1"));
         return new Command.RegisterWorker(id, incarnation, same ? known.get().profile() : profile);
     }
 
