@@ -13,10 +13,12 @@ import dev.jangada.integration.jobs.Gate;
 import dev.jangada.integration.jobs.Resizing;
 import dev.jangada.integration.support.Outputs;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Comparator;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Locale;
 import java.util.SortedMap;
@@ -86,7 +88,9 @@ class AdaptiveIT {
     }
 
     private static SortedMap<String, String> parts(String output) throws IOException {
-        return Outputs.parts(directory.resolve(output));
+        SortedMap<String, String> parts = Outputs.parts(directory.resolve(output));
+        parts.replaceAll((name, hex) -> new String(HexFormat.of().parseHex(hex), StandardCharsets.UTF_8));
+        return parts;
     }
 
     private static List<String> lines(String output) throws IOException {
