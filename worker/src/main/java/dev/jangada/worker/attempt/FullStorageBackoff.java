@@ -17,16 +17,13 @@ public final class FullStorageBackoff {
      */
     private static final List<Integer> PAUSE_SECONDS = List.of(5, 20, 60);
 
-    /** Equals the masters' default. */
-    private static final int DEFAULT_ATTEMPTS = 4;
-
     private FullStorageBackoff() {}
 
     /** Returns the pause after a failed attempt. A job that is never held, such as an embedded run, fails at once. */
     private static int seconds(AttemptRef attempt, JobOptions options) {
         boolean writesResult = attempt.getStage() == TaskStage.MAP || attempt.getStage() == TaskStage.REDUCE;
         boolean isNeverHeld = options.hasHoldForMillis() && options.getHoldForMillis() == 0;
-        int attempts = options.getFailureBudget() == 0 ? DEFAULT_ATTEMPTS : options.getFailureBudget();
+        int attempts = Math.max(1, options.getFailureBudget());
         int retries = attempt.getNumber() % attempts; // A resumed job gets all attempts again.
         return writesResult && !isNeverHeld && retries + 1 < attempts
                 ? PAUSE_SECONDS.get(Math.min(retries, PAUSE_SECONDS.size() - 1))

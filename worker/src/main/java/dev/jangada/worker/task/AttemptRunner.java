@@ -264,7 +264,7 @@ public final class AttemptRunner {
         if (outOfMemory != null) {
             throw outOfMemory;
         }
-        if (thrown instanceof StorageException storage && storage.isFull()) {
+        if (FailureClassifier.isStorageFull(thrown)) {
             FullStorageBackoff.await(attempt, job.request().getOptions(), control);
         }
         if (control.isStopped()) {

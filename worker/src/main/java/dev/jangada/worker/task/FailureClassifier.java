@@ -122,6 +122,17 @@ final class FailureClassifier {
         return false;
     }
 
+    /** Returns whether a full storage is in the chain of causes. The engine and output formats wrap such a failure. */
+    static boolean isStorageFull(Throwable thrown) {
+        int depth = 0;
+        for (Throwable t = thrown; t != null && depth < MAX_CAUSE_DEPTH; t = t.getCause(), depth++) {
+            if (t instanceof StorageException storage && storage.isFull()) {
+                return true;
+            }
+        }
+        return false;
+    }
+
     /** Returns the first {@link OutOfMemoryError} in the chain of causes, or null. */
     static @Nullable OutOfMemoryError outOfMemory(Throwable thrown) {
         int depth = 0;

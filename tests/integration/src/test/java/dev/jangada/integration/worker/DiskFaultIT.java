@@ -11,6 +11,7 @@ import dev.jangada.chaos.process.LoopDisk;
 import dev.jangada.client.JobFailedException;
 import dev.jangada.client.JobHandle;
 import dev.jangada.client.JobState;
+import dev.jangada.client.JobStatus;
 import dev.jangada.integration.jobs.LongArguments;
 import dev.jangada.integration.support.GeneratedRuns;
 import java.io.IOException;
@@ -186,7 +187,10 @@ class DiskFaultIT {
             cluster.awaitThat(
                     "the full storage is reported",
                     () -> job.explain().findings().stream().anyMatch(finding -> finding.contains(NO_SPACE)));
-            assertThat(job.watch(status -> {}).state()).isEqualTo(JobState.HELD);
+            JobStatus end = job.watch(status -> {});
+            assertThat(end.state())
+                    .as("%s%n%s", end.reason(), end.failureLogTail())
+                    .isEqualTo(JobState.HELD);
 
             disk.free();
             job.resume(JobHandle.ResumeOptions.NONE);
