@@ -49,6 +49,7 @@
     <maven.compiler.release>17</maven.compiler.release>
 
     <!-- Libraries. docs/decisions/0001-build-tools-and-dependencies.md gives the reason for each. -->
+    <asm.version>9.10.1</asm.version>
     <awssdk.version>2.59.7</awssdk.version>
     <hadoop.version>3.5.0</hadoop.version>
     <byte-buddy.version>1.18.14</byte-buddy.version>
@@ -350,6 +351,11 @@
         <groupId>io.dropwizard.metrics</groupId>
         <artifactId>metrics-core</artifactId>
         <version>${metrics.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.ow2.asm</groupId>
+        <artifactId>asm-analysis</artifactId>
+        <version>${asm.version}</version>
       </dependency>
       <dependency>
         <groupId>net.bytebuddy</groupId>

@@ -136,11 +136,17 @@ public interface JobHandle {
      * @param libraries replace all other jars of the job; empty to keep them
      * @param skippableRecords replaces the number of records that the whole job may skip
      * @param fromStep the first step whose results are discarded, starting at 1
+     * @param keepsResults whether results are kept even if the functions that computed them have changed
      */
-    record ResumeOptions(Optional<Path> jar, List<Path> libraries, OptionalInt skippableRecords, OptionalInt fromStep) {
+    record ResumeOptions(
+            Optional<Path> jar,
+            List<Path> libraries,
+            OptionalInt skippableRecords,
+            OptionalInt fromStep,
+            boolean keepsResults) {
         /** Changes nothing and keeps all finished work. */
         public static final ResumeOptions NONE =
-                new ResumeOptions(Optional.empty(), List.of(), OptionalInt.empty(), OptionalInt.empty());
+                new ResumeOptions(Optional.empty(), List.of(), OptionalInt.empty(), OptionalInt.empty(), false);
 
         /** Copies the list, and throws {@link IllegalArgumentException} if a number is out of range. */
         public ResumeOptions {
@@ -162,7 +168,7 @@ public interface JobHandle {
          * @return the modified copy
          */
         public ResumeOptions jar(Path fixed) {
-            return new ResumeOptions(Optional.of(fixed), libraries, skippableRecords, fromStep);
+            return new ResumeOptions(Optional.of(fixed), libraries, skippableRecords, fromStep, keepsResults);
         }
 
         /**
@@ -173,7 +179,11 @@ public interface JobHandle {
          */
         public ResumeOptions library(Path library) {
             return new ResumeOptions(
-                    jar, Stream.concat(libraries.stream(), Stream.of(library)).toList(), skippableRecords, fromStep);
+                    jar,
+                    Stream.concat(libraries.stream(), Stream.of(library)).toList(),
+                    skippableRecords,
+                    fromStep,
+                    keepsResults);
         }
 
         /**
@@ -183,7 +193,7 @@ public interface JobHandle {
          * @return the modified copy
          */
         public ResumeOptions skippableRecords(int records) {
-            return new ResumeOptions(jar, libraries, OptionalInt.of(records), fromStep);
+            return new ResumeOptions(jar, libraries, OptionalInt.of(records), fromStep, keepsResults);
         }
 
         /**
@@ -193,7 +203,17 @@ public interface JobHandle {
          * @return the modified copy
          */
         public ResumeOptions fromStep(int step) {
-            return new ResumeOptions(jar, libraries, skippableRecords, OptionalInt.of(step));
+            return new ResumeOptions(jar, libraries, skippableRecords, OptionalInt.of(step), keepsResults);
+        }
+
+        /**
+         * Keeps finished results even if the new jar changes a function that computed them. Use this only if the new code
+         * gives the same results for the records that were already processed. Otherwise the output is wrong.
+         *
+         * @return the modified copy
+         */
+        public ResumeOptions keepResults() {
+            return new ResumeOptions(jar, libraries, skippableRecords, fromStep, true);
         }
     }
 }

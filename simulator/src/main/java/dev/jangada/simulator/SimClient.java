@@ -140,7 +140,7 @@ final class SimClient {
                 : fault(isHeld ? SimFault.Kind.BUG_IN_JOB : SimFault.Kind.PAUSE_JOB)
                         .map(SimFault::other)
                         .orElse(0);
-        ResumeRequest request = new ResumeRequest("resume-" + resumes, jars, Optional.empty(), fromStep);
+        ResumeRequest request = new ResumeRequest("resume-" + resumes, jars, Optional.empty(), fromStep, false);
         call(at -> at.submit(new Command.ResumeJob(known, request)), (decided, error) -> {});
     }
 

@@ -37,13 +37,18 @@ final class ResumeCommandLine {
             description = "discard the results of step N and of all later steps")
     private @Nullable Integer fromStep;
 
+    @Option(
+            names = "--keep-results",
+            description = "keep finished results even if the functions that computed them have changed")
+    private boolean keepsResults;
+
     ResumeOptions options() {
         Optional<Path> code = Optional.ofNullable(jar)
                 .flatMap(file -> file.toString().endsWith(".java")
                         ? SourceJob.of(file, libraries).jar()
                         : Optional.of(file));
         try {
-            return new ResumeOptions(code, libraries, optional(skippableRecords), optional(fromStep));
+            return new ResumeOptions(code, libraries, optional(skippableRecords), optional(fromStep), keepsResults);
         } catch (IllegalArgumentException e) {
             throw new CommandException(ExitCode.USAGE, String.valueOf(e.getMessage()), e);
         }

@@ -116,7 +116,8 @@ final class RandomCommands {
                                         : List.of(String.valueOf(random.nextInt(9))
                                                 .repeat(64)),
                                 Optional.of(random.nextInt(9)).filter(records -> records < 3),
-                                Math.max(0, random.nextInt(7) - 3))));
+                                Math.max(0, random.nextInt(7) - 3),
+                                false)));
     }
 
     /** Returns an assignment that Placement would propose, if there is one. */

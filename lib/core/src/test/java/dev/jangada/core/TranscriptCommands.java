@@ -82,7 +82,8 @@ final class TranscriptCommands {
                         words.get(1),
                         jar.isEmpty() ? List.of() : List.of(jar.repeat(64)),
                         Optional.of(number(words, "skip", -1)).filter(records -> records >= 0),
-                        number(words, "from", 0)));
+                        number(words, "from", 0),
+                        false));
     }
 
     private static Command lost(List<String> words, FetchErrorKind errorKind) {

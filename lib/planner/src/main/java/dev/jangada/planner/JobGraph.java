@@ -26,6 +26,7 @@ import dev.jangada.planner.physical.PlanCursor;
 import dev.jangada.planner.physical.ResultLifetimes;
 import dev.jangada.planner.physical.StepCompiler;
 import dev.jangada.planner.physical.StepLabel;
+import dev.jangada.planner.physical.StepOperators;
 import dev.jangada.planner.physical.StepSink;
 import dev.jangada.planner.shuffle.Shuffle;
 import dev.jangada.planner.transform.Throwables;
@@ -197,7 +198,8 @@ public final class JobGraph {
                 || nodes.consumers(node).stream().anyMatch(Node.Grouping.class::isInstance);
     }
 
-    String sortKey(Node node) {
+    /** Returns the signature of the sort key that a node computes, or an empty string. */
+    public String sortKey(Node node) {
         return nodes.sortKey(node);
     }
 
@@ -455,6 +457,13 @@ public final class JobGraph {
                 label(cursor.entry()));
     }
 
+    /** Returns the operators that the step at a {@linkplain #resolve resolved} cursor runs. */
+    public StepOperators operators(PlanCursor cursor) {
+        StepCompiler compiler = new StepCompiler(nodes, physicalPlan, cursor.results(), () -> results);
+        compile(compiler, cursor.entry(), cursor.loopOutputs());
+        return compiler.operators();
+    }
+
     /** Returns the number of steps after the cursor's step, or empty if a loop or a broadcast join makes it unknown. */
     public OptionalInt stepsAfter(PlanCursor cursor) {
         if (cursor.entry() == entries.size()) {
@@ -492,7 +501,11 @@ public final class JobGraph {
 
     private StepCompiler.CompiledStep compile(
             int index, SortedMap<Integer, String> producers, Map<Integer, List<String>> loopOutputs) {
-        StepCompiler compiler = new StepCompiler(nodes, physicalPlan, producers, () -> results);
+        return compile(new StepCompiler(nodes, physicalPlan, producers, () -> results), index, loopOutputs);
+    }
+
+    private StepCompiler.CompiledStep compile(
+            StepCompiler compiler, int index, Map<Integer, List<String>> loopOutputs) {
         return index < entries.size()
                 ? compiler.compute((Compute) entries.get(index), sinks.get(0))
                 : compiler.outputStep(sinks, loopOutputs);

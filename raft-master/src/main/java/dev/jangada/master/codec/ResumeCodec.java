@@ -18,7 +18,8 @@ public final class ResumeCodec {
         ResumeChanges.Builder changes = ResumeChanges.newBuilder()
                 .setToken(request.token())
                 .addAllArtifacts(request.artifacts())
-                .setFromStep(request.fromStep());
+                .setFromStep(request.fromStep())
+                .setKeepResults(request.keepsResults());
         request.skippableRecords().ifPresent(changes::setSkippableRecords);
         return changes.build();
     }
@@ -29,7 +30,8 @@ public final class ResumeCodec {
                 changes.getToken(),
                 changes.getArtifactsList(),
                 changes.hasSkippableRecords() ? Optional.of(changes.getSkippableRecords()) : Optional.empty(),
-                changes.getFromStep());
+                changes.getFromStep(),
+                changes.getKeepResults());
     }
 
     public static ResumeOutcome encode(ResumeState.Outcome outcome) {

@@ -97,7 +97,8 @@ public final class SampleCommands {
                 new Command.TimeOutAttempt(MAP_ATTEMPT, REF, 600_001, "about to wait"),
                 new Command.ExpireJob(JOB),
                 new Command.PauseJob(JOB),
-                new Command.ResumeJob(JOB, new ResumeRequest("token", List.of("ef".repeat(32)), Optional.of(3), 2)),
+                new Command.ResumeJob(
+                        JOB, new ResumeRequest("token", List.of("ef".repeat(32)), Optional.of(3), 2, true)),
                 new Command.AssignAttempt(MAP_ATTEMPT.task(), REF, "slow", true),
                 new Command.StartAttempt(MAP_ATTEMPT, REF),
                 new Command.AddSplits(MAP_ATTEMPT, REF, 4, List.of(Blob.copyOf(new byte[] {9}), Blob.EMPTY)),

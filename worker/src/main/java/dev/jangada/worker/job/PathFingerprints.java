@@ -6,18 +6,22 @@ import dev.jangada.engine.source.InputPattern;
 import dev.jangada.planner.GraphSignature;
 import dev.jangada.planner.JobGraph;
 import dev.jangada.planner.physical.MapBranch;
+import dev.jangada.planner.physical.StepOperators;
 import dev.jangada.protocol.v1.InputState;
 import dev.jangada.protocol.v1.JobDescription;
+import dev.jangada.protocol.v1.JobRequest;
 import dev.jangada.protocol.v1.PlannerPaths;
 import dev.jangada.storage.HostName;
 import dev.jangada.storage.InputFile;
 import dev.jangada.storage.StorageException;
 import dev.jangada.storage.fingerprint.InputFingerprint;
 import dev.jangada.storage.routing.Storages;
+import dev.jangada.worker.code.OperatorCode;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.BitSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
@@ -82,12 +86,24 @@ public record PathFingerprints(PlannerPaths paths) {
                 .build();
     }
 
-    /** Returns a copy that records the job's graph and the inputs that a step reads, for a later resume. */
-    public PathFingerprints afterPlanning(JobGraph graph, List<MapBranch> branches) {
-        PlannerPaths.Builder next = paths.toBuilder();
-        if (paths.getOperatorsCount() == 0) {
-            next.addAllOperators(GraphSignature.of(graph));
+    /** Returns a copy that records the job's graph and code for a later resume, unless they are recorded already. */
+    public PathFingerprints withGraph(JobGraph graph, JobRequest request) {
+        if (paths.getOperatorsCount() > 0) {
+            return this;
         }
+        boolean canGetNewCode = JobPaths.jarCount(request) > 0;
+        return new PathFingerprints(paths.toBuilder()
+                .addAllOperators(GraphSignature.of(graph))
+                .addAllCode(canGetNewCode ? OperatorCode.hashes(graph) : List.of())
+                .build());
+    }
+
+    /** Returns a copy that records which operators a step runs and which inputs it reads, for a later resume. */
+    public PathFingerprints withStep(StepOperators operators, List<MapBranch> branches) {
+        BitSet ran = BitSet.valueOf(paths.getRanOperators().toByteArray());
+        operators.branches().forEach(branch -> branch.forEach(ran::set));
+        operators.reduce().forEach(ran::set);
+        PlannerPaths.Builder next = paths.toBuilder().setRanOperators(ByteString.copyFrom(ran.toByteArray()));
         paths.getInputStatesMap().keySet().stream()
                 .filter(name -> !paths.getReadInputsList().contains(name)
                         && branches.stream().anyMatch(branch -> branch.reads(name)))

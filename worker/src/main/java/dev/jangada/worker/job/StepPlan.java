@@ -62,7 +62,7 @@ public record StepPlan(KeyRanges ranges, PlanCursor position, boolean isWhole) {
      *
      * @throws IllegalArgumentException if the bytes are malformed
      */
-    static StepPlan decode(byte[] shared) {
+    public static StepPlan decode(byte[] shared) {
         byte[] bytes = PathFingerprints.skip(shared);
         boolean isWhole = bytes.length > 0 && bytes[0] == ALL_STEPS;
         if (bytes.length == 0 || (bytes[0] != WITH_POSITION && !isWhole)) {

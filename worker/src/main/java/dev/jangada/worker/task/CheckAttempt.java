@@ -9,6 +9,7 @@ import dev.jangada.engine.task.TaskException;
 import dev.jangada.planner.GraphSignature;
 import dev.jangada.planner.JobGraph;
 import dev.jangada.planner.physical.PlanCursor;
+import dev.jangada.planner.physical.StepOperators;
 import dev.jangada.protocol.v1.AttemptOutcome;
 import dev.jangada.protocol.v1.CheckedInputs;
 import dev.jangada.protocol.v1.InputState;
@@ -20,11 +21,14 @@ import dev.jangada.storage.InputFile;
 import dev.jangada.storage.OutputArea;
 import dev.jangada.storage.StorageException;
 import dev.jangada.worker.attempt.AttemptControl;
+import dev.jangada.worker.code.OperatorCode;
 import dev.jangada.worker.job.JobInputs;
 import dev.jangada.worker.job.JobRuntime;
 import dev.jangada.worker.job.PathFingerprints;
+import dev.jangada.worker.job.StepPlan;
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.BitSet;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -58,7 +62,7 @@ final class CheckAttempt {
 
     AttemptOutcome run(JobGraph graph) throws IOException, TaskException {
         boolean keepsWork = kept.getKeepsPlan() || !kept.getFrom().isEmpty();
-        checkCode(graph, keepsWork);
+        checkGraph(graph, keepsWork);
         if (job.description().hasPlan() && !job.output().area().isPrepared()) {
             throw StorageException.permanent(
                     "worker " + job.context().worker().getWorker()
@@ -72,10 +76,56 @@ final class CheckAttempt {
                 : CheckedInputs.newBuilder()
                         .setGeneration(before.getGeneration() + 1)
                         .build();
+        if (keepsWork && kept.getChangesCode()) {
+            checked =
+                    checked.toBuilder().clearCode().addAllCode(checkCode(graph)).build();
+        }
         return AttemptOutcome.newBuilder().setChecked(checked.toByteString()).build();
     }
 
-    private void checkCode(JobGraph graph, boolean keepsWork) {
+    /** Returns the hashes of the new code, after checking that the kept results remain valid with it. */
+    private List<Integer> checkCode(JobGraph graph) throws IOException, TaskException {
+        List<Integer> now = OperatorCode.hashes(graph);
+        BitSet changed =
+                OperatorCode.changed(before.getCodeCount() > 0 ? before.getCodeList() : planned.getCodeList(), now);
+        if (changed.isEmpty() || kept.getKeepResults()) {
+            return now;
+        }
+        BitSet finished = new BitSet();
+        BitSet fixable = new BitSet();
+        Optional<StepPlan> plan = Optional.of(kept)
+                .filter(KeptWork::getKeepsPlan)
+                .map(work -> StepPlan.decode(work.getLatest().toByteArray()))
+                .filter(step -> !step.isWhole()); // A single task leaves nothing to keep.
+        if (plan.isPresent()) {
+            StepOperators step = graph.operators(plan.get().position());
+            finished = operators(step, kept.getCommittedSplitsList(), kept.getKeepsReduces());
+            fixable = kept.getHasFailed() ? operators(step, kept.getOpenSplitsList(), true) : fixable;
+        }
+        BitSet earlier = BitSet.valueOf(paths(kept.getFrom()).getRanOperators().toByteArray());
+        new ChangedCode(earlier, finished, fixable, kept.getStepNumber()).check(graph, changed);
+        return now;
+    }
+
+    /** Returns the operators of some map tasks, and optionally those of the reduce tasks. */
+    private BitSet operators(StepOperators step, List<ByteString> splits, boolean includesReduce)
+            throws IOException, TaskException {
+        BitSet operators = new BitSet();
+        OutputArea area = job.output().area();
+        for (ByteString split : splits) {
+            control.check();
+            int branch = step.branches().size() == 1
+                    ? 0
+                    : SplitStore.resolve(split.toByteArray(), area).source();
+            step.branches().get(branch).forEach(operators::set);
+        }
+        if (includesReduce) {
+            step.reduce().forEach(operators::set);
+        }
+        return operators;
+    }
+
+    private void checkGraph(JobGraph graph, boolean keepsWork) {
         if (planned.getOperatorsCount() > 0) {
             GraphSignature.difference(graph, planned.getOperatorsList()).ifPresent(difference -> {
                 throw new JobDefinitionException("the new code builds a different job: " + difference

@@ -15,6 +15,7 @@ import dev.jangada.planner.PhysicalStep;
 import dev.jangada.planner.graph.StepResults;
 import dev.jangada.planner.physical.NextStep;
 import dev.jangada.planner.physical.PlanCursor;
+import dev.jangada.planner.physical.StepOperators;
 import dev.jangada.protocol.v1.Assignment;
 import dev.jangada.protocol.v1.AttemptOutcome;
 import dev.jangada.protocol.v1.AttemptRef;
@@ -80,7 +81,7 @@ final class PlanAttempt {
             PlanCursor start =
                     listing.start(reduces(job.request(), bytes, slots), graph).adaptive(isAdaptive ? slots : 0);
             if (step.getRestarts() == 0 && SingleTaskJob.appliesTo(graph, job.request(), bytes)) {
-                view = view.map(seen -> seen.afterPlanning(graph, List.of()));
+                view = view.map(seen -> seen.withGraph(graph, job.request()));
                 return AttemptOutcome.newBuilder()
                         .setPlanned(planned(graph, 0, 1, StepPlan.whole(start))
                                 .setTentative(isAdaptive
@@ -103,7 +104,8 @@ final class PlanAttempt {
             job.paths().checkInputs(job, graph, TaskStage.PLAN);
             inputs.checkUnchanged(withCheckedInputs(position));
         }
-        view = view.map(seen -> seen.afterPlanning(graph, plan.branches()));
+        StepOperators operators = graph.operators(position);
+        view = view.map(seen -> seen.withGraph(graph, job.request()).withStep(operators, plan.branches()));
         Plan.Builder planned = divide(plan, position, inputs, environment);
         if (!graph.isOneStep()) {
             planned.setLabel(label(graph, plan, position));

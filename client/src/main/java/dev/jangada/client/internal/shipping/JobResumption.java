@@ -31,7 +31,8 @@ public final class JobResumption {
      */
     public static String resume(MasterClient masters, String job, ResumeOptions options, JobWatch.Options wait) {
         String token = UUID.randomUUID().toString();
-        ResumeChanges.Builder changes = ResumeChanges.newBuilder().setToken(token);
+        ResumeChanges.Builder changes =
+                ResumeChanges.newBuilder().setToken(token).setKeepResults(options.keepsResults());
         options.skippableRecords().ifPresent(changes::setSkippableRecords);
         options.fromStep().ifPresent(changes::setFromStep);
         Map<String, byte[]> jar = read(options.jar().stream().toList());

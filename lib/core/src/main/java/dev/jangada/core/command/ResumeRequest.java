@@ -10,8 +10,10 @@ import java.util.Optional;
  * @param artifacts all artifacts of the job from now on; empty to keep them
  * @param skippableRecords the new limit on skipped records; empty to keep it
  * @param fromStep the first step whose results are discarded, counted from 1 as users see it; 0 to keep all results
+ * @param keepsResults whether the CHECK task accepts results of functions that have changed; the core only passes this on
  */
-public record ResumeRequest(String token, List<String> artifacts, Optional<Integer> skippableRecords, int fromStep) {
+public record ResumeRequest(
+        String token, List<String> artifacts, Optional<Integer> skippableRecords, int fromStep, boolean keepsResults) {
     public ResumeRequest {
         artifacts = List.copyOf(artifacts);
     }

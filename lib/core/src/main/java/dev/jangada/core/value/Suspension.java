@@ -31,6 +31,9 @@ public record Suspension(Optional<FailureCause> failure, long sinceMillis, Optio
             hash.add(waiting.step().value()).add(request.token()).add(request.fromStep());
             hash.add(request.skippableRecords().orElse(-1));
             request.artifacts().forEach(hash::add);
+            if (request.keepsResults()) {
+                hash.add("keeps results");
+            }
         });
     }
 }

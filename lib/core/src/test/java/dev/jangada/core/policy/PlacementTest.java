@@ -69,7 +69,7 @@ class PlacementTest {
         JobId job = world.planned(w1, 2, 1);
         world.commitMap(world.run(new TaskId(job, TaskKind.MAP, 0), w1), w1);
         world.apply(new Command.PauseJob(job));
-        world.apply(new Command.ResumeJob(job, new ResumeRequest("r1", List.of(), Optional.of(1), 0)));
+        world.apply(new Command.ResumeJob(job, new ResumeRequest("r1", List.of(), Optional.of(1), 0, false)));
         FreeCapacity[] both = {new FreeCapacity(w1, 2), new FreeCapacity(upgraded, 1)};
 
         assertThat(assign(both)).containsExactly("job-1/check/0 new@1");

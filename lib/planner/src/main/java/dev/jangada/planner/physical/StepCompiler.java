@@ -18,8 +18,10 @@ import dev.jangada.planner.shuffle.Reduction;
 import dev.jangada.planner.shuffle.Shuffle;
 import dev.jangada.planner.transform.Pair;
 import dev.jangada.planner.transform.Transform;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.Deque;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -36,6 +38,11 @@ public final class StepCompiler {
     private final Supplier<StepResults> results;
     private final List<MapBranch> branches = new ArrayList<>();
     private final List<String> mergedSteps = new ArrayList<>();
+    private final List<List<Integer>> branchOperators = new ArrayList<>();
+    /** The operators that follow the node that is being compiled, in the same task. */
+    private final Deque<Integer> downstream = new ArrayDeque<>();
+
+    private List<Integer> reduceOperators = List.of();
 
     /**
      * The parts of a step that follow from the graph.
@@ -81,6 +88,11 @@ public final class StepCompiler {
         return -1 - nodes.number(join);
     }
 
+    /** Returns the operators of the step that was compiled. */
+    public StepOperators operators() {
+        return new StepOperators(branchOperators, reduceOperators);
+    }
+
     /**
      * Compiles the final map-only step, which writes the outputs.
      *
@@ -90,11 +102,13 @@ public final class StepCompiler {
         List<StepSink.Parts> written = new ArrayList<>();
         for (int i = 0; i < sinks.size(); i++) {
             SinkNode end = sinks.get(i);
+            downstream.clear();
+            downstream.push(nodes.all().size() + i);
             List<Transform> naming = end.naming().stream().toList();
             if (plan.loopOf(end.input()).isPresent()) {
                 for (String step : loopOutputs.getOrDefault(i, List.of())) {
                     SourceKind result = new SourceKind.StepResult(step, types(end.input()));
-                    branches.add(branch(result, List.of(), naming, Optional.empty()));
+                    addBranch(branch(result, List.of(), naming, Optional.empty()));
                 }
             } else {
                 add(end.input(), naming, Optional.empty());
@@ -120,8 +134,10 @@ public final class StepCompiler {
         OperatorChain chain = entry.chain();
         String buildStep = producers.get(broadcastKey(nodes, grouping));
         if (buildStep != null) {
+            downstream.addAll(operators(grouping, chain));
             return broadcastJoin(grouping, buildStep, chain);
         }
+        reduceOperators = operators(grouping, chain);
         ProbeSide probeSide = ProbeSide.NONE;
         for (Node.GroupingInput side : grouping.sides()) {
             add(side.pairs(), List.of(), Optional.of(side.function()));
@@ -151,6 +167,26 @@ public final class StepCompiler {
             sink = new StepSink.Parts(end.types(), direct);
         }
         return new CompiledStep(branches, mergedSteps, after, sink, probeSide);
+    }
+
+    /** Returns the numbers of a grouping and of the operators that are fused after it. */
+    private List<Integer> operators(Node grouping, OperatorChain chain) {
+        List<Integer> operators = new ArrayList<>(List.of(nodes.number(grouping)));
+        for (Node node = grouping; operators.size() <= chain.transforms().size(); ) {
+            node = nodes.consumers(node).get(0);
+            if (node instanceof Node.Transformed) {
+                operators.add(nodes.number(node));
+            }
+        }
+        if (chain.end().isEmpty()) {
+            operators.add(nodes.all().size());
+        }
+        return operators;
+    }
+
+    private void addBranch(MapBranch branch) {
+        branches.add(branch);
+        branchOperators.add(List.copyOf(downstream));
     }
 
     private static StepSink shuffleOutput(PhysicalPlan.ShuffleTarget next) {
@@ -191,7 +227,7 @@ public final class StepCompiler {
         } else if (plan.writesShuffleOutput(node)) {
             mergedSteps.add(step(node));
         } else {
-            branches.add(branch(result(node), List.of(), transforms, function));
+            addBranch(branch(result(node), List.of(), transforms, function));
         }
     }
 
@@ -205,6 +241,7 @@ public final class StepCompiler {
 
     private void addWithin(
             Node node, List<Transform> transforms, Optional<PairFlatMapFunction<Object, Object, Object>> function) {
+        downstream.push(nodes.number(node));
         if (node instanceof Node.Transformed step) {
             List<Transform> longer = new ArrayList<>(List.of(step.transform()));
             longer.addAll(transforms);
@@ -218,12 +255,13 @@ public final class StepCompiler {
             List<String> inputs = CoPartitioning.storedJoin(join)
                     .map(both -> List.of(both.probe().input(), both.build().input()))
                     .orElse(List.of());
-            branches.add(branch(mergeJoinSource(join), inputs, longer, function));
+            addBranch(branch(mergeJoinSource(join), inputs, longer, function));
         } else if (node instanceof Node.Read read) {
-            branches.add(branch(read.source(), read.inputNames(), transforms, function));
+            addBranch(branch(read.source(), read.inputNames(), transforms, function));
         } else {
             throw new IllegalStateException("the node needs its own step: " + node.getClass());
         }
+        downstream.pop();
     }
 
     /** Returns the source that reads both inputs of a merge join. */

@@ -18,6 +18,7 @@ import dev.jangada.core.state.Worker;
 import dev.jangada.core.value.ResumeState;
 import dev.jangada.core.value.RetryRestrictions;
 import dev.jangada.core.value.Step;
+import dev.jangada.core.value.Suspension;
 import dev.jangada.master.codec.AttemptCodec;
 import dev.jangada.master.codec.BlobCodec;
 import dev.jangada.master.codec.IdCodec;
@@ -112,7 +113,10 @@ public final class JobMessages {
                 .setStep(step.id().value())
                 .setStepNumber(state.currentStepNumber(job))
                 .setLatest(BlobCodec.encode(latest))
-                .setChangesCode(!request.artifacts().isEmpty());
+                .setChangesCode(!request.artifacts().isEmpty())
+                .setKeepResults(request.keepsResults())
+                .setHasFailed(
+                        job.resume().suspension().flatMap(Suspension::failure).isPresent());
         ResumePoint.of(state, job, request.fromStep())
                 .ifPresent(point -> kept.setFrom(BlobCodec.encode(point.from()))
                         .setKeepsPlan(point.keepsCurrentStep() && step.plan().isPresent()));
@@ -123,7 +127,11 @@ public final class JobMessages {
                 kept.addOpenSplits(BlobCodec.encode(split(step, i)));
             }
         }
-        return kept.build();
+        return kept.setKeepsReduces(kept.getKeepsPlan()
+                        && step.stage(TaskKind.REDUCE)
+                                .filter(reduces -> reduces.count(TaskState.COMMITTED) > 0)
+                                .isPresent())
+                .build();
     }
 
     private static Blob split(Job job, int index) {

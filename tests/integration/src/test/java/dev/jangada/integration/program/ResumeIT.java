@@ -117,6 +117,70 @@ class ResumeIT {
     }
 
     @Test
+    void changedFunctionOfAFinishedStepIsRefused() throws IOException {
+        String id = held(code -> ResumableJob.BUG.apply(code).replace("% 7", "% 5"));
+
+        assertThat(jobs(1, "resume", id, "--jar", job.source(identity())))
+                .contains("the code of map (Totals.java:14) has changed", "--from-step 1 ");
+        jobs(0, "resume", id, "--jar", job.source(identity()), "--from-step=1");
+
+        assertEqualsFreshRun();
+    }
+
+    @Test
+    void userCanKeepTheResultsOfAChangedHelperMethod() throws IOException {
+        String id = held(ResumableJob.BUG);
+        UnaryOperator<String> rewritten = code -> code.replace("return n;", "return Math.abs(n);");
+
+        assertThat(jobs(1, "resume", id, "--jar", job.source(rewritten))).contains("--keep-results");
+        assertThat(jobs(
+                        1,
+                        "resume",
+                        id,
+                        "--keep-results",
+                        "--jar",
+                        job.source(code -> rewritten.apply(ResumableJob.BUG.apply(code)))))
+                .contains("a bug", "is held until");
+        jobs(0, "resume", id, "--jar", job.source(rewritten)); // The accepted change is not reported again.
+
+        assertEqualsFreshRun();
+        assertThat(job.log()).hasSize(200).doesNotHaveDuplicates();
+    }
+
+    @Test
+    void functionThatFailedInTheLastSplitMayChange() throws IOException {
+        write("last", ResumableJob.numbers(50, 100).replace("\n", " \n"));
+        String id = held(identity());
+
+        assertThat(jobs(0, "resume", id, "--jar", job.source(code -> code.replace("toString()", "toString().strip()"))))
+                .contains("1 of 2 map tasks");
+
+        assertEqualsFreshRun();
+        assertThat(job.log()).hasSize(200).doesNotHaveDuplicates();
+    }
+
+    /** With the old key in one task and the new key in the other, the join would lose all of its matches. */
+    @Test
+    void changedKeyOfAJoinIsRefused() throws IOException {
+        UnaryOperator<String> join = code -> code.replace(
+                "job.readText(\"first\").union(job.readText(\"last\"))",
+                "job.readText(\"first\").fullJoin(job.readText(\"last\"), a -> KEY(a), b -> KEY(b))"
+                        + ".map((a, b) -> a.isPresent() && b.isPresent() ? \"1\" : \"0\")");
+        UnaryOperator<String> buggy =
+                code -> join.apply(code).replaceAll("KEY\\((.)\\)", "Long.parseLong($1.toString())");
+        UnaryOperator<String> fixed =
+                code -> join.apply(code).replaceAll("KEY\\((.)\\)", "(long) $1.toString().hashCode()");
+        write("last", "bad\n" + ResumableJob.numbers(0, 50));
+        String id = held(buggy);
+
+        assertThat(jobs(1, "resume", id, "--jar", job.source(fixed)))
+                .contains("the code of fullJoin (Totals.java:11) has changed", "--from-step 1 ");
+        jobs(0, "resume", id, "--jar", job.source(fixed), "--from-step=1");
+
+        assertThat(job.log()).filteredOn("read 1"::equals).hasSize(50);
+    }
+
+    @Test
     void badLineInTheLastSplitIsSkipped() throws IOException {
         write("last", "bad\n" + ResumableJob.numbers(50, 100));
         try (Jangada jangada = Jangada.connect(masters)) {

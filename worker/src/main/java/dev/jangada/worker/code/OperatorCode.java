@@ -1,0 +1,87 @@
+package dev.jangada.worker.code;
+
+import dev.jangada.planner.JobGraph;
+import dev.jangada.planner.graph.CallSite;
+import dev.jangada.planner.graph.Node;
+import dev.jangada.planner.graph.SinkNode;
+import dev.jangada.planner.transform.Transform;
+import dev.jangada.worker.code.JarClasses.Member;
+import java.util.BitSet;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * Compares the code of a job's operators with that of an earlier jar. Operators are numbered as in {@link
+ * dev.jangada.planner.physical.StepOperators}.
+ *
+ * <p>The code of an operator is the code that computes the arguments of its API call, and all code of the same jar that
+ * these arguments reach. Other jars, and functions that the calling method receives as parameters, are not included.
+ */
+public final class OperatorCode {
+    /** Later operators are not compared. Each step stores four bytes for each operator in the replicated state. */
+    private static final int MAX_OPERATORS = 200;
+
+    private final Map<Class<?>, Optional<JarClasses>> jars = new HashMap<>();
+    private final Map<Member, OperandSources> sources = new HashMap<>();
+
+    private OperatorCode() {}
+
+    /** Returns a hash of the code of each operator. */
+    public static List<Integer> hashes(JobGraph graph) {
+        OperatorCode code = new OperatorCode();
+        return callSites(graph).limit(MAX_OPERATORS).map(code::hash).toList();
+    }
+
+    /** Returns the numbers of the operators whose hashes differ. */
+    public static BitSet changed(List<Integer> before, List<Integer> now) {
+        BitSet changed = new BitSet();
+        for (int i = 0; i < Math.min(before.size(), now.size()); i++) {
+            changed.set(i, !before.get(i).equals(now.get(i)));
+        }
+        return changed;
+    }
+
+    /** Returns the API call that created an operator. */
+    public static CallSite callSite(JobGraph graph, int operator) {
+        return callSites(graph).skip(operator).findFirst().orElseThrow();
+    }
+
+    /**
+     * Returns whether all tasks must run the same version of an operator for their results to fit together. That holds
+     * for the key functions of groupings, joins and sorts, and for the formats of outputs.
+     */
+    public static boolean mustAgreeAcrossTasks(JobGraph graph, int operator) {
+        if (operator >= graph.nodes().size()) {
+            return true;
+        }
+        Node node = graph.nodes().get(operator);
+        boolean computesKeys = node instanceof Node.Transformed step
+                && step.transform() instanceof Transform.ToPairs
+                && !graph.callSite(node).method().equals("map");
+        return computesKeys || !graph.sortKey(node).isEmpty();
+    }
+
+    private static Stream<CallSite> callSites(JobGraph graph) {
+        return Stream.concat(
+                graph.nodes().stream().map(graph::callSite),
+                graph.sinks().stream().map(SinkNode::callSite));
+    }
+
+    private int hash(CallSite site) {
+        // The body of a loop consists of operators, which are hashed separately.
+        return site.instruction()
+                .filter(instruction -> !site.method().equals("iterate"))
+                .flatMap(this::hash)
+                .orElse(0);
+    }
+
+    private Optional<Integer> hash(CallSite.Instruction at) {
+        return jars.computeIfAbsent(at.type(), JarClasses::around)
+                .flatMap(jar -> jar.call(at.type().getName().replace('.', '/'), at.method(), at.offset())
+                        .map(call -> new CodeHash(jar, member -> sources.computeIfAbsent(member, OperandSources::new))
+                                .of(call)));
+    }
+}
