@@ -83,7 +83,7 @@ final class JobWaiter {
                     new JobWatch.Options(limit, Jangada.WAIT_TIMEOUT, info -> {}, terminal::printMessage));
             PrintStream to = form.json() ? terminal.err() : terminal.out();
             to.println(job + " is resumed and keeps " + kept + ".");
-            if (changes.jar().isPresent() && changes.fromStep().isEmpty()) {
+            if (changes.jar().isPresent() && changes.fromStep().isEmpty() && !kept.equals("no results")) {
                 to.println(
                         "Kept results were computed by the old code. If the fix changes keys or results of records that did not fail,");
                 to.println("the output will be wrong: pause the job, and resume it with --from-step 1.");

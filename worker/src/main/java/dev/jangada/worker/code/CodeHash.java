@@ -1,7 +1,9 @@
 package dev.jangada.worker.code;
 
 import dev.jangada.worker.code.JarClasses.Call;
+import dev.jangada.worker.code.JarClasses.Field;
 import dev.jangada.worker.code.JarClasses.Member;
+import dev.jangada.worker.code.OperandSources.Sources;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -10,7 +12,8 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.function.Function;
+import java.util.function.IntSupplier;
+import java.util.stream.Stream;
 import java.util.zip.CRC32C;
 import org.objectweb.asm.Handle;
 import org.objectweb.asm.Opcodes;
@@ -28,45 +31,94 @@ import org.objectweb.asm.tree.LdcInsnNode;
 import org.objectweb.asm.tree.LookupSwitchInsnNode;
 import org.objectweb.asm.tree.MethodInsnNode;
 import org.objectweb.asm.tree.MethodNode;
+import org.objectweb.asm.tree.MultiANewArrayInsnNode;
 import org.objectweb.asm.tree.TableSwitchInsnNode;
 import org.objectweb.asm.tree.TryCatchBlockNode;
 import org.objectweb.asm.tree.TypeInsnNode;
 import org.objectweb.asm.tree.VarInsnNode;
 
 /**
- * Hashes the arguments of one call, and the code of the same jar that they can reach. Line numbers and the names of
- * lambdas are left out, so an edit elsewhere does not change the hash. An instance is used once, by one thread.
+ * Hashes some code, and the code of the same jar that it can reach. Line numbers and the names of lambdas are left out,
+ * so an edit elsewhere does not change the hash. An instance is used once, by one thread.
  */
 final class CodeHash {
     /** Bounds the time for a jar that bundles its libraries. The methods nearest to the call are hashed first. */
     private static final int MAX_METHODS = 500;
 
+    private static final String API_FUNCTIONS = "dev/jangada/api/function/";
+
     private final JarClasses classes;
-    private final Function<Member, OperandSources> sources;
+    /** The instructions that create functions whose code is left out. */
+    private final Set<AbstractInsnNode> skippedFunctions;
+
     private final CRC32C hash = new CRC32C();
     /** The methods in the order in which they were found. */
     private final List<Member> methods = new ArrayList<>();
 
     private final Map<Member, Integer> numbers = new HashMap<>();
     private final Set<String> fields = new HashSet<>();
+    private boolean usesSetup;
 
-    CodeHash(JarClasses classes, Function<Member, OperandSources> sources) {
+    private CodeHash(JarClasses classes, Set<AbstractInsnNode> skippedFunctions) {
         this.classes = classes;
-        this.sources = sources;
+        this.skippedFunctions = skippedFunctions;
     }
 
-    int of(Call call) {
-        MethodInsnNode instruction = (MethodInsnNode) call.instruction();
-        int receivers = instruction.getOpcode() == Opcodes.INVOKESTATIC ? 0 : 1;
-        addOperands(call.caller(), instruction, Type.getArgumentCount(instruction.desc) + receivers);
+    /**
+     * Hashes the arguments of a call.
+     *
+     * @param setup the hash of the setup code, which is included if that code can affect the arguments
+     */
+    static int ofArguments(JarClasses classes, Call call, IntSupplier setup) {
+        CodeHash code = new CodeHash(classes, Set.of());
+        Sources arguments = classes.sources(call.caller()).of(call.instruction());
+        code.addSources(call.caller(), arguments);
+        code.addBodies();
+        if (code.usesSetup || !arguments.isComplete()) {
+            code.add(setup.getAsInt());
+        }
+        return (int) code.hash.getValue();
+    }
+
+    /**
+     * Hashes the setup code of a job: the given methods and the initializers of their classes.
+     *
+     * @param calls the API calls whose functions are hashed separately
+     */
+    static int ofSetup(JarClasses classes, List<Member> definitions, List<Call> calls) {
+        Set<AbstractInsnNode> functions = new HashSet<>();
+        for (Call call : calls) {
+            functions.addAll(
+                    classes.sources(call.caller()).of(call.instruction()).instructions());
+        }
+        functions.removeIf(instruction -> !createsApiFunction(classes, instruction));
+        CodeHash code = new CodeHash(classes, functions);
+        for (Member definition : definitions) {
+            code.number(definition);
+            code.addInitializers(definition.owner());
+        }
+        code.addBodies();
+        return (int) code.hash.getValue();
+    }
+
+    private static boolean createsApiFunction(JarClasses classes, AbstractInsnNode instruction) {
+        if (instruction instanceof InvokeDynamicInsnNode lambda) {
+            return Type.getReturnType(lambda.desc).getInternalName().startsWith(API_FUNCTIONS);
+        }
+        return instruction.getOpcode() == Opcodes.NEW
+                && classes.type(((TypeInsnNode) instruction).desc).stream()
+                        .flatMap(type -> type.interfaces.stream())
+                        .anyMatch(name -> name.startsWith(API_FUNCTIONS));
+    }
+
+    private void addBodies() {
         for (int i = 0; i < Math.min(methods.size(), MAX_METHODS); i++) {
             addBody(methods.get(i).method());
         }
-        return (int) hash.getValue();
     }
 
-    private void addOperands(Member member, AbstractInsnNode instruction, int operands) {
-        sources.apply(member).of(instruction, operands).forEach(source -> add(source, member.method().instructions));
+    private void addSources(Member member, Sources sources) {
+        sources.instructions().forEach(source -> add(source, member.method().instructions));
     }
 
     private void addBody(MethodNode method) {
@@ -80,6 +132,9 @@ final class CodeHash {
 
     private void add(AbstractInsnNode instruction, InsnList body) {
         add(instruction.getOpcode());
+        if (skippedFunctions.contains(instruction)) {
+            return;
+        }
         if (instruction instanceof MethodInsnNode call) {
             addMethod(call.owner, call.name, call.desc);
         } else if (instruction instanceof InvokeDynamicInsnNode dynamic) {
@@ -94,6 +149,8 @@ final class CodeHash {
             }
         } else if (instruction instanceof LdcInsnNode constant) {
             addConstant(constant.cst);
+        } else if (instruction instanceof MultiANewArrayInsnNode array) {
+            add(array.desc, array.dims);
         } else if (instruction instanceof IntInsnNode number) {
             add(number.operand);
         } else if (instruction instanceof VarInsnNode variable) {
@@ -146,26 +203,55 @@ final class CodeHash {
         }
     }
 
-    /** Adds a field, and the values that the constructors and the static initializer of its class assign to it. */
-    private void addField(FieldInsnNode field) {
-        add(field.owner, field.name);
-        if (fields.size() < MAX_METHODS && fields.add(field.owner + "." + field.name)) {
-            classes.type(field.owner)
-                    .ifPresent(type -> type.methods.stream()
-                            .filter(method -> method.name.startsWith("<"))
-                            .forEach(initializer -> addAssignments(new Member(type, initializer), field)));
+    private void addInitializers(ClassNode type) {
+        initializers(type).forEach(this::number);
+        classes.type(type.superName).ifPresent(this::addInitializers);
+    }
+
+    private static Stream<Member> initializers(ClassNode type) {
+        return type.methods.stream()
+                .filter(method -> method.name.startsWith("<"))
+                .map(method -> new Member(type, method));
+    }
+
+    /** Adds a field, and the code that determines its value. */
+    private void addField(FieldInsnNode access) {
+        add(access.owner, access.name);
+        if (fields.size() < MAX_METHODS && fields.add(access.owner + "." + access.name)) {
+            classes.field(access.owner, access.name).ifPresent(this::addValue);
         }
     }
 
-    private void addAssignments(Member initializer, FieldInsnNode field) {
-        for (AbstractInsnNode instruction : initializer.method().instructions) {
-            if (instruction instanceof FieldInsnNode other
-                    && (other.getOpcode() == Opcodes.PUTSTATIC || other.getOpcode() == Opcodes.PUTFIELD)
-                    && other.owner.equals(field.owner)
-                    && other.name.equals(field.name)) {
-                addOperands(initializer, other, 1);
+    private void addValue(Field field) {
+        int access = field.field().access;
+        boolean isConstant = (access & Opcodes.ACC_FINAL) != 0;
+        int assignments = 0;
+        for (Member initializer : initializers(field.owner()).toList()) {
+            for (AbstractInsnNode instruction : initializer.method().instructions) {
+                if (field.isAssignedBy(instruction)) {
+                    Sources value = classes.sources(initializer).of(instruction);
+                    addSources(initializer, value);
+                    isConstant &= ++assignments == 1 && value.isComplete() && !value.mayBeMutable();
+                }
             }
         }
+        boolean isGlobal = (access & Opcodes.ACC_STATIC) != 0 || (field.owner().access & Opcodes.ACC_ENUM) != 0;
+        if (isGlobal && !isConstant) {
+            initializers(field.owner())
+                    .filter(initializer -> initializer.method().name.equals("<clinit>"))
+                    .forEach(this::number);
+            // The constants of an enum, and the tables of a switch on one, are complete once their class is
+            // initialized.
+            usesSetup |= ((access | field.owner().access) & (Opcodes.ACC_ENUM | Opcodes.ACC_SYNTHETIC)) == 0
+                    || hasMutableState(field.owner());
+        }
+    }
+
+    private static boolean hasMutableState(ClassNode type) {
+        return type.fields.stream()
+                .filter(field -> (field.access & (Opcodes.ACC_ENUM | Opcodes.ACC_SYNTHETIC)) == 0)
+                .anyMatch(field ->
+                        (field.access & Opcodes.ACC_FINAL) == 0 || OperandSources.isMutable(Type.getType(field.desc)));
     }
 
     private void add(Object... parts) {

@@ -7,11 +7,14 @@ import java.net.URL;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.objectweb.asm.ClassReader;
 import org.objectweb.asm.MethodVisitor;
 import org.objectweb.asm.Opcodes;
 import org.objectweb.asm.tree.AbstractInsnNode;
 import org.objectweb.asm.tree.ClassNode;
+import org.objectweb.asm.tree.FieldInsnNode;
+import org.objectweb.asm.tree.FieldNode;
 import org.objectweb.asm.tree.MethodNode;
 
 /** Parses the classes of one jar or class directory on demand. Not thread-safe. */
@@ -21,6 +24,17 @@ final class JarClasses {
     private final String root;
 
     private final Map<String, Optional<Parsed>> parsed = new HashMap<>();
+    private final Map<Member, OperandSources> sources = new HashMap<>();
+
+    /** A field with the class that declares it. */
+    record Field(ClassNode owner, FieldNode field) {
+        boolean isAssignedBy(AbstractInsnNode instruction) {
+            return instruction instanceof FieldInsnNode store
+                    && (store.getOpcode() == Opcodes.PUTSTATIC || store.getOpcode() == Opcodes.PUTFIELD)
+                    && store.owner.equals(owner.name)
+                    && store.name.equals(field.name);
+        }
+    }
 
     /** A method with its class. */
     record Member(ClassNode owner, MethodNode method) {}
@@ -53,6 +67,11 @@ final class JarClasses {
         return text;
     }
 
+    /** Returns the URL of the jar or directory. */
+    String root() {
+        return root;
+    }
+
     /** Returns the class with an internal name, or empty if it is not in this jar. */
     Optional<ClassNode> type(String name) {
         return parsed.computeIfAbsent(name, this::read).map(Parsed::type);
@@ -71,6 +90,23 @@ final class JarClasses {
                         .findFirst()
                         .map(method -> new Member(type, method))
                         .or(() -> method(type.superName, name, descriptor)));
+    }
+
+    /** Returns the field that a class declares or inherits from a supertype in this jar. */
+    Optional<Field> field(String owner, String name) {
+        return type(owner)
+                .flatMap(type -> type.fields.stream()
+                        .filter(field -> field.name.equals(name))
+                        .findFirst()
+                        .map(field -> new Field(type, field))
+                        .or(() -> Stream.concat(type.interfaces.stream(), Stream.of(type.superName))
+                                .flatMap(supertype -> field(supertype, name).stream())
+                                .findFirst()));
+    }
+
+    /** Returns the data flow of a method. */
+    OperandSources sources(Member member) {
+        return sources.computeIfAbsent(member, OperandSources::new);
     }
 
     private Optional<Parsed> read(String name) {

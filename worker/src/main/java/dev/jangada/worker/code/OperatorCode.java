@@ -2,15 +2,17 @@ package dev.jangada.worker.code;
 
 import dev.jangada.planner.JobGraph;
 import dev.jangada.planner.graph.CallSite;
+import dev.jangada.planner.graph.CallSite.Instruction;
 import dev.jangada.planner.graph.Node;
 import dev.jangada.planner.graph.SinkNode;
 import dev.jangada.planner.transform.Transform;
-import dev.jangada.worker.code.JarClasses.Member;
+import dev.jangada.worker.code.JarClasses.Call;
 import java.util.BitSet;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.stream.Stream;
 
 /**
@@ -18,21 +20,30 @@ import java.util.stream.Stream;
  * dev.jangada.planner.physical.StepOperators}.
  *
  * <p>The code of an operator is the code that computes the arguments of its API call, and all code of the same jar that
- * these arguments reach. Other jars, and functions that the calling method receives as parameters, are not included.
+ * these arguments reach. Other jars are not included.
+ *
+ * <p>Some arguments also depend on code that data flow does not reveal. A captured list is an example, because any
+ * statement can add to it. The code of such an operator includes the job's setup code. That is {@code define}, the
+ * initializers of its class, and everything that they reach, except for the functions that they pass to operators.
  */
 public final class OperatorCode {
     /** Later operators are not compared. Each step stores four bytes for each operator in the replicated state. */
     private static final int MAX_OPERATORS = 200;
 
     private final Map<Class<?>, Optional<JarClasses>> jars = new HashMap<>();
-    private final Map<Member, OperandSources> sources = new HashMap<>();
+    private final Map<String, JarClasses> jarsByRoot = new HashMap<>();
+    private final Map<JarClasses, Integer> setupHashes = new HashMap<>();
+    private final List<CallSite> sites;
 
-    private OperatorCode() {}
+    private OperatorCode(List<CallSite> sites) {
+        this.sites = sites;
+    }
 
     /** Returns a hash of the code of each operator. */
     public static List<Integer> hashes(JobGraph graph) {
-        OperatorCode code = new OperatorCode();
-        return callSites(graph).limit(MAX_OPERATORS).map(code::hash).toList();
+        OperatorCode code =
+                new OperatorCode(callSites(graph).limit(MAX_OPERATORS).toList());
+        return code.sites.stream().map(code::hash).toList();
     }
 
     /** Returns the numbers of the operators whose hashes differ. */
@@ -71,17 +82,37 @@ public final class OperatorCode {
     }
 
     private int hash(CallSite site) {
-        // The body of a loop consists of operators, which are hashed separately.
-        return site.instruction()
-                .filter(instruction -> !site.method().equals("iterate"))
-                .flatMap(this::hash)
+        return operatorCall(site)
+                .flatMap(at -> jar(at).flatMap(jar ->
+                        call(jar, at).map(call -> CodeHash.ofArguments(jar, call, () -> setupHash(jar)))))
                 .orElse(0);
     }
 
-    private Optional<Integer> hash(CallSite.Instruction at) {
-        return jars.computeIfAbsent(at.type(), JarClasses::around)
-                .flatMap(jar -> jar.call(at.type().getName().replace('.', '/'), at.method(), at.offset())
-                        .map(call -> new CodeHash(jar, member -> sources.computeIfAbsent(member, OperandSources::new))
-                                .of(call)));
+    /** Returns empty for a loop, whose body consists of operators and setup code. */
+    private static Optional<Instruction> operatorCall(CallSite site) {
+        return site.instruction().filter(instruction -> !site.method().equals("iterate"));
+    }
+
+    private int setupHash(JarClasses jar) {
+        return setupHashes.computeIfAbsent(
+                jar,
+                key -> CodeHash.ofSetup(
+                        jar,
+                        calls(jar, CallSite::outermostCall).map(Call::caller).toList(),
+                        calls(jar, OperatorCode::operatorCall).toList()));
+    }
+
+    private Stream<Call> calls(JarClasses jar, Function<CallSite, Optional<Instruction>> position) {
+        return sites.stream().flatMap(site -> position.apply(site).stream()).flatMap(at -> call(jar, at).stream());
+    }
+
+    private static Optional<Call> call(JarClasses jar, Instruction at) {
+        return jar.call(at.type().getName().replace('.', '/'), at.method(), at.offset());
+    }
+
+    private Optional<JarClasses> jar(Instruction at) {
+        return jars.computeIfAbsent(
+                at.type(),
+                type -> JarClasses.around(type).map(jar -> jarsByRoot.computeIfAbsent(jar.root(), root -> jar)));
     }
 }

@@ -34,7 +34,7 @@ record ChangedCode(BitSet inFinishedSteps, BitSet inFinishedTasks, BitSet fixabl
         }
         boolean needsEarlierStep = Arrays.stream(invalid).anyMatch(inFinishedSteps::get);
         throw new JobDefinitionException("the code of " + OperatorCode.callSite(graph, invalid[0])
-                + " has changed, and finished tasks have run the old code: use --from-step "
+                + " has changed, or code that prepares a value that it uses. Finished tasks have run the old code: use --from-step "
                 + (needsEarlierStep ? 1 : step)
                 + " to compute their results again, or --keep-results if the new code gives the same results");
     }

@@ -1,5 +1,6 @@
 package dev.jangada.planner.graph;
 
+import java.lang.StackWalker.StackFrame;
 import java.util.Iterator;
 import java.util.Optional;
 
@@ -9,8 +10,10 @@ import java.util.Optional;
  * @param method the API method, such as {@code keyBy}
  * @param line the source location, such as {@code Visits.java:17}, or an empty string if it is unknown
  * @param instruction the call in the bytecode, if it is known
+ * @param outermostCall the call in {@code define}, or in the body of a loop, that led to this one
  */
-public record CallSite(String method, String line, Optional<Instruction> instruction) {
+public record CallSite(
+        String method, String line, Optional<Instruction> instruction, Optional<Instruction> outermostCall) {
     private static final String OURS = "dev.jangada.planner.";
 
     private static final String EXEC = "dev.jangada.api.Exec";
@@ -21,29 +24,51 @@ public record CallSite(String method, String line, Optional<Instruction> instruc
      * @param method the name of a method, followed by its descriptor
      * @param offset the index into the code of that method
      */
-    public record Instruction(Class<?> type, String method, int offset) {}
+    public record Instruction(Class<?> type, String method, int offset) {
+        private static Instruction of(StackFrame frame) {
+            return new Instruction(
+                    frame.getDeclaringClass(), frame.getMethodName() + frame.getDescriptor(), frame.getByteCodeIndex());
+        }
+    }
 
     /** Returns the API call that is in progress on this thread. */
     public static CallSite current() {
         return StackWalker.getInstance(StackWalker.Option.RETAIN_CLASS_REFERENCE)
-                .walk(frames -> {
-                    String method = "";
-                    for (Iterator<StackWalker.StackFrame> all = frames.iterator(); all.hasNext(); ) {
-                        StackWalker.StackFrame frame = all.next();
-                        if (!frame.getClassName().startsWith(OURS)
-                                && !frame.getClassName().startsWith(EXEC)) {
-                            String file = frame.getFileName();
-                            Instruction call = new Instruction(
-                                    frame.getDeclaringClass(),
-                                    frame.getMethodName() + frame.getDescriptor(),
-                                    frame.getByteCodeIndex());
-                            return new CallSite(
-                                    method, file == null ? "" : file + ":" + frame.getLineNumber(), Optional.of(call));
-                        }
-                        method = frame.getMethodName();
-                    }
-                    return new CallSite(method, "", Optional.empty());
-                });
+                .walk(frames -> of(frames.iterator()));
+    }
+
+    private static CallSite of(Iterator<StackFrame> frames) {
+        String method = "";
+        while (frames.hasNext()) {
+            StackFrame frame = frames.next();
+            if (!isOurs(frame)) {
+                String file = frame.getFileName();
+                return new CallSite(
+                        method,
+                        file == null ? "" : file + ":" + frame.getLineNumber(),
+                        Optional.of(Instruction.of(frame)),
+                        Optional.of(Instruction.of(outermost(frame, frames))));
+            }
+            method = frame.getMethodName();
+        }
+        return new CallSite(method, "", Optional.empty(), Optional.empty());
+    }
+
+    /** Returns the frame that the planner has called, given a frame of user code and its callers. */
+    private static StackFrame outermost(StackFrame frame, Iterator<StackFrame> callers) {
+        StackFrame outermost = frame;
+        while (callers.hasNext()) {
+            StackFrame caller = callers.next();
+            if (isOurs(caller)) {
+                break;
+            }
+            outermost = caller;
+        }
+        return outermost;
+    }
+
+    private static boolean isOurs(StackFrame frame) {
+        return frame.getClassName().startsWith(OURS) || frame.getClassName().startsWith(EXEC);
     }
 
     @Override
