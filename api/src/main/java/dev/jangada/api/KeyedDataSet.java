@@ -449,7 +449,7 @@ public interface KeyedDataSet<K, V> {
      * key at a time, and the job fails if they take more than 64 MiB for one key. The values of this data set, the
      * <i>probe side</i>, are streamed.
      *
-     * <p>Jangada can use a broadcast join if the build side is at most 32 MiB and the result is shuffled again. It
+     * <p>Jangada can use a broadcast join if either side has at most 32 MiB and the result is shuffled again. It
      * also omits the shuffle if both sides are already partitioned and sorted by the key.
      *
      * @param <W> the value type of the other data set

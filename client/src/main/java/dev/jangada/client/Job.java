@@ -2,6 +2,7 @@ package dev.jangada.client;
 
 import dev.jangada.api.JobDefinition;
 import dev.jangada.api.format.Codec;
+import dev.jangada.api.internal.JobLabels;
 import dev.jangada.data.Warehouse;
 import dev.jangada.planner.graph.OutputOptions;
 import java.nio.file.Path;
@@ -350,6 +351,20 @@ public final class Job {
             job.labels = new TreeMap<>(labels);
             job.labels.put(key, value);
         });
+    }
+
+    /**
+     * Lets the job run in the executor JVMs of your earlier jobs that asked for this, and keeps its JVMs for later ones.
+     * Their JIT compilers have already compiled the engine, so short jobs run faster.
+     *
+     * <p>The job's classes are still loaded again, so its static fields start empty. State that an earlier job left in
+     * the JDK remains, such as a loaded native library or a registered JDBC driver. The request is the label {@code
+     * jangada/reuse-executors}. It has no effect on an embedded cluster, which has only one JVM.
+     *
+     * @return the changed job
+     */
+    public Job reuseExecutors() {
+        return label(JobLabels.REUSE_EXECUTORS, "true");
     }
 
     /**

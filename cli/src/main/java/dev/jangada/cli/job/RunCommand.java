@@ -153,6 +153,11 @@ public final class RunCommand implements Callable<Integer> {
     @Option(names = "--settled", hidden = true)
     private boolean formerRequireConvergence;
 
+    @Option(
+            names = "--reuse-executors",
+            description = "share executor JVMs with your other jobs that have this option, to save their warm-up")
+    private boolean reusesExecutors;
+
     @Option(names = "--name", paramLabel = "NAME", description = "display name of the job")
     private @Nullable String displayName;
 
@@ -377,6 +382,9 @@ public final class RunCommand implements Callable<Integer> {
         }
         if (attempts != null) {
             job = job.attempts(JobCommandLine.atLeastOne("--attempts", attempts));
+        }
+        if (reusesExecutors) {
+            job = job.reuseExecutors();
         }
         for (Map.Entry<String, String> label : labels.entrySet()) {
             job = job.label(label.getKey(), label.getValue());

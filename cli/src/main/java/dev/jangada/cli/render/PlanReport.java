@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.jangada.api.type.Type;
 import dev.jangada.engine.split.ShuffleEstimate;
+import dev.jangada.planner.physical.JoinUse;
 import dev.jangada.planner.physical.MapBranch;
 import dev.jangada.planner.physical.StepLabel;
 import dev.jangada.planner.shuffle.Shuffle;
@@ -55,7 +56,7 @@ public record PlanReport(String job, PlanPreview forecast) {
         for (Step step : forecast.steps()) {
             table.row(
                     number(step),
-                    step.plan().label().callSite(),
+                    step.plan().label().operator(),
                     String.join(", ", sources(step)),
                     step.plan()
                             .shuffle()
@@ -65,6 +66,16 @@ public record PlanReport(String job, PlanPreview forecast) {
                     step.isAdaptive() && !forecast.isSmall() ? "auto" : step.reduces());
         }
         table.print(to);
+        List<JoinUse> joins = forecast.steps().stream()
+                .flatMap(step -> step.plan().label().joins().stream())
+                .toList();
+        if (!joins.isEmpty()) {
+            to.println();
+            joins.forEach(join -> to.println(join.describeEstimate()));
+        }
+        if (joins.stream().anyMatch(join -> join.choice().isPresent())) {
+            to.println("A running job measures each side after its filters, and may choose differently.");
+        }
         List<String> warnings = warnings();
         if (!warnings.isEmpty()) {
             to.println();
@@ -100,7 +111,7 @@ public record PlanReport(String job, PlanPreview forecast) {
             }
         }
         for (String earlier : step.reads()) {
-            boolean isBroadcast = step.held().filter(earlier::equals).isPresent();
+            boolean isBroadcast = step.plan().broadcastSteps().contains(earlier);
             sources.add("step " + earlier + (isBroadcast ? " (broadcast)" : ""));
         }
         return sources.stream().distinct().toList();
@@ -166,7 +177,8 @@ public record PlanReport(String job, PlanPreview forecast) {
         for (Step step : forecast.steps()) {
             ObjectNode node = steps.addObject();
             node.put("number", number(step));
-            node.put("computes", step.plan().label().callSite().toString());
+            node.put("computes", step.plan().label().operator());
+            step.plan().label().joins().stream().map(JoinUse::describeEstimate).forEach(node.putArray("joins")::add);
             sources(step).forEach(node.putArray("reads")::add);
             node.put("inputBytes", step.forecast().inputBytes());
             node.put("maps", step.forecast().maps());

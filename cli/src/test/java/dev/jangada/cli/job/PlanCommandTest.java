@@ -43,15 +43,17 @@ class PlanCommandTest {
     void stepsOfALoopAreShownOnce() throws IOException {
         assertThat(plan("pagerank", file("links", "a\tb\nb\ta\n"), "--reducers", "3"))
                 .containsExactly(
-                        "pagerank: 5 steps, 1 file of 8 bytes",
-                        "Steps 3 and 4 are repeated, at most 50 times: iterate (PageRank.java)",
+                        "pagerank: 4 steps, 1 file of 8 bytes",
+                        "Step 3 is repeated, at most 50 times: iterate (PageRank.java)",
                         "",
                         "STEP OPERATOR READS SHUFFLE MAPS REDUCES",
                         "1 mapGroups (PageRank.java) input Link by STRING, about 22 bytes 1 3",
                         "2 mapValues (PageRank.java) step 1 3 0",
                         "3 sum (PageRank.java) step 2, step 1 DOUBLE by STRING, combined 3 3",
-                        "4 leftJoin (PageRank.java) step 3, step 2 3 0",
-                        "5 writeText (PageRank.java) step 4 3 0");
+                        "4 writeText (PageRank.java) step 3 3 0",
+                        "",
+                        "flatJoin (PageRank.java): merge join; both sides are already partitioned and sorted by key.",
+                        "leftJoin (PageRank.java): merge join; both sides are already partitioned and sorted by key.");
     }
 
     @Test
@@ -68,9 +70,11 @@ class PlanCommandTest {
         String users = file("users", "ana\tBR\n");
         assertThat(plan("visits-by-country", "visits=" + visits, "users=" + users, "--reducers", "8"))
                 .endsWith(
-                        "1 keyBy (VisitsByCountry.java) users 1 0",
-                        "2 join (VisitsByCountry.java) visits, step 1 (broadcast) 1 0",
-                        "3 count (VisitsByCountry.java) step 2 LONG by Place, combined 0 8");
+                        "1 right side of join (VisitsByCountry.java) users 1 0",
+                        "2 count (VisitsByCountry.java) visits, step 1 (broadcast) LONG by Place, combined 1 8",
+                        "",
+                        "join (VisitsByCountry.java): broadcast join; the right side is computed from 7 bytes.",
+                        "A running job measures each side after its filters, and may choose differently.");
     }
 
     @Test

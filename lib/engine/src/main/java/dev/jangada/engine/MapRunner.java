@@ -31,6 +31,8 @@ import dev.jangada.planner.PhysicalStep;
 import dev.jangada.planner.physical.MapBranch;
 import dev.jangada.planner.physical.StepSink;
 import dev.jangada.planner.shuffle.Shuffle;
+import dev.jangada.planner.transform.EmitStage;
+import dev.jangada.planner.transform.StageClasses;
 import java.io.IOException;
 import java.util.Optional;
 
@@ -116,7 +118,7 @@ public final class MapRunner {
                     PairCollectors.encoding(shuffle), collector, context, environment.cancellation(), latch);
             PairFlatMapFunction<Object, Object, Object> function =
                     branch.function().orElseThrow();
-            process(reader, record -> function.map(record, emitter));
+            process(reader, StageClasses.create(EmitStage.class, function, emitter));
             tally.add(Counter.MAP_OUTPUT_RECORDS, emitter.records());
             tally.add(Counter.MAP_OUTPUT_BYTES, emitter.bytes());
             RunFile run = collector.finish(environment.workDirectory().resolve("map-output.run"));

@@ -6,6 +6,7 @@ import dev.jangada.api.function.Operator;
 import dev.jangada.api.function.TaskContext;
 import dev.jangada.api.internal.KeyBytes;
 import dev.jangada.api.type.Type;
+import dev.jangada.data.HashPartition;
 import dev.jangada.engine.collect.Combiner;
 import dev.jangada.engine.collect.Combiners;
 import dev.jangada.engine.collect.LongValues;
@@ -13,10 +14,12 @@ import dev.jangada.engine.collect.ShuffleMeasure;
 import dev.jangada.engine.run.GroupCursor;
 import dev.jangada.engine.run.RecordCursor;
 import dev.jangada.engine.run.RunFile;
+import dev.jangada.engine.run.TwoWayMergeCursor;
 import dev.jangada.engine.shuffle.ShuffledSegments;
 import dev.jangada.engine.sink.PartOutput;
 import dev.jangada.engine.sink.PartStage;
 import dev.jangada.engine.sink.StepResultWriter;
+import dev.jangada.engine.source.JoinInput;
 import dev.jangada.engine.task.Counter;
 import dev.jangada.engine.task.CounterTally;
 import dev.jangada.engine.task.FailureLatch;
@@ -37,7 +40,9 @@ import dev.jangada.engine.user.TypedValues;
 import dev.jangada.engine.user.UnlocatedTaskContext;
 import dev.jangada.formats.RecordRenderer;
 import dev.jangada.planner.PhysicalStep;
+import dev.jangada.planner.join.JoinSide;
 import dev.jangada.planner.physical.StepSink;
+import dev.jangada.planner.physical.StoredSide;
 import dev.jangada.planner.shuffle.Aggregator;
 import dev.jangada.planner.shuffle.Reduction;
 import dev.jangada.planner.shuffle.Shuffle;
@@ -45,6 +50,7 @@ import dev.jangada.planner.shuffle.ShuffleSpec;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Supplier;
 
 /** Runs a reduce task: fetches and merges the segments of a partition, reduces each group, and writes the results. */
 public final class ReduceRunner {
@@ -57,12 +63,16 @@ public final class ReduceRunner {
     private final CounterTally tally = new CounterTally();
     private final PartOutput.Range range = new PartOutput.Range();
     private long segmentBytes;
+    /** Decodes the values for a reduce function. */
+    private Supplier<Type.Decoder<Object>> decoder;
+
     private Optional<ReduceResult.HotKey> hotKey = Optional.empty();
 
     private ReduceRunner(PhysicalStep plan, TaskEnvironment environment) {
         this.plan = plan;
         this.spec = plan.shuffleSpec().orElseThrow();
         this.environment = environment;
+        this.decoder = () -> TypedValues.copyingDecoder(spec.valueType());
     }
 
     /**
@@ -92,19 +102,44 @@ public final class ReduceRunner {
             segments.fetchAll(source);
             segmentBytes = Math.max(1, segments.bytes());
             RecordCursor sorted = PartitionCheck.of(segments.merged(), spec, task);
-            return plan.sink() instanceof StepSink.Parts parts ? writePart(parts, sorted, task) : writeResult(sorted);
+            return plan.storedSide().isPresent()
+                    ? join(plan.storedSide().get(), sorted, task)
+                    : write(shuffle.reduction(), sorted, task);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new TaskCancelledException("the attempt was interrupted");
         }
     }
 
-    private ReduceResult writePart(StepSink.Parts parts, RecordCursor sorted, ReduceTask task)
+    /** Merges the shuffled pairs with the same partition of an earlier result. */
+    private ReduceResult join(StoredSide stored, RecordCursor sorted, ReduceTask task)
             throws IOException, TaskException {
+        HashPartition partition = new HashPartition(task.partition(), task.partitions());
+        try (JoinInput input = JoinInput.open(List.of(stored.result()), partition, environment)) {
+            Type<Object> type = stored.result().types().valueType();
+            boolean isBuildSide = stored.side() == JoinSide.RIGHT;
+            TwoWayMergeCursor merged = isBuildSide
+                    ? new TwoWayMergeCursor(input.side(0), sorted)
+                    : new TwoWayMergeCursor(sorted, input.side(0));
+            decoder = () -> isBuildSide
+                    ? JoinInput.decoder(merged, type, spec.valueType())
+                    : JoinInput.decoder(merged, spec.valueType(), type);
+            return write(stored.reduction(), merged, task);
+        }
+    }
 
+    private ReduceResult write(Reduction reduction, RecordCursor sorted, ReduceTask task)
+            throws IOException, TaskException {
+        return plan.sink() instanceof StepSink.Parts parts
+                ? writePart(parts, reduction, sorted, task)
+                : writeResult(reduction.asFunction(spec), sorted);
+    }
+
+    private ReduceResult writePart(StepSink.Parts parts, Reduction reduction, RecordCursor sorted, ReduceTask task)
+            throws IOException, TaskException {
         try (PartOutput output = PartOutput.forReduce(parts, environment.output(), task)) {
             output.createNamedOutputs(plan.graph(), task.partition());
-            reduce(plan.reduction().orElseThrow(), sorted, output);
+            reduce(reduction, sorted, output);
             end();
             return new ReduceResult(
                     output.commit(tally), Optional.empty(), tally.snapshot(), hotKey, ShuffleMeasure.NONE);
@@ -112,11 +147,11 @@ public final class ReduceRunner {
     }
 
     /** Writes an intermediate result for later steps. */
-    private ReduceResult writeResult(RecordCursor sorted) throws IOException, TaskException {
+    private ReduceResult writeResult(Reduction.ByFunction reduction, RecordCursor sorted)
+            throws IOException, TaskException {
         try (StepResultWriter output = StepResultWriter.start(plan, environment, tally);
                 FailureLatch latch = new FailureLatch()) {
             TaskContext context = new UnlocatedTaskContext(tally, latch);
-            Reduction.ByFunction reduction = plan.reduction().orElseThrow().asFunction(spec);
             reduceInto(output.stage(context, latch), reduction, sorted, latch);
             latch.end();
             RunFile run = output.finish();
@@ -209,7 +244,7 @@ public final class ReduceRunner {
             FailureLatch latch)
             throws IOException, TaskException {
         GroupCursor groups = new GroupCursor(sorted, spec.secondarySort());
-        TypedValues values = new TypedValues(groups, spec.valueType(), latch, environment.cancellation());
+        TypedValues values = new TypedValues(groups, decoder.get(), latch, environment.cancellation());
         Type.Decoder<Object> keys = TypedValues.copyingDecoder(spec.keyType());
         Object before = groups; // A sentinel that equals no key.
         long count = 0;

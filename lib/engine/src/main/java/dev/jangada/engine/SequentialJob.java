@@ -32,6 +32,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
@@ -51,6 +52,7 @@ public final class SequentialJob {
     private int tasks;
     private ShuffleLimit limit = new ShuffleLimit(Long.MAX_VALUE);
     private Layout layout = Layout.FIXED;
+    private Consumer<PhysicalStep> observer = step -> {};
 
     /** Chooses the reduce tasks of a step, as the masters do on a cluster. */
     @FunctionalInterface
@@ -89,6 +91,12 @@ public final class SequentialJob {
         return this;
     }
 
+    /** Sets a function that sees each step before it runs. */
+    public SequentialJob observe(Consumer<PhysicalStep> function) {
+        observer = function;
+        return this;
+    }
+
     /**
      * Runs the job. The output parts are written but not published.
      *
@@ -107,6 +115,7 @@ public final class SequentialJob {
             PlanCursor cursor =
                     SplitPlanner.resolve(graph, next.get().cursor(), counted.user(), broadcasts, request, environment);
             PhysicalStep plan = plan(graph, cursor, step, broadcasts);
+            observer.accept(plan);
             counted = runStep(plan, () -> plan(graphs.get(), cursor, step, broadcasts), step);
             counters = counters.plus(counted).plus(Counters.of(Counter.LOOPS_UNCONVERGED, graph.unconvergedLoops()));
             next = plan.next();
@@ -201,13 +210,15 @@ public final class SequentialJob {
     private static List<Segment> segments(List<RunFile> runs, ReduceInput input) {
         List<Segment> segments = new ArrayList<>();
         for (int map = 0; map < runs.size(); map++) {
-            RunFile run = runs.get(map);
-            long start = run.extent(input.firstPartition()).offset();
-            long end =
-                    run.extent(input.firstPartition() + input.partitions() - 1).end();
-            segments.add(new Segment.InFile(map, run.path(), start, end - start));
+            segments.add(segment(map, runs.get(map), input.firstPartition(), input.partitions()));
         }
         return segments;
+    }
+
+    private static Segment segment(int map, RunFile run, int firstPartition, int partitions) {
+        long start = run.extent(firstPartition).offset();
+        long end = run.extent(firstPartition + partitions - 1).end();
+        return new Segment.InFile(map, run.path(), start, end - start);
     }
 
     /** Returns the parts of the output. */
@@ -239,10 +250,11 @@ public final class SequentialJob {
 
         @Override
         public Opened open(List<Part> wanted) {
-            List<RunFile> files = wanted.stream()
-                    .map(part -> of(part.step()).get(part.index()))
-                    .toList();
-            Iterator<Segment> segments = segments(files, ReduceInput.of(0)).iterator();
+            List<Segment> all = new ArrayList<>();
+            for (Part part : wanted) {
+                all.add(segment(all.size(), of(part.step()).get(part.index()), 0, part.partitions()));
+            }
+            Iterator<Segment> segments = all.iterator();
             return new Opened() {
                 @Override
                 public Segment next() {

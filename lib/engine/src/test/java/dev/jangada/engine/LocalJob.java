@@ -15,6 +15,7 @@ import dev.jangada.engine.task.StepResultParts;
 import dev.jangada.engine.task.TaskEnvironment;
 import dev.jangada.engine.task.TaskException;
 import dev.jangada.planner.JobGraph;
+import dev.jangada.planner.physical.JoinLimits;
 import dev.jangada.storage.memory.InMemoryStorage;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
@@ -42,6 +43,8 @@ public final class LocalJob {
     private boolean streamed;
     private long shuffleSeed;
     private int steps;
+    private List<String> joins = List.of();
+    private JoinLimits joinLimits = JoinLimits.DEFAULT;
     private SequentialJob.Layout layout = SequentialJob.Layout.FIXED;
     private SkipMode skipMode = SkipMode.OFF;
     private CancellationCheck cancellation = CancellationCheck.NEVER;
@@ -80,6 +83,11 @@ public final class LocalJob {
             }
             return tasks;
         };
+        return this;
+    }
+
+    LocalJob joinLimits(JoinLimits limits) {
+        joinLimits = limits;
         return this;
     }
 
@@ -127,14 +135,22 @@ public final class LocalJob {
                 StepResultParts.NONE,
                 PartCache.NONE);
         SequentialJob job = new SequentialJob(environment, request, this::deliver);
-        job.with(layout).run(() -> JobGraph.of(definition, Arguments.none()));
+        List<String> described = new ArrayList<>();
+        job.observe(step -> step.label().joins().forEach(join -> described.add(join.describe())));
+        job.with(layout).run(() -> JobGraph.of(definition, Arguments.none()).with(joinLimits));
         steps = job.steps();
+        joins = described;
         return job.counters();
     }
 
     /** Returns the number of steps that ran. */
     int steps() {
         return steps;
+    }
+
+    /** Returns the descriptions of the joins that ran. */
+    List<String> joins() {
+        return joins;
     }
 
     private List<Segment> deliver(List<Segment> files) {

@@ -158,7 +158,7 @@ class MultiStepJobTest {
                                 .writeText(),
                         reducers))
                 .containsExactlyInAnyOrder("a\t3/Optional[3]", "d\t4/Optional.empty");
-        assertThat(steps).as("one for each count, and one that writes").isEqualTo(3);
+        assertThat(steps).as("one for each count; the second also joins").isEqualTo(2);
         assertThat(run(
                         job -> counts.apply(job)
                                 .filter((word, n) -> n > 2)

@@ -13,7 +13,7 @@ import dev.jangada.api.KeyedDataSet;
 import dev.jangada.api.function.MapFunction;
 import dev.jangada.api.text.Utf8;
 import dev.jangada.engine.ProgramRunner.Result;
-import dev.jangada.planner.JobGraph;
+import dev.jangada.planner.physical.JoinLimits;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.UUID;
@@ -132,7 +132,7 @@ class OncePerRecordTest {
             Counter calls = job.counter("calls");
             KeyedDataSet<String, byte[]> large = words(job).map(STRING, BYTES, (word, out) -> {
                 calls.add(1);
-                for (int i = 0; i <= JobGraph.MAX_BROADCAST_JOIN_BYTES >> 20 && word.equals("b"); i++) {
+                for (int i = 0; i <= JoinLimits.DEFAULT.broadcastBytes() >> 20 && word.equals("b"); i++) {
                     out.emit(i == 0 ? word : "other " + i, new byte[1 << 20]);
                 }
             });

@@ -6,6 +6,7 @@ import dev.jangada.api.Arguments;
 import dev.jangada.api.JobDefinition;
 import dev.jangada.engine.task.TaskException;
 import dev.jangada.planner.JobGraph;
+import dev.jangada.planner.physical.JoinLimits;
 import dev.jangada.storage.memory.InMemoryStorage;
 import dev.jangada.testing.LocalResult;
 import dev.jangada.testing.LocalRun;
@@ -15,6 +16,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.Random;
 import java.util.TreeMap;
 
 /** The ways to run a program. All of them must give the same result. */
@@ -25,7 +27,9 @@ public enum ProgramRunner {
     /** The engine with tiny splits, three reduce tasks, minimal memory, and segments in random order. */
     MANY_TASKS,
     /** The engine with six partitions, which each step coalesces at random, and splits if it is a suitable join. */
-    ADAPTIVE;
+    ADAPTIVE,
+    /** Like {@link #ADAPTIVE}, with limits so low that joins are broadcast, filtered or shuffled depending on their data. */
+    MIXED_JOINS;
 
     private static final int TINY_SPLIT_BYTES = 16;
 
@@ -85,6 +89,12 @@ public enum ProgramRunner {
             job.reducers(3).splitBytes(TINY_SPLIT_BYTES).streamed(inputs.hashCode());
         } else if (this == ADAPTIVE) {
             job.reducers(6).splitBytes(TINY_SPLIT_BYTES).adaptive(inputs.hashCode());
+        } else if (this == MIXED_JOINS) {
+            Random random = new Random(inputs.hashCode());
+            job.reducers(2)
+                    .splitBytes(4 * TINY_SPLIT_BYTES)
+                    .adaptive(inputs.hashCode())
+                    .joinLimits(new JoinLimits(random.nextInt(1 << random.nextInt(9)), random.nextInt(4) / 3));
         }
         Map<String, Long> counters = job.run().user();
         Map<String, List<String>> outputs = new TreeMap<>();

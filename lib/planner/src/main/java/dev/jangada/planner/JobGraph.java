@@ -15,19 +15,28 @@ import dev.jangada.planner.graph.OutputSpec;
 import dev.jangada.planner.graph.SinkNode;
 import dev.jangada.planner.graph.SourceKind;
 import dev.jangada.planner.graph.StepResults;
-import dev.jangada.planner.graph.TableSink;
+import dev.jangada.planner.join.Join;
+import dev.jangada.planner.join.JoinSide;
 import dev.jangada.planner.physical.GraphFingerprint;
+import dev.jangada.planner.physical.JoinChoice;
+import dev.jangada.planner.physical.JoinLimits;
+import dev.jangada.planner.physical.JoinPlanner;
+import dev.jangada.planner.physical.JoinPlanner.InputSizes;
+import dev.jangada.planner.physical.JoinState;
+import dev.jangada.planner.physical.JoinUse;
 import dev.jangada.planner.physical.NextStep;
 import dev.jangada.planner.physical.PhysicalPlan;
 import dev.jangada.planner.physical.PhysicalPlan.Compute;
 import dev.jangada.planner.physical.PhysicalPlan.EndOfIteration;
 import dev.jangada.planner.physical.PhysicalPlan.Entry;
+import dev.jangada.planner.physical.PhysicalPlan.SortSide;
 import dev.jangada.planner.physical.PlanCursor;
 import dev.jangada.planner.physical.ResultLifetimes;
 import dev.jangada.planner.physical.StepCompiler;
 import dev.jangada.planner.physical.StepLabel;
 import dev.jangada.planner.physical.StepOperators;
 import dev.jangada.planner.physical.StepSink;
+import dev.jangada.planner.physical.TableSink;
 import dev.jangada.planner.shuffle.Shuffle;
 import dev.jangada.planner.transform.Throwables;
 import java.util.ArrayList;
@@ -41,6 +50,7 @@ import java.util.OptionalInt;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.BiFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -50,11 +60,6 @@ import org.jspecify.annotations.Nullable;
  * the same graph every time. Not thread-safe: the graph holds user functions and is owned by one attempt.
  */
 public final class JobGraph {
-    /**
-     * Maximum size of the build side of a broadcast join. Every map task of the join loads the build side into memory.
-     */
-    public static final long MAX_BROADCAST_JOIN_BYTES = 32L << 20;
-
     private final NodeTable nodes;
     private final List<SinkNode> sinks;
 
@@ -65,6 +70,7 @@ public final class JobGraph {
     private final ResultLifetimes lifetimes;
     private final int fingerprint;
     private int unconvergedLoops;
+    private JoinLimits joinLimits = JoinLimits.DEFAULT;
     /** The results of earlier steps, as set by {@link #bind}. Broadcast joins read their build side from here. */
     private StepResults results = StepResults.NONE;
 
@@ -112,9 +118,16 @@ public final class JobGraph {
         nodes.all().forEach(node -> producers.put(nodes.number(node), ""));
         for (int i = 0; i <= entries.size(); i++) {
             if (i == entries.size() ? !physicalPlan.lastEntryWritesOutput() : entries.get(i) instanceof Compute) {
-                compile(i, producers, Map.of());
+                PlanCursor cursor = PlanCursor.START.movedTo(i, 0, producers, new TreeMap<>());
+                compile(compiler(cursor), cursor);
             }
         }
+    }
+
+    /** Changes the thresholds between the strategies of joins, for tests. */
+    public JobGraph with(JoinLimits limits) {
+        joinLimits = limits;
+        return this;
     }
 
     /** Returns all nodes in definition order. */
@@ -260,32 +273,31 @@ public final class JobGraph {
         }
     }
 
-    /** Compiles the first step. */
+    /** Compiles the first step, as it is for an empty input. */
     public PhysicalStep firstStep() {
-        return step(PlanCursor.START, "");
+        return step(resolveForPreview(PlanCursor.START, StepResults.NONE, branch -> 0), "");
     }
 
     /**
      * Advances a cursor to the next entry that runs as a step. At the end of an iteration, this method tests the stop
-     * conditions and either repeats the loop or leaves it. It also decides whether the next step is a broadcast join.
+     * conditions and either repeats the loop or leaves it. It also chooses the strategies of joins.
      *
      * @param from the cursor after the previous step
      * @param counted the user counters of the previous step
      * @param results the results of earlier steps
+     * @param inputs measures the sources that a side of a join is computed from
      */
-    public PlanCursor resolve(PlanCursor from, Map<String, Long> counted, StepResults results) {
+    public PlanCursor resolve(PlanCursor from, Map<String, Long> counted, StepResults results, InputSizes inputs) {
         SortedMap<String, Long> counts = new TreeMap<>(from.counters());
         for (BroadcastValue<?> value : broadcastValues) {
             if (value instanceof BroadcastValue.JobCounter counter && counted.containsKey(counter.name())) {
                 counts.merge(counter.name(), counted.get(counter.name()), Math::addExact);
             }
         }
-        PlanCursor cursor = from.withCounters(counts);
-        while (cursor.entry() < entries.size() && entries.get(cursor.entry()) instanceof EndOfIteration end) {
+        return advance(from.withCounters(counts), results, inputs, (end, cursor) -> {
             bind(cursor, results);
-            cursor = isLastIteration(end.node(), cursor) ? afterLoop(end, cursor) : nextIteration(end, cursor);
-        }
-        return withBroadcastJoin(isBeforeLoop(cursor) ? cursor.withCounters(new TreeMap<>()) : cursor, results);
+            return isLastIteration(end.node(), cursor) ? afterLoop(end, cursor) : nextIteration(end, cursor);
+        });
     }
 
     /**
@@ -293,54 +305,31 @@ public final class JobGraph {
      *
      * @param results supplies the estimated sizes of earlier results
      */
-    public PlanCursor resolveForPreview(PlanCursor from, StepResults results) {
+    public PlanCursor resolveForPreview(PlanCursor from, StepResults results, InputSizes inputs) {
+        return advance(from, results, inputs, this::afterLoop);
+    }
+
+    /** Chooses the strategies of joins, and passes the entries that need no step. */
+    private PlanCursor advance(
+            PlanCursor from,
+            StepResults results,
+            InputSizes inputs,
+            BiFunction<EndOfIteration, PlanCursor, PlanCursor> atEndOfIteration) {
+        JoinPlanner joins = new JoinPlanner(nodes, physicalPlan, results, inputs, joinLimits);
         PlanCursor cursor = from;
-        while (cursor.entry() < entries.size() && entries.get(cursor.entry()) instanceof EndOfIteration end) {
-            cursor = afterLoop(end, cursor);
+        while (cursor.entry() < entries.size()) {
+            if (entries.get(cursor.entry()) instanceof EndOfIteration end) {
+                cursor = atEndOfIteration.apply(end, cursor);
+                continue;
+            }
+            cursor = joins.choose(isBeforeLoop(cursor) ? cursor.withCounters(new TreeMap<>()) : cursor);
+            if (!joins.skips(cursor)) {
+                break;
+            }
+            cursor = cursor.movedTo(cursor.entry() + 1, cursor.iteration(), cursor.results(), cursor.loopOutputs())
+                    .withCounters(cursor.counters());
         }
-        return withBroadcastJoin(cursor, results);
-    }
-
-    /**
-     * Records the choice of a broadcast join in the cursor, if the next entry allows one and its build side is small
-     * enough.
-     */
-    private PlanCursor withBroadcastJoin(PlanCursor cursor, StepResults results) {
-        if (cursor.entry() == entries.size()) {
-            return cursor;
-        }
-        Node join = entries.get(cursor.entry()).node();
-        String step = physicalPlan
-                .broadcastSide(join)
-                .map(buildSide -> cursor.results().get(StepCompiler.resultKey(nodes, buildSide, cursor.results())))
-                .orElse(null);
-        if (step == null || results.bytes(step, MAX_BROADCAST_JOIN_BYTES) > MAX_BROADCAST_JOIN_BYTES) {
-            return cursor;
-        }
-        SortedMap<Integer, String> producers = new TreeMap<>(cursor.results());
-        producers.put(StepCompiler.broadcastKey(nodes, join), step);
-        return cursor.movedTo(cursor.entry(), cursor.iteration(), producers, cursor.loopOutputs())
-                .withCounters(cursor.counters());
-    }
-
-    /** Returns the step that produced the build side, or empty if the step at the cursor is not a broadcast join. */
-    public Optional<String> broadcastStep(PlanCursor cursor) {
-        return cursor.entry() == entries.size()
-                ? Optional.empty()
-                : Optional.ofNullable(cursor.results()
-                        .get(StepCompiler.broadcastKey(
-                                nodes, entries.get(cursor.entry()).node())));
-    }
-
-    /** Returns whether the step at the cursor only materializes the build side of a possible broadcast join. */
-    public boolean preparesBroadcastJoin(PlanCursor cursor) {
-        return cursor.entry() < entries.size() && physicalPlan.preparesBroadcastJoin(entries.get(cursor.entry()));
-    }
-
-    /** Returns the cursor after an optional step that is not run. Pass the result to {@link #resolve}. */
-    public PlanCursor skip(PlanCursor cursor) {
-        return cursor.movedTo(cursor.entry() + 1, cursor.iteration(), cursor.results(), cursor.loopOutputs())
-                .withCounters(cursor.counters());
+        return cursor;
     }
 
     private boolean isBeforeLoop(PlanCursor cursor) {
@@ -442,7 +431,8 @@ public final class JobGraph {
      */
     public PhysicalStep step(PlanCursor cursor, String step) {
         checkFingerprint(cursor.fingerprint());
-        StepCompiler.CompiledStep compiled = compile(cursor.entry(), cursor.results(), cursor.loopOutputs());
+        StepCompiler compiler = compiler(cursor);
+        StepCompiler.CompiledStep compiled = compile(compiler, cursor);
         boolean isLast =
                 compiled.sink() instanceof StepSink.Parts || compiled.sink() instanceof StepSink.MultipleOutputs;
         return new PhysicalStep(
@@ -451,32 +441,54 @@ public final class JobGraph {
                 shuffle(cursor),
                 compiled.mergedSteps(),
                 compiled.probeSide(),
+                compiled.storedSide(),
                 compiled.reduceTransforms(),
                 compiled.sink(),
                 isLast ? Optional.empty() : Optional.of(next(cursor, step)),
-                label(cursor.entry()));
+                label(cursor.entry(), compiler.joins()));
     }
 
     /** Returns the operators that the step at a {@linkplain #resolve resolved} cursor runs. */
     public StepOperators operators(PlanCursor cursor) {
-        StepCompiler compiler = new StepCompiler(nodes, physicalPlan, cursor.results(), () -> results);
-        compile(compiler, cursor.entry(), cursor.loopOutputs());
+        StepCompiler compiler = compiler(cursor);
+        compile(compiler, cursor);
         return compiler.operators();
     }
 
-    /** Returns the number of steps after the cursor's step, or empty if a loop or a broadcast join makes it unknown. */
+    /** Returns the joins whose strategy became known when {@link #resolve} advanced from one cursor to another. */
+    public List<JoinUse> newJoins(PlanCursor from, PlanCursor resolved) {
+        List<JoinUse> joins = new ArrayList<>();
+        resolved.joins().forEach((number, choice) -> {
+            if (!from.joins().containsKey(number)) {
+                Node join = nodes.all().get(number);
+                joins.add(new JoinUse(join, nodes.callSite(join), Optional.of(choice), List.of()));
+            }
+        });
+        step(resolved, "").label().joins().stream()
+                .filter(join -> join.choice().isEmpty())
+                .forEach(joins::add);
+        return joins;
+    }
+
+    /** Returns the number of steps after the cursor's step, or empty if a loop or a join makes it unknown. */
     public OptionalInt stepsAfter(PlanCursor cursor) {
         if (cursor.entry() == entries.size()) {
             return OptionalInt.of(0);
         }
         List<Entry> after = entries.subList(cursor.entry() + 1, entries.size());
-        return after.stream()
-                        .anyMatch(entry -> entry instanceof EndOfIteration || physicalPlan.preparesBroadcastJoin(entry))
+        return after.stream().anyMatch(this::mayBeSkippedOrRepeated)
                 ? OptionalInt.empty()
                 : OptionalInt.of(after.size() + (physicalPlan.lastEntryWritesOutput() ? 0 : 1));
     }
 
-    private StepLabel label(int index) {
+    private boolean mayBeSkippedOrRepeated(Entry entry) {
+        return !(entry instanceof Compute compute)
+                || (compute.node() instanceof Node.Grouping grouping
+                        && compute.chain().target().isPresent()
+                        && Join.valueJoin(grouping).isPresent());
+    }
+
+    private StepLabel label(int index, List<JoinUse> joins) {
         Optional<StepLabel.Loop> loop = entries.stream()
                 .skip(index)
                 .filter(entry -> entry instanceof EndOfIteration end && end.first() <= index)
@@ -487,44 +499,56 @@ public final class JobGraph {
         CallSite call = index < entries.size()
                 ? nodes.callSite(entries.get(index).node())
                 : sinks.get(0).callSite();
-        return new StepLabel(call, loop);
+        Optional<JoinSide> side = index < entries.size() && entries.get(index) instanceof SortSide sort
+                ? Optional.of(sort.side())
+                : Optional.empty();
+        return new StepLabel(call, side, joins, loop);
     }
 
     private Optional<Shuffle> shuffle(PlanCursor cursor) {
-        return cursor.entry() == entries.size()
-                ? Optional.empty()
-                : physicalPlan
-                        .grouping(entries.get(cursor.entry()).node())
-                        .filter(grouping -> !cursor.results().containsKey(StepCompiler.broadcastKey(nodes, grouping)))
-                        .map(grouping -> new Shuffle(grouping.spec(), grouping.reduction()));
+        if (cursor.entry() == entries.size() || !(entries.get(cursor.entry()) instanceof Compute compute)) {
+            return Optional.empty();
+        }
+        return physicalPlan
+                .grouping(compute.node())
+                .filter(grouping -> new JoinState(nodes, physicalPlan, cursor)
+                        .broadcastSide(grouping)
+                        .isEmpty())
+                .map(grouping -> new Shuffle(grouping.spec(), grouping.reduction()));
     }
 
-    private StepCompiler.CompiledStep compile(
-            int index, SortedMap<Integer, String> producers, Map<Integer, List<String>> loopOutputs) {
-        return compile(new StepCompiler(nodes, physicalPlan, producers, () -> results), index, loopOutputs);
+    private StepCompiler compiler(PlanCursor cursor) {
+        return new StepCompiler(nodes, physicalPlan, cursor, () -> results);
     }
 
-    private StepCompiler.CompiledStep compile(
-            StepCompiler compiler, int index, Map<Integer, List<String>> loopOutputs) {
-        return index < entries.size()
-                ? compiler.compute((Compute) entries.get(index), sinks.get(0))
-                : compiler.outputStep(sinks, loopOutputs);
+    private StepCompiler.CompiledStep compile(StepCompiler compiler, PlanCursor cursor) {
+        if (cursor.entry() == entries.size()) {
+            return compiler.outputStep(sinks, cursor.loopOutputs());
+        }
+        Entry entry = entries.get(cursor.entry());
+        return entry instanceof SortSide sort ? compiler.sort(sort) : compiler.compute((Compute) entry, sinks.get(0));
+    }
+
+    /** Returns the key under which a cursor stores the result of an entry. */
+    private int resultKey(Entry entry) {
+        if (entry instanceof SortSide sort) {
+            return JoinState.sideKey(nodes, sort.node(), sort.side());
+        }
+        return nodes.number(((Compute) entry).chain().end().orElseThrow());
     }
 
     private NextStep next(PlanCursor cursor, String step) {
-        Compute done = (Compute) entries.get(cursor.entry());
-        Node produced = done.chain().target().isPresent()
-                ? done.node()
-                : done.chain().end().orElseThrow();
         SortedMap<Integer, String> producers = new TreeMap<>(cursor.results());
-        producers.put(nodes.number(produced), step);
+        producers.put(resultKey(entries.get(cursor.entry())), step);
         int next = cursor.entry() + 1;
+        SortedMap<Integer, JoinChoice> joins = lifetimes.pendingJoins(next, producers, cursor.joins());
         producers.keySet().retainAll(lifetimes.needed(next, producers));
         Set<String> retained = new LinkedHashSet<>(producers.values());
         retained.remove(step);
         cursor.loopOutputs().values().forEach(retained::addAll);
         PlanCursor after = cursor.movedTo(next, cursor.iteration(), producers, cursor.loopOutputs())
-                .withCounters(cursor.counters());
+                .withCounters(cursor.counters())
+                .withJoins(joins);
         return new NextStep(after, new ArrayList<>(retained));
     }
 }

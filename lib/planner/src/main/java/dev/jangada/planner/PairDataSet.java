@@ -10,7 +10,6 @@ import dev.jangada.api.KeyedDataSet;
 import dev.jangada.api.error.JobDefinitionException;
 import dev.jangada.api.function.BiMapFunction;
 import dev.jangada.api.function.CombineFunction;
-import dev.jangada.api.function.FlatMapFunction;
 import dev.jangada.api.function.MapFunction;
 import dev.jangada.api.function.MergeFunction;
 import dev.jangada.api.function.Partitioner;
@@ -26,12 +25,14 @@ import dev.jangada.planner.aggregate.AggregateList;
 import dev.jangada.planner.aggregate.Aggregation;
 import dev.jangada.planner.aggregate.PartialAggregator;
 import dev.jangada.planner.graph.BroadcastValue;
+import dev.jangada.planner.graph.CallSite;
 import dev.jangada.planner.graph.GroupingOptions;
-import dev.jangada.planner.graph.Join;
 import dev.jangada.planner.graph.Node;
 import dev.jangada.planner.graph.OutputSpec;
 import dev.jangada.planner.graph.SaveTarget;
 import dev.jangada.planner.graph.SinkNode;
+import dev.jangada.planner.join.Join;
+import dev.jangada.planner.join.ValueJoin;
 import dev.jangada.planner.shuffle.Aggregator;
 import dev.jangada.planner.shuffle.Partitioning;
 import dev.jangada.planner.shuffle.Reduction;
@@ -45,7 +46,6 @@ import dev.jangada.planner.transform.Pair;
 import dev.jangada.planner.transform.TaggedValue;
 import dev.jangada.planner.transform.Transform;
 import dev.jangada.planner.transform.TypeSignature;
-import java.util.Collections;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Locale;
@@ -127,7 +127,7 @@ final class PairDataSet<K, V> implements KeyedDataSet<K, V> {
 
     @Override
     public <W> KeyedDataSet<K, W> mapValues(MapFunction<? super V, ? extends W> function, W... type) {
-        return thenPairs(new Transform.Map(new Pair.ValueMapper(erase(function))), LazyType.inferred(type));
+        return thenPairs(new Transform.MapValues(erase(function)), LazyType.inferred(type));
     }
 
     @Override
@@ -145,13 +145,11 @@ final class PairDataSet<K, V> implements KeyedDataSet<K, V> {
     public <R> DataSet<R> flatMap(
             BiMapFunction<? super K, ? super V, ? extends Iterable<? extends R>> function, R... type) {
         BiMapFunction<Object, Object, Iterable<Object>> both = erase(function);
-        FlatMapFunction<Object, Object> each = (element, out) -> {
+        MapFunction<Object, Iterable<Object>> each = element -> {
             Pair pair = (Pair) element;
-            for (Object result : FunctionResults.requireNonNull("flatMap", both.map(pair.key(), pair.value()))) {
-                out.emit(FunctionResults.requireNonNull("flatMap", result));
-            }
+            return both.map(pair.key(), pair.value());
         };
-        return thenRecords(new Transform.FlatMap(each), LazyType.inferred(type));
+        return thenRecords(new Transform.Expand(each), LazyType.inferred(type));
     }
 
     @Override
@@ -454,6 +452,11 @@ final class PairDataSet<K, V> implements KeyedDataSet<K, V> {
     }
 
     <W, R> KeyedDataSet<K, R> joined(KeyedDataSet<K, W> other, LazyType result, Join.GroupMatcher matcher) {
+        return joined(other, result, matcher, CallSite.current());
+    }
+
+    <W, R> KeyedDataSet<K, R> joined(
+            KeyedDataSet<K, W> other, LazyType result, Join.GroupMatcher matcher, CallSite call) {
         PairDataSet<K, W> build = (PairDataSet<K, W>) other;
         options.requireDefault();
         build.options.requireDefault();
@@ -462,17 +465,15 @@ final class PairDataSet<K, V> implements KeyedDataSet<K, V> {
         Join join = new Join(keyType.type(), valueType.type(), build.keyType.type(), build.valueType.type());
         Node joined = join.group(
                 node, build.node, Reduction.ByFunction.keyPreserving(keyType, result, new Join.JoinReducer(matcher)));
+        job.nodes().add(joined, Optional.of(keyType), result, call);
         return job.register(new PairDataSet<>(job, joined, keyType, result));
     }
 
     @Override
     public <W, R> KeyedDataSet<K, R> join(
             KeyedDataSet<K, W> other, BiMapFunction<? super V, ? super W, ? extends R> function, R... type) {
-        BiMapFunction<Object, Object, Object> both = erase(function);
         return joined(
-                other,
-                LazyType.inferred(type),
-                Join.inner((left, right) -> Collections.singletonList(both.map(left, right))));
+                other, LazyType.inferred(type), new ValueJoin(ValueJoin.Kind.INNER, erase(function), false, true));
     }
 
     @Override
@@ -480,17 +481,13 @@ final class PairDataSet<K, V> implements KeyedDataSet<K, V> {
             KeyedDataSet<K, W> other,
             BiMapFunction<? super V, ? super W, ? extends Iterable<? extends R>> function,
             R... type) {
-        return joined(other, LazyType.inferred(type), Join.inner(erase(function)));
+        return joined(other, LazyType.inferred(type), new ValueJoin(ValueJoin.Kind.INNER, erase(function), true, true));
     }
 
     @Override
     public <W, R> KeyedDataSet<K, R> leftJoin(
             KeyedDataSet<K, W> other, BiMapFunction<? super V, Optional<W>, ? extends R> function, R... type) {
-        BiMapFunction<Object, Object, Object> both = erase(function);
-        return joined(
-                other,
-                LazyType.inferred(type),
-                Join.left((left, right) -> Collections.singletonList(both.map(left, right))));
+        return joined(other, LazyType.inferred(type), new ValueJoin(ValueJoin.Kind.LEFT, erase(function), false, true));
     }
 
     @Override

@@ -10,6 +10,7 @@ import dev.jangada.planner.physical.NextStep;
 import dev.jangada.planner.physical.ProbeSide;
 import dev.jangada.planner.physical.StepLabel;
 import dev.jangada.planner.physical.StepSink;
+import dev.jangada.planner.physical.StoredSide;
 import dev.jangada.planner.shuffle.Reduction;
 import dev.jangada.planner.shuffle.Shuffle;
 import dev.jangada.planner.shuffle.ShuffleSpec;
@@ -28,6 +29,7 @@ import java.util.Optional;
  * @param shuffle the shuffle, or empty in a map-only step
  * @param mergedSteps the earlier steps whose {@link StepSink.ShuffleOutput} the reduce tasks merge with the map outputs
  * @param probeSide the branches and merged steps that several reduce tasks can divide
+ * @param storedSide an earlier result that the reduce tasks join with their own results
  * @param reduceTransforms the transforms that follow the reduction, in order
  * @param sink the destination of the reduce output, or of the map output in a map-only step
  * @param next the state of the job after this step, or empty in the last step
@@ -39,6 +41,7 @@ public record PhysicalStep(
         Optional<Shuffle> shuffle,
         List<String> mergedSteps,
         ProbeSide probeSide,
+        Optional<StoredSide> storedSide,
         List<Transform> reduceTransforms,
         StepSink sink,
         Optional<NextStep> next,
@@ -67,6 +70,13 @@ public record PhysicalStep(
             return Optional.of(several.branches().get(branch));
         }
         return sink instanceof StepSink.Parts only ? Optional.of(only) : Optional.empty();
+    }
+
+    /** Returns the earlier steps whose results the map tasks load into hash tables. */
+    public List<String> broadcastSteps() {
+        return label.joins().stream()
+                .flatMap(join -> join.buildSteps().stream())
+                .toList();
     }
 
     /** Returns whether the step reads any of the job's inputs. */

@@ -2,9 +2,13 @@ package dev.jangada.planner;
 
 import dev.jangada.api.internal.ElementTypes;
 import dev.jangada.planner.graph.Destination;
-import dev.jangada.planner.graph.Join;
+import dev.jangada.planner.graph.SortedSide;
 import dev.jangada.planner.graph.SourceKind;
 import dev.jangada.planner.graph.StepResults;
+import dev.jangada.planner.join.Join;
+import dev.jangada.planner.join.JoinFilter;
+import dev.jangada.planner.physical.JoinLimits;
+import dev.jangada.planner.physical.JoinPlanner;
 import dev.jangada.planner.physical.MapBranch;
 import dev.jangada.planner.physical.NextStep;
 import dev.jangada.planner.physical.PlanCursor;
@@ -23,33 +27,32 @@ import java.util.stream.Collectors;
  */
 public final class PlanPrinter {
 
-    /** The assumed size of the build side of each join, which is only known at run time. */
+    /** The assumed size of the measured side of each join, which is only known at run time. */
     public enum BuildSide {
         /** Small enough to broadcast. */
         SMALL,
-        /** Computed from a small input, but too large to broadcast. */
-        LARGE_RESULT,
-        /** Computed from an input that is already too large to broadcast. */
-        LARGE_INPUT
+        /** Too large to broadcast, and not worth a Bloom filter. */
+        LARGE,
+        /** Too large to broadcast, but much smaller than the other side. */
+        MEDIUM
     }
 
     private PlanPrinter() {}
 
     /** Prints all steps of a job. The body of a loop is printed once, as it runs in the first iteration. */
     public static String print(JobGraph graph, BuildSide buildSide) {
-        StepResults results = new AssumedSize(buildSide == BuildSide.SMALL ? 0 : Long.MAX_VALUE);
+        long measured = switch (buildSide) {
+            case SMALL -> 0;
+            case MEDIUM -> 2 * JoinLimits.DEFAULT.broadcastBytes();
+            case LARGE -> JoinPlanner.UNKNOWN_BYTES;
+        };
+        long input = buildSide == BuildSide.SMALL ? 0 : JoinPlanner.UNKNOWN_BYTES;
         StringBuilder text = new StringBuilder();
         Optional<PlanCursor> next = Optional.of(PlanCursor.START);
-        int steps = 0;
-        while (next.isPresent()) {
-            PlanCursor cursor = graph.resolveForPreview(next.get(), results);
-            if (buildSide == BuildSide.LARGE_INPUT && graph.preparesBroadcastJoin(cursor)) {
-                next = Optional.of(graph.skip(cursor));
-            } else {
-                String id = String.valueOf(++steps);
-                text.append(printStep(graph, cursor, id));
-                next = graph.step(cursor, id).next().map(NextStep::cursor);
-            }
+        for (int step = 1; next.isPresent(); step++) {
+            PlanCursor cursor = graph.resolveForPreview(next.get(), new AssumedSize(measured), branch -> input);
+            text.append(printStep(graph, cursor, String.valueOf(step)));
+            next = graph.step(cursor, String.valueOf(step)).next().map(NextStep::cursor);
         }
         return text.toString();
     }
@@ -61,14 +64,22 @@ public final class PlanPrinter {
                 .loop()
                 .map(each -> " (iteration " + (cursor.iteration() + 1) + " of at most " + each.maxIterations() + ")")
                 .orElse("");
-        StringBuilder text =
-                new StringBuilder("step " + id + ": " + step.label().callSite().method() + loop + "\n");
-        graph.broadcastStep(cursor).ifPresent(build -> line(text, "build", "step " + build));
+        StringBuilder text = new StringBuilder("step " + id + ": "
+                + step.label().sidePrefix() + step.label().callSite().method() + loop + "\n");
+        step.broadcastSteps().forEach(build -> line(text, "build", "step " + build));
         step.branches().forEach(branch -> line(text, "map", branch(branch)));
         step.mergedSteps().forEach(merged -> line(text, "merge", "shuffle output of step " + merged));
         step.shuffle().ifPresent(shuffle -> {
             line(text, "shuffle", shuffle(shuffle.spec()));
-            line(text, "reduce", reduction(shuffle.reduction()) + chain(step.reduceTransforms()));
+            line(
+                    text,
+                    "reduce",
+                    reduction(shuffle.reduction())
+                            + step.storedSide()
+                                    .map(side ->
+                                            " > merge-join(" + side.side().label() + ": " + source(side.result()) + ")")
+                                    .orElse("")
+                            + chain(step.reduceTransforms()));
         });
         line(text, "write", sink(step.sink()));
         List<String> retained = step.next().map(NextStep::retainedSteps).orElse(List.of());
@@ -110,10 +121,10 @@ public final class PlanPrinter {
             return "keys";
         } else if (transform == Pair.VALUES) {
             return "values";
-        } else if (transform instanceof Transform.Map map && map.function() instanceof Pair.ValueMapper) {
+        } else if (transform instanceof Transform.MapValues) {
             return "map-values";
-        } else if (transform instanceof Transform.FlatMap flat && flat.function() instanceof Transform.Joining) {
-            return "broadcast-join";
+        } else if (transform instanceof Transform.Filter filter && filter.condition() instanceof JoinFilter) {
+            return "bloom-filter";
         }
         return transform.id();
     }
@@ -153,7 +164,7 @@ public final class PlanPrinter {
     /** Reports the same size for the result of every step. */
     private record AssumedSize(long size) implements StepResults {
         @Override
-        public long bytes(String step, long limit) {
+        public long storedBytes(SortedSide side) {
             return size;
         }
 

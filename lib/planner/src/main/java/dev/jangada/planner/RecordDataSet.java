@@ -23,10 +23,11 @@ import dev.jangada.api.type.Type;
 import dev.jangada.formats.TextWriteFormat;
 import dev.jangada.planner.graph.BroadcastValue;
 import dev.jangada.planner.graph.CallSite;
-import dev.jangada.planner.graph.Join;
 import dev.jangada.planner.graph.Node;
 import dev.jangada.planner.graph.OutputSpec;
 import dev.jangada.planner.graph.SinkNode;
+import dev.jangada.planner.join.Join;
+import dev.jangada.planner.join.ValueJoin;
 import dev.jangada.planner.shuffle.SortOrder;
 import dev.jangada.planner.shuffle.TopValues;
 import dev.jangada.planner.transform.Erasure;
@@ -96,19 +97,15 @@ final class RecordDataSet<T> implements DataSet<T> {
         return job.register(new PairDataSet<>(job, pairs, keyType, valueType));
     }
 
-    private <K, V> PairDataSet<K, V> keyed(MapFunction<?, ?> key, LazyType keyType) {
-        MapFunction<Object, Object> function = erase(key);
-        return pairs(
-                (record, out) -> out.emit(FunctionResults.requireNonNull("key", function.map(record)), record),
-                keyType,
-                type);
+    private <K, V> PairDataSet<K, V> keyed(MapFunction<?, ?> key, LazyType keys) {
+        LazyType keyType = keys.asKey();
+        Node pairs = new Node.Transformed(use(), new Transform.KeyBy(erase(key)));
+        return job.register(new PairDataSet<>(job, pairs, keyType, type));
     }
 
     /** Gives all records the same key, and sends them to one reduce task. */
     private PairDataSet<Long, T> asOneGroup() {
-        Object key = ONLY_KEY;
-        return this.<Long, T>pairs((record, out) -> out.emit(key, record), LazyType.of(Type.LONG), type)
-                .inSinglePartition();
+        return this.<Long, T>keyed(record -> ONLY_KEY, LazyType.of(Type.LONG)).inSinglePartition();
     }
 
     @Override
@@ -123,13 +120,7 @@ final class RecordDataSet<T> implements DataSet<T> {
 
     @Override
     public <R> DataSet<R> flatMap(MapFunction<? super T, ? extends Iterable<? extends R>> function, R... result) {
-        MapFunction<Object, Iterable<Object>> all = erase(function);
-        FlatMapFunction<Object, Object> each = (record, out) -> {
-            for (Object next : FunctionResults.requireNonNull("flatMap", all.map(record))) {
-                out.emit(FunctionResults.requireNonNull("flatMap", next));
-            }
-        };
-        return then(new Transform.FlatMap(each), LazyType.inferred(result));
+        return then(new Transform.Expand(erase(function)), LazyType.inferred(result));
     }
 
     @Override
@@ -222,7 +213,10 @@ final class RecordDataSet<T> implements DataSet<T> {
             MapFunction<? super U, ? extends K> otherKey,
             K... keys) {
         LazyType keyType = joinKey(keys, LazyType.inferred(keys));
-        return new RecordJoin<>(keyed(key, keyType), ((RecordDataSet<U>) other).keyed(otherKey, keyType), Join::inner);
+        return new RecordJoin<>(
+                keyed(key, keyType),
+                ((RecordDataSet<U>) other).keyed(otherKey, keyType),
+                RecordJoin.of(ValueJoin.Kind.INNER));
     }
 
     @Override
@@ -232,7 +226,10 @@ final class RecordDataSet<T> implements DataSet<T> {
             MapFunction<? super U, ? extends K> otherKey,
             K... keys) {
         LazyType keyType = joinKey(keys, LazyType.inferred(keys));
-        return new RecordJoin<>(keyed(key, keyType), ((RecordDataSet<U>) other).keyed(otherKey, keyType), Join::left);
+        return new RecordJoin<>(
+                keyed(key, keyType),
+                ((RecordDataSet<U>) other).keyed(otherKey, keyType),
+                RecordJoin.of(ValueJoin.Kind.LEFT));
     }
 
     @Override
@@ -252,7 +249,8 @@ final class RecordDataSet<T> implements DataSet<T> {
             MapFunction<? super U, ? extends K> otherKey,
             K... keys) {
         LazyType keyType = joinKey(keys, LazyType.inferred(keys));
-        return filteredBy(keyed(key, keyType), ((RecordDataSet<U>) other).distinctKeys(otherKey, keyType), true);
+        return filteredBy(
+                keyed(key, keyType), ((RecordDataSet<U>) other).distinctKeys(otherKey, keyType), ValueJoin.Kind.SEMI);
     }
 
     @Override
@@ -262,7 +260,8 @@ final class RecordDataSet<T> implements DataSet<T> {
             MapFunction<? super U, ? extends K> otherKey,
             K... keys) {
         LazyType keyType = joinKey(keys, LazyType.inferred(keys));
-        return filteredBy(keyed(key, keyType), ((RecordDataSet<U>) other).distinctKeys(otherKey, keyType), false);
+        return filteredBy(
+                keyed(key, keyType), ((RecordDataSet<U>) other).distinctKeys(otherKey, keyType), ValueJoin.Kind.ANTI);
     }
 
     /** Rejects key functions of different classes, for which the compiler has inferred a common supertype. */
@@ -287,9 +286,8 @@ final class RecordDataSet<T> implements DataSet<T> {
     }
 
     private DataSet<T> filteredBy(
-            PairDataSet<Object, T> records, KeyedDataSet<Object, Object> keys, boolean keepsMatches) {
-        return records.<Object, T>joined(keys, type, Join.filtering(keepsMatches))
-                .values();
+            PairDataSet<Object, T> records, KeyedDataSet<Object, Object> keys, ValueJoin.Kind kind) {
+        return records.<Object, T>joined(keys, type, ValueJoin.filtering(kind)).values();
     }
 
     @Override

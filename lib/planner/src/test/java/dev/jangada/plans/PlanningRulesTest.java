@@ -9,14 +9,17 @@ import dev.jangada.api.JobBuilder;
 import dev.jangada.api.JobDefinition;
 import dev.jangada.api.KeyedDataSet;
 import dev.jangada.api.function.TextSearch;
+import dev.jangada.api.internal.ElementTypes;
 import dev.jangada.api.text.Utf8;
 import dev.jangada.api.type.Type;
 import dev.jangada.planner.JobGraph;
 import dev.jangada.planner.PlanPrinter;
 import dev.jangada.planner.PlanPrinter.BuildSide;
+import dev.jangada.planner.graph.SortedSide;
 import dev.jangada.planner.graph.StepResults;
 import dev.jangada.planner.physical.NextStep;
 import dev.jangada.planner.physical.PlanCursor;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
@@ -49,13 +52,26 @@ class PlanningRulesTest {
         return PlanPrinter.print(JobGraph.of(definition, Arguments.none()), buildSide);
     }
 
+    private static final class EmptyResults implements StepResults {
+        @Override
+        public List<Object> read(String step, ElementTypes types) {
+            return List.of();
+        }
+
+        @Override
+        public long storedBytes(SortedSide side) {
+            return 0;
+        }
+    }
+
     /** Prints every iteration, and passes the cursor from step to step in encoded form, as a cluster does. */
     private static String allIterations(JobDefinition definition) {
         JobGraph graph = JobGraph.of(definition, Arguments.none());
         StringBuilder text = new StringBuilder();
         Optional<PlanCursor> next = Optional.of(PlanCursor.START);
         for (int step = 1; next.isPresent(); step++) {
-            PlanCursor cursor = graph.resolve(PlanCursor.decode(next.get().encode()), Map.of(), StepResults.NONE);
+            PlanCursor cursor =
+                    graph.resolve(PlanCursor.decode(next.get().encode()), Map.of(), new EmptyResults(), branch -> 0);
             text.append(PlanPrinter.printStep(graph, cursor, String.valueOf(step)));
             next = graph.step(cursor, String.valueOf(step)).next().map(NextStep::cursor);
         }
@@ -237,7 +253,7 @@ class PlanningRulesTest {
                 lines(job, "a").orderBy(by -> by.desc(String::length)).limit(3).writeText();
         assertThat(plan(definition)).isEqualTo("""
                 step 1: limit
-                  map      files text [a] > map > map > map > emit
+                  map      files text [a] > map > map > map > to-pairs > emit
                   shuffle  single-partition of (LONG, STRING), combiner
                   reduce   function
                   write    directory values
@@ -262,12 +278,30 @@ class PlanningRulesTest {
     void joinBeforeAGroupingBroadcastsASmallBuildSide() {
         JobDefinition definition = PlanningRulesTest::joinAndCount;
         assertThat(plan(definition)).isEqualTo("""
-                step 1: map
+                step 1: right side of join
                   map      files text [b] > to-pairs
-                  write    materialized (STRING, LONG)
-                step 2: join
+                  write    shuffle output, hash of (STRING, LONG or LONG), secondary sort
+                step 2: count
                   build    step 1
-                  map      files text [a] > to-pairs > broadcast-join > values > to-pairs
+                  map      files text [a] > to-pairs > broadcast-join > values > emit
+                  shuffle  hash of (LONG, LONG)
+                  reduce   count
+                  write    directory lines
+                """);
+    }
+
+    @Test
+    void sideThatIsTooLargeToBroadcastFiltersTheOther() {
+        JobDefinition definition = PlanningRulesTest::joinAndCount;
+        assertThat(plan(definition, BuildSide.MEDIUM)).isEqualTo("""
+                step 1: right side of join
+                  map      files text [b] > to-pairs
+                  write    shuffle output, hash of (STRING, LONG or LONG), secondary sort
+                step 2: join
+                  map      files text [a] > to-pairs > bloom-filter > emit
+                  merge    shuffle output of step 1
+                  shuffle  hash of (STRING, LONG or LONG), secondary sort
+                  reduce   join > values > to-pairs
                   write    shuffle output, hash of (LONG, LONG)
                 step 3: count
                   merge    shuffle output of step 2
@@ -278,33 +312,15 @@ class PlanningRulesTest {
     }
 
     @Test
-    void largeBuildInputSkipsTheBroadcastStep() {
+    void largeSideIsMergedWithoutSortingItAgain() {
         JobDefinition definition = PlanningRulesTest::joinAndCount;
-        assertThat(plan(definition, BuildSide.LARGE_INPUT)).isEqualTo("""
-                step 1: join
-                  map      files text [a] > to-pairs > emit
-                  map      files text [b] > to-pairs > emit
-                  shuffle  hash of (STRING, LONG or LONG), secondary sort
-                  reduce   join > values > to-pairs
-                  write    shuffle output, hash of (LONG, LONG)
-                step 2: count
-                  merge    shuffle output of step 1
-                  shuffle  hash of (LONG, LONG)
-                  reduce   count
-                  write    directory lines
-                """);
-    }
-
-    @Test
-    void largeBuildResultIsShuffledWithoutRecomputingIt() {
-        JobDefinition definition = PlanningRulesTest::joinAndCount;
-        assertThat(plan(definition, BuildSide.LARGE_RESULT)).isEqualTo("""
-                step 1: map
+        assertThat(plan(definition, BuildSide.LARGE)).isEqualTo("""
+                step 1: right side of join
                   map      files text [b] > to-pairs
-                  write    materialized (STRING, LONG)
+                  write    shuffle output, hash of (STRING, LONG or LONG), secondary sort
                 step 2: join
                   map      files text [a] > to-pairs > emit
-                  map      step 1 > emit
+                  merge    shuffle output of step 1
                   shuffle  hash of (STRING, LONG or LONG), secondary sort
                   reduce   join > values > to-pairs
                   write    shuffle output, hash of (LONG, LONG)
@@ -324,15 +340,12 @@ class PlanningRulesTest {
                 .count()
                 .writeText();
         assertThat(plan(definition)).isEqualTo("""
-                step 1: map
+                step 1: right side of leftJoin
                   map      files text [b] > to-pairs
-                  write    materialized (STRING, LONG)
-                step 2: leftJoin
+                  write    shuffle output, hash of (STRING, LONG or LONG), secondary sort
+                step 2: count
                   build    step 1
-                  map      files text [a] > to-pairs > broadcast-join > values > to-pairs
-                  write    shuffle output, hash of (LONG, LONG)
-                step 3: count
-                  merge    shuffle output of step 2
+                  map      files text [a] > to-pairs > broadcast-join > values > emit
                   shuffle  hash of (LONG, LONG)
                   reduce   count
                   write    directory lines
@@ -376,11 +389,7 @@ class PlanningRulesTest {
                 step 2: sum
                   map      files text [b] > emit
                   shuffle  hash of (STRING, LONG)
-                  reduce   sum > map-values
-                  write    materialized (STRING, LONG)
-                  retain   step 1
-                step 3: writeText
-                  map      merge-join(step 1, step 2) > to-pairs
+                  reduce   sum > merge-join(left: step 1)
                   write    directory lines
                 """);
     }
@@ -393,19 +402,19 @@ class PlanningRulesTest {
                 .writeText();
         assertThat(plan(definition)).isEqualTo("""
                 step 1: sum
-                  map      files text [a] > emit
-                  shuffle  hash of (STRING, LONG)
-                  reduce   sum
-                  write    shuffle output, hash of (STRING, LONG or STRING), secondary sort
-                step 2: sum
                   map      files text [b] > emit
                   shuffle  hash of (STRING, LONG)
                   reduce   sum > keys > to-pairs
                   write    shuffle output, hash of (STRING, LONG or STRING), secondary sort
+                step 2: sum
+                  map      files text [a] > emit
+                  shuffle  hash of (STRING, LONG)
+                  reduce   sum
+                  write    shuffle output, hash of (STRING, LONG or STRING), secondary sort
                   retain   step 1
                 step 3: join
-                  merge    shuffle output of step 1
                   merge    shuffle output of step 2
+                  merge    shuffle output of step 1
                   shuffle  hash of (STRING, LONG or STRING), secondary sort
                   reduce   join
                   write    directory lines
@@ -450,7 +459,7 @@ class PlanningRulesTest {
         };
         assertThat(plan(definition)).isEqualTo("""
                 step 1: fold
-                  map      files text [a] > to-pairs > values > emit
+                  map      files text [a] > to-pairs > values > to-pairs > emit
                   shuffle  single-partition of (LONG, LONG), combiner
                   reduce   function
                   write    materialized (LONG, LONG)
@@ -589,7 +598,7 @@ class PlanningRulesTest {
     }
 
     @Test
-    void loopThatChangesKeysShufflesInEveryIteration() {
+    void loopThatChangesKeysSortsItsInvariantSideOnce() {
         JobDefinition definition = job -> {
             KeyedDataSet<String, Long> fixed = pairs(job, "a").sum();
             pairs(job, "b")
@@ -612,22 +621,26 @@ class PlanningRulesTest {
                   reduce   sum
                   write    materialized (STRING, LONG)
                   retain   step 1
-                step 3: join (iteration 1 of at most 2)
+                step 3: right side of join (iteration 1 of at most 2)
+                  map      step 1
+                  write    shuffle output, hash of (STRING, LONG or LONG), secondary sort
+                  retain   step 1, step 2
+                step 4: join (iteration 1 of at most 2)
                   map      step 2 > emit
-                  map      step 1 > emit
+                  merge    shuffle output of step 3
                   shuffle  hash of (STRING, LONG or LONG), secondary sort
                   reduce   join > values > to-pairs
                   write    materialized (STRING, LONG)
-                  retain   step 1
-                step 4: join (iteration 2 of at most 2)
-                  map      step 3 > emit
-                  map      step 1 > emit
+                  retain   step 3, step 1
+                step 5: join (iteration 2 of at most 2)
+                  map      step 4 > emit
+                  merge    shuffle output of step 3
                   shuffle  hash of (STRING, LONG or LONG), secondary sort
                   reduce   join > values > to-pairs
                   write    materialized (STRING, LONG)
-                  retain   step 1
-                step 5: writeText
-                  map      step 4
+                  retain   step 3, step 1
+                step 6: writeText
+                  map      step 5
                   write    directory lines
                 """);
     }

@@ -88,7 +88,7 @@ public record JobWithSteps(ClusterState state, Job job, Job step) {
         label(step)
                 .ifPresent(label -> info.setAll(
                                 label.left().map(left -> number + left).orElse(0))
-                        .setCall(label.call())
+                        .setCall(label.operator())
                         .setRound(label.round())
                         .setMostRounds(label.maxRounds()));
         if (taken.undone() > 0) {
@@ -101,6 +101,11 @@ public record JobWithSteps(ClusterState state, Job job, Job step) {
             }
         }
         return Optional.of(info.build());
+    }
+
+    /** Returns the label of the current or last step. */
+    public Optional<StepLabel> label() {
+        return label(step);
     }
 
     private static Optional<StepLabel> label(Job step) {

@@ -70,7 +70,7 @@ public final class OperatorCode {
         }
         Node node = graph.nodes().get(operator);
         boolean computesKeys = node instanceof Node.Transformed step
-                && step.transform() instanceof Transform.ToPairs
+                && (step.transform() instanceof Transform.ToPairs || step.transform() instanceof Transform.KeyBy)
                 && !graph.callSite(node).method().equals("map");
         return computesKeys || !graph.sortKey(node).isEmpty();
     }

@@ -2,6 +2,7 @@ package dev.jangada.worker.job;
 
 import com.google.protobuf.InvalidProtocolBufferException;
 import dev.jangada.engine.collect.KeyRanges;
+import dev.jangada.engine.task.StepCache;
 import dev.jangada.planner.graph.JobTraits;
 import dev.jangada.planner.physical.PlanCursor;
 import dev.jangada.protocol.v1.AttemptRef;
@@ -48,6 +49,7 @@ public final class JobRuntime implements Closeable {
     private final Map<String, Result> results = new ConcurrentHashMap<>();
     private volatile StepPlan stepPlan = new StepPlan(KeyRanges.NONE, PlanCursor.START);
     private final JobClasses classes;
+    private final StepCache cache = new StepCache();
     private volatile JobPaths paths;
     private volatile @Nullable StoredFiles storedFiles;
 
@@ -244,6 +246,11 @@ public final class JobRuntime implements Closeable {
     /** Returns whether the job runs only built-in code. */
     public boolean isBuiltIn() {
         return JobLoader.isBuiltIn(request());
+    }
+
+    /** Returns the values that the tasks of this step share. */
+    public StepCache cache() {
+        return cache;
     }
 
     /** Returns the job's classes. */

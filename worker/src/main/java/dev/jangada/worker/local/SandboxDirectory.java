@@ -230,8 +230,11 @@ public final class SandboxDirectory {
         }
     }
 
-    /** Deletes the files of a built-in job, so that its executor can run another job. */
+    /** Deletes the files of a job, so that its executor can run another job. */
     public void clear() throws IOException {
+        for (String jar : LogReader.names(jars())) {
+            Files.delete(jars().resolve(jar));
+        }
         UntrustedFiles.deleteTree(writable().resolve(WorkerDirectory.EPOCHS));
         UntrustedFiles.deleteTree(logs());
         Files.createDirectory(logs());

@@ -29,7 +29,18 @@ final class AdaptivePlan {
                 && plan.branches().stream().allMatch(branch -> isSmall(branch.source(), results))) {
             return 1; // Sampling key ranges would make a small sort slower.
         }
+        int stored = storedParts(plan, results);
+        if (position.isAdaptive() && stored > 1 && plan.mergedSteps().isEmpty()) {
+            return (position.partitions() + stored - 1) / stored * stored; // Each task then reads one stored part.
+        }
         return plan.shuffle().map(position::partitions).orElse(0);
+    }
+
+    /** Returns the number of parts of the result that the reduce tasks join with their own, or 0. */
+    private static int storedParts(PhysicalStep plan, StepResultParts results) {
+        return plan.storedSide()
+                .map(side -> results.count(side.result().step()))
+                .orElse(0);
     }
 
     /** Returns whether nothing suggests that a source is larger than the job's input. */
@@ -38,15 +49,16 @@ final class AdaptivePlan {
                 && source.steps().stream().allMatch(step -> results.count(step) <= 1);
     }
 
-    /** Returns whether the masters choose the reduce tasks of a step. */
-    static boolean isMeasured(PhysicalStep plan, PlanCursor position) {
+    /** Returns whether the masters choose the reduce tasks of a step. They do not know the size of a stored side. */
+    static boolean isMeasured(PhysicalStep plan, PlanCursor position, StepResultParts results) {
         return position.isAdaptive()
+                && storedParts(plan, results) <= 1
                 && plan.shuffle().filter(Shuffle::canCoalesce).isPresent();
     }
 
     /** A job that skips bad records skips all values of a key together, so its keys stay whole. */
-    static boolean splitsHotKeys(PhysicalStep plan, PlanCursor position, JobRequest request) {
-        return isMeasured(plan, position)
+    static boolean splitsHotKeys(PhysicalStep plan, PlanCursor position, JobRequest request, StepResultParts results) {
+        return isMeasured(plan, position, results)
                 && !plan.probeSide().equals(ProbeSide.NONE)
                 && request.getOptions().getSkippableRecords() == 0;
     }
@@ -54,14 +66,16 @@ final class AdaptivePlan {
     /** Returns the sizing of a step, or empty if each partition gets one task. */
     static Optional<SizingPlan> sizing(
             PhysicalStep plan, PlanCursor position, JobRequest request, List<Split> splits, StepResultParts results) {
-        if (!isMeasured(plan, position)) {
+        if (!isMeasured(plan, position, results)) {
             return Optional.empty();
         }
         return Optional.of(SizingPlan.newBuilder()
                 .setParallelism(plan.graph().iterates() ? position.loopParallelism() : position.parallelism())
                 .addAllMerged(plan.mergedSteps())
                 .setProbeOutputs(
-                        splitsHotKeys(plan, position, request) ? ReduceInput.probeOutputs(plan, splits, results) : 0)
+                        splitsHotKeys(plan, position, request, results)
+                                ? ReduceInput.probeOutputs(plan, splits, results)
+                                : 0)
                 .build());
     }
 }

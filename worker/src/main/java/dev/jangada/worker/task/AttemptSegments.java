@@ -2,10 +2,9 @@ package dev.jangada.worker.task;
 
 import dev.jangada.engine.shuffle.ReduceInput;
 import dev.jangada.engine.task.CorruptSegmentException;
-import dev.jangada.engine.task.Segment;
 import dev.jangada.engine.task.SegmentUnavailableException;
+import dev.jangada.engine.task.StepCache;
 import dev.jangada.engine.task.StepResultParts;
-import dev.jangada.engine.task.TaskException;
 import dev.jangada.planner.PhysicalStep;
 import dev.jangada.protocol.v1.AttemptRef;
 import dev.jangada.protocol.v1.FetchErrorKind;
@@ -14,12 +13,12 @@ import dev.jangada.worker.attempt.AttemptListener;
 import dev.jangada.worker.job.JobRuntime;
 import dev.jangada.worker.shuffle.FetchException;
 import dev.jangada.worker.shuffle.SegmentFetcher;
-import java.io.IOException;
 import java.nio.file.NoSuchFileException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.OptionalInt;
-import org.jspecify.annotations.Nullable;
+import java.util.TreeMap;
 
 /**
  * Opens the segments that an attempt reads: the map outputs of its step, and the results of earlier steps on workers or
@@ -30,8 +29,8 @@ final class AttemptSegments implements StepResultParts {
     private final AttemptRef attempt;
     private final AttemptControl control;
     private final AttemptListener listener;
-    /** The most recently opened segments, to which a read failure is attributed. */
-    private @Nullable CompositeSegments opened;
+    /** All segments that the attempt has opened, by their first number. Each number identifies one output. */
+    private final TreeMap<Integer, CompositeSegments> opened = new TreeMap<>();
 
     private final List<SegmentFetcher> ofMaps = new ArrayList<>();
 
@@ -44,7 +43,7 @@ final class AttemptSegments implements StepResultParts {
 
     /** Opens the segments of a reduce task. */
     CompositeSegments ofReduce(PhysicalStep plan, ReduceInput input, long requiredVersion) {
-        CompositeSegments segments = new CompositeSegments();
+        CompositeSegments segments = start();
         int probeOutputs = job.planned().getSizing().getProbeOutputs();
         for (ReduceInput.Outputs some : input.outputs(plan, job.planned().getMaps(), probeOutputs, this)) {
             if (some.step().isPresent()) {
@@ -62,7 +61,15 @@ final class AttemptSegments implements StepResultParts {
                 segments.add(fetcher, some.from(), some.count());
             }
         }
-        opened = segments;
+        return segments;
+    }
+
+    private CompositeSegments start() {
+        int first = opened.isEmpty()
+                ? 0
+                : opened.lastKey() + opened.lastEntry().getValue().count();
+        CompositeSegments segments = new CompositeSegments(first);
+        opened.put(first, segments);
         return segments;
     }
 
@@ -83,21 +90,18 @@ final class AttemptSegments implements StepResultParts {
     }
 
     @Override
-    public Opened open(List<Part> parts) {
-        CompositeSegments segments = new CompositeSegments();
-        parts.forEach(part -> segments.add(fetcher(part.step(), ReduceInput.of(0), part.index(), 1), part.index(), 1));
-        opened = segments;
-        return new Opened() {
-            @Override
-            public Segment next() throws TaskException, IOException, InterruptedException {
-                return segments.next();
-            }
+    public StepCache cache() {
+        return job.cache();
+    }
 
-            @Override
-            public void close() {
-                segments.close();
-            }
-        };
+    @Override
+    public Opened open(List<Part> parts) {
+        CompositeSegments segments = start();
+        for (Part part : parts) {
+            ReduceInput whole = new ReduceInput(0, part.partitions(), 0, 1);
+            segments.add(fetcher(part.step(), whole, part.index(), 1), part.index(), 1);
+        }
+        return segments;
     }
 
     /** Reports an output as lost, if that is why the attempt failed. */
@@ -113,10 +117,11 @@ final class AttemptSegments implements StepResultParts {
     }
 
     private void report(int segment, FetchErrorKind problem, String cause) {
-        CompositeSegments read = opened;
-        if (control.isStopped() || read == null) {
+        Map.Entry<Integer, CompositeSegments> entry = opened.floorEntry(segment);
+        if (control.isStopped() || entry == null) {
             return;
         }
+        CompositeSegments read = entry.getValue();
         read.lost(segment, problem, cause).ifPresent(listener::lost);
         if (problem == FetchErrorKind.FETCH_ERROR_KIND_UNREACHABLE) {
             // Probe other workers, so that the masters can tell a dead holder from an isolated reader.

@@ -1,13 +1,12 @@
 package dev.jangada.worker.task;
 
 import dev.jangada.engine.task.Segment;
-import dev.jangada.engine.task.SegmentSource;
 import dev.jangada.engine.task.SegmentUnavailableException;
+import dev.jangada.engine.task.StepResultParts;
 import dev.jangada.engine.task.TaskException;
 import dev.jangada.protocol.v1.FetchErrorKind;
 import dev.jangada.protocol.v1.LostOutput;
 import dev.jangada.worker.shuffle.SegmentFetcher;
-import java.io.Closeable;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -17,9 +16,21 @@ import java.util.Optional;
  * Combines the segments of several suppliers: a step's map outputs and the results of earlier steps. Renumbers them
  * consecutively for the engine. Used by the attempt's thread.
  */
-final class CompositeSegments implements SegmentSource, Closeable {
+final class CompositeSegments implements StepResultParts.Opened {
     private final List<Part> parts = new ArrayList<>();
+    private final int firstIndex;
     private int count;
+    private int supplied;
+
+    /** Creates an empty list of segments, whose numbers will start at {@code firstIndex}. */
+    CompositeSegments(int firstIndex) {
+        this.firstIndex = firstIndex;
+    }
+
+    @Override
+    public int firstIndex() {
+        return firstIndex;
+    }
 
     /**
      * The segments of one supplier.
@@ -39,7 +50,7 @@ final class CompositeSegments implements SegmentSource, Closeable {
 
     /** Adds the segments of consecutive tasks, starting at index {@code from}. */
     CompositeSegments add(SegmentFetcher fetcher, int from, int segments) {
-        parts.add(new Part(fetcher, count, from, segments));
+        parts.add(new Part(fetcher, firstIndex + count, from, segments));
         count += segments;
         return this;
     }
@@ -49,11 +60,9 @@ final class CompositeSegments implements SegmentSource, Closeable {
         return count;
     }
 
-    private int supplied;
-
     @Override
     public Segment next() throws TaskException, IOException, InterruptedException {
-        int number = supplied++;
+        int number = firstIndex + supplied++;
         Part part = parts.stream()
                 .filter(each -> each.has(number))
                 .findFirst()

@@ -2,17 +2,19 @@ package dev.jangada.worker.task;
 
 import com.google.protobuf.ByteString;
 import dev.jangada.engine.input.Split;
+import dev.jangada.engine.source.BroadcastReader;
 import dev.jangada.engine.source.SplitRequest;
 import dev.jangada.engine.split.SplitPlan;
 import dev.jangada.engine.split.SplitPlanner;
 import dev.jangada.engine.split.SplitSizing;
 import dev.jangada.engine.task.Counter;
 import dev.jangada.engine.task.Counters;
+import dev.jangada.engine.task.StepResultParts;
 import dev.jangada.engine.task.TaskEnvironment;
 import dev.jangada.engine.task.TaskException;
 import dev.jangada.planner.JobGraph;
 import dev.jangada.planner.PhysicalStep;
-import dev.jangada.planner.graph.StepResults;
+import dev.jangada.planner.graph.SourceKind;
 import dev.jangada.planner.physical.NextStep;
 import dev.jangada.planner.physical.PlanCursor;
 import dev.jangada.planner.physical.StepOperators;
@@ -35,6 +37,7 @@ import dev.jangada.worker.job.JobRuntime;
 import dev.jangada.worker.job.PathFingerprints;
 import dev.jangada.worker.job.StepPlan;
 import java.io.IOException;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
@@ -67,7 +70,7 @@ final class PlanAttempt {
         this.view = PathFingerprints.in(job.description());
     }
 
-    AttemptOutcome run(JobGraph graph, TaskEnvironment environment, StepResults shared)
+    AttemptOutcome run(JobGraph graph, TaskEnvironment environment, BroadcastReader shared)
             throws TaskException, IOException {
 
         StepDescription step = job.description().getStep();
@@ -97,6 +100,7 @@ final class PlanAttempt {
         JobInputs inputs = JobInputs.of(job.request(), graph.inputNames(), position, environment.storage());
         environment.cancellation().check();
         SplitRequest listed = new SplitRequest(inputs.patterns(), position.partitions(), 0, slots);
+        PlanCursor before = position;
         position = SplitPlanner.resolve(graph, position, step.getCountersMap(), shared, listed, environment);
         graph.bind(position, shared);
         PhysicalStep plan = graph.step(position, job.job());
@@ -108,7 +112,7 @@ final class PlanAttempt {
         view = view.map(seen -> seen.withGraph(graph, job.request()).withStep(operators, plan.branches()));
         Plan.Builder planned = divide(plan, position, inputs, environment);
         if (!graph.isOneStep()) {
-            planned.setLabel(label(graph, plan, position));
+            planned.setLabel(label(graph, plan, before, position));
             if (wholeInput != null) { // Masters report the numbers of the first step as those of the job.
                 planned.setInputFiles(wholeInput.count()).setInputBytes(wholeInput.bytes());
             }
@@ -131,7 +135,7 @@ final class PlanAttempt {
         if (result.ranges().partitions() > 1) {
             job.classes().sampled(job.job());
         }
-        sendSplits(result.splits());
+        sendSplits(encode(plan, result.splits(), environment.steps()));
         Optional<SizingPlan> sizing =
                 AdaptivePlan.sizing(plan, position, job.request(), result.splits(), environment.steps());
         PlanCursor sent = plan.graph().isOneStep() && sizing.isEmpty() ? PlanCursor.START : position;
@@ -164,9 +168,10 @@ final class PlanAttempt {
         return ByteString.copyFrom(view.map(seen -> seen.before(bytes)).orElse(bytes));
     }
 
-    private static StepLabel label(JobGraph graph, PhysicalStep plan, PlanCursor at) {
-        StepLabel.Builder label =
-                StepLabel.newBuilder().setCall(plan.label().callSite().toString());
+    private static StepLabel label(JobGraph graph, PhysicalStep plan, PlanCursor before, PlanCursor at) {
+        List<String> lines = new ArrayList<>(List.of(plan.label().operator()));
+        graph.newJoins(before, at).forEach(join -> lines.add(join.describe()));
+        StepLabel.Builder label = StepLabel.newBuilder().setCall(String.join("\n", lines));
         graph.stepsAfter(at).ifPresent(label::setLeft);
         plan.label().loop().ifPresent(loop -> label.setRound(at.iteration() + 1).setMostRounds(loop.maxIterations()));
         return label.build();
@@ -224,8 +229,25 @@ final class PlanAttempt {
         return asked != 0 ? asked : SplitSizing.reduces(inputBytes, slots);
     }
 
-    private void sendSplits(List<Split> planned) throws IOException {
-        List<byte[]> splits = SplitStore.encode(planned, job.output().area());
+    /** Encodes the splits. A merge join runs near its left side, which is usually the larger one. */
+    private List<byte[]> encode(PhysicalStep plan, List<Split> splits, StepResultParts results) throws IOException {
+        List<byte[]> encoded = SplitStore.encode(splits, job.output().area());
+        for (int i = 0; i < splits.size(); i++) {
+            SourceKind source = plan.branches().get(splits.get(i).source()).source();
+            if (!source.steps().isEmpty()) {
+                String step = source instanceof SourceKind.MergeJoin join
+                        ? join.probe().step()
+                        : source.steps().get(0);
+                long tasks =
+                        source.steps().stream().mapToInt(results::count).max().orElseThrow();
+                int part = (int) ((long) splits.get(i).number() * results.count(step) / tasks);
+                encoded.set(i, SplitStore.near(step, part, encoded.get(i)));
+            }
+        }
+        return encoded;
+    }
+
+    private void sendSplits(List<byte[]> splits) {
         PlanChunk.Builder chunk = PlanChunk.newBuilder().setAttempt(attempt);
         int bytes = 0;
         for (int i = 0; i < splits.size(); i++) {

@@ -11,6 +11,7 @@ import dev.jangada.engine.task.TaskEnvironment;
 import dev.jangada.engine.task.TaskException;
 import dev.jangada.planner.JobGraph;
 import dev.jangada.planner.PhysicalStep;
+import dev.jangada.planner.graph.SortedSide;
 import dev.jangada.planner.graph.StepResults;
 import dev.jangada.planner.physical.NextStep;
 import dev.jangada.planner.physical.PlanCursor;
@@ -45,24 +46,20 @@ public record PlanPreview(int files, long bytes, boolean isSmall, List<Step> ste
      * One predicted step.
      *
      * @param plan the step's plan, which refers to earlier steps by number, from 1
-     * @param held the step whose result is broadcast to each task of this one, if any
      * @param reduces the number of reduce tasks, estimated from the input if {@code isAdaptive}
      * @param isAdaptive whether the number of reduce tasks will follow the measured size of the shuffle
      * @param splitsHotKeys whether several reduce tasks can share a key
      * @param forecast the estimates for its map tasks
      */
     public record Step(
-            PhysicalStep plan,
-            Optional<String> held,
-            int reduces,
-            boolean isAdaptive,
-            boolean splitsHotKeys,
-            StepEstimate forecast) {
+            PhysicalStep plan, int reduces, boolean isAdaptive, boolean splitsHotKeys, StepEstimate forecast) {
 
         /** Returns the earlier steps whose results this step reads. */
         public List<String> reads() {
             Stream<String> byMaps = plan.branches().stream().flatMap(branch -> branch.source().steps().stream());
-            return Stream.of(byMaps, plan.mergedSteps().stream(), held.stream())
+            Stream<String> joined =
+                    plan.storedSide().stream().map(side -> side.result().step());
+            return Stream.of(byMaps, plan.mergedSteps().stream(), joined, plan.broadcastSteps().stream())
                     .flatMap(steps -> steps)
                     .distinct()
                     .toList();
@@ -95,7 +92,12 @@ public record PlanPreview(int files, long bytes, boolean isSmall, List<Step> ste
                 .started(defaultReduces, 0, graph.fingerprint())
                 .adaptive(request.getOptions().getReducers() == 0 ? Math.max(1, slots) : 0));
         while (next.isPresent()) {
-            PlanCursor at = graph.resolveForPreview(next.get(), results);
+            PlanCursor from = next.get();
+            PlanCursor at = SplitPlanner.measuring(
+                    new SplitRequest(inputs.patterns(), defaultReduces, 0, slots),
+                    environment,
+                    results::bytes,
+                    sizes -> graph.resolveForPreview(from, results, sizes));
             PhysicalStep plan = graph.step(at, String.valueOf(steps.size() + 1));
             int reduces = plan.reduces(defaultReduces);
             StepEstimate forecast = SplitPlanner.estimate(
@@ -103,18 +105,13 @@ public record PlanPreview(int files, long bytes, boolean isSmall, List<Step> ste
                     new SplitRequest(
                             inputs.patterns(), reduces, request.getOptions().getSplitBytes(), slots),
                     environment);
-            if (graph.preparesBroadcastJoin(at) && forecast.inputBytes() > JobGraph.MAX_BROADCAST_JOIN_BYTES) {
-                next = Optional.of(graph.skip(at));
-            } else {
-                steps.add(new Step(
-                        plan,
-                        graph.broadcastStep(at),
-                        reduces,
-                        AdaptivePlan.isMeasured(plan, at),
-                        AdaptivePlan.splitsHotKeys(plan, at, request),
-                        forecast));
-                next = plan.next().map(NextStep::cursor);
-            }
+            steps.add(new Step(
+                    plan,
+                    reduces,
+                    AdaptivePlan.isMeasured(plan, at, results),
+                    AdaptivePlan.splitsHotKeys(plan, at, request, results),
+                    forecast));
+            next = plan.next().map(NextStep::cursor);
         }
         return new PlanPreview(listing.count(), bytes, SingleTaskJob.appliesTo(graph, request, bytes), steps);
     }
@@ -132,13 +129,15 @@ public record PlanPreview(int files, long bytes, boolean isSmall, List<Step> ste
         }
 
         /** Estimates the size of a step's result as the size of its input. */
-        @Override
-        public long bytes(String number, long maxCount) {
+        long bytes(String number) {
             Step step = step(number);
             return step.forecast().inputBytes()
-                    + step.reads().stream()
-                            .mapToLong(read -> bytes(read, maxCount))
-                            .sum();
+                    + step.reads().stream().mapToLong(this::bytes).sum();
+        }
+
+        @Override
+        public long storedBytes(SortedSide side) {
+            return side.steps().stream().mapToLong(this::bytes).sum();
         }
 
         @Override

@@ -7,10 +7,14 @@ import dev.jangada.core.TaskId;
 import dev.jangada.core.TaskKind;
 import dev.jangada.core.WorkerRef;
 import dev.jangada.core.lifecycle.WorkerState;
+import dev.jangada.core.state.Attempt;
 import dev.jangada.core.state.ClusterState;
 import dev.jangada.core.state.Job;
 import dev.jangada.core.state.Stage;
+import dev.jangada.core.state.StepResult;
+import dev.jangada.core.state.Task;
 import dev.jangada.core.state.Worker;
+import dev.jangada.core.value.Step;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -18,10 +22,10 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Finds the preferred worker of a map task that reads a named data set, so that the task finds its partition in that
- * worker's cache.
+ * Finds the preferred worker of a map task. A task that reads a part of an earlier result prefers the worker that has
+ * that part. A task that reads a named data set prefers the worker that caches its partition.
  *
- * <p>It uses rendezvous hashing (Thaler and Ravishankar, 1998) of the split's {@link SplitAffinity} and the worker id.
+ * <p>For named data sets, it uses rendezvous hashing (Thaler and Ravishankar, 1998) of the split's {@link SplitAffinity} and the worker id.
  * Workers need not report their cache contents, and adding or removing a worker moves only that worker's share.
  */
 final class Affinity {
@@ -39,7 +43,9 @@ final class Affinity {
                 index >= 0 && preferred.size() < WINDOW && hasAffinity(job, index);
                 index = maps.get().nextReady(index + 1)) {
             TaskId task = maps.get().id(index);
-            owner(state, job.splits().get(index)).ifPresent(worker -> preferred.put(task, worker));
+            Blob split = job.splits().get(index);
+            (split.byteAt(0) == SplitAffinity.MARK ? owner(state, split) : holder(state, job, split))
+                    .ifPresent(worker -> preferred.put(task, worker));
         }
         return preferred;
     }
@@ -48,7 +54,25 @@ final class Affinity {
         List<Blob> splits = job.splits();
         return index < splits.size()
                 && splits.get(index).size() >= SplitAffinity.BYTES
-                && splits.get(index).byteAt(0) == SplitAffinity.MARK;
+                && (splits.get(index).byteAt(0) == SplitAffinity.MARK
+                        || splits.get(index).byteAt(0) == SplitAffinity.RESULT_MARK);
+    }
+
+    /** The header comes from a planner that runs user code, so it may name a part that does not exist. */
+    private static Optional<WorkerRef> holder(ClusterState state, Job job, Blob split) {
+        long header = KeyBytes.fullWord(split.toByteArray(), 1);
+        int number = (int) (header >>> Integer.SIZE);
+        int part = (int) header;
+        return job.steps().step().stream()
+                .flatMap(step -> step.reads().stream())
+                .filter(read -> Step.number(read) == number)
+                .findFirst()
+                .flatMap(state::job)
+                .flatMap(step -> step.stage(StepResult.producerKind(step)))
+                .filter(stage -> part >= 0 && part < stage.size())
+                .flatMap(stage -> stage.task(part))
+                .flatMap(Task::committed)
+                .map(Attempt::worker);
     }
 
     private static Optional<WorkerRef> owner(ClusterState state, Blob split) {

@@ -193,7 +193,7 @@ public final class Placement {
                     && isSuitable(candidate, task)
                     && exclusion.from(queue.job.id(), candidate.worker.worker()).isEmpty()) {
                 candidates.remove(candidate);
-                assign(queue.takeEarly(task), candidate, "it is the one to cache this partition");
+                assign(queue.takeEarly(task), candidate, "it has or caches the input");
                 return true;
             }
             last = task;

@@ -6,9 +6,11 @@ import dev.jangada.api.internal.JobId;
 import dev.jangada.api.internal.SplitAffinity;
 import dev.jangada.core.Blob;
 import dev.jangada.core.TaskId;
+import dev.jangada.core.TaskKind;
 import dev.jangada.core.WorkerRef;
 import dev.jangada.core.command.Command;
 import dev.jangada.core.command.JobSpec;
+import dev.jangada.core.value.Step;
 import java.nio.ByteBuffer;
 import java.util.Comparator;
 import java.util.List;
@@ -39,6 +41,33 @@ class AffinityTest {
     private static Map<TaskId, WorkerRef> preferred(String... names) {
         TestCluster world = new TestCluster();
         return preferred(world, Stream.of(names).map(world::worker).toList());
+    }
+
+    private static Blob part(int step, int index) {
+        return Blob.copyOf(ByteBuffer.allocate(SplitAffinity.BYTES)
+                .put(SplitAffinity.RESULT_MARK)
+                .putInt(step)
+                .putInt(index)
+                .array());
+    }
+
+    @Test
+    void taskPrefersTheWorkerThatHasItsPartOfAResult() {
+        TestCluster world = new TestCluster();
+        WorkerRef w1 = world.worker("w1");
+        WorkerRef w2 = world.worker("w2");
+        JobId first = world.submit();
+        world.planWithNextStep(first, w1, 2);
+        world.commitMap(world.run(new TaskId(first, TaskKind.MAP, 0), w2), w2);
+        world.commitMap(world.run(new TaskId(first, TaskKind.MAP, 1), w1), w1);
+        JobId second = Step.id(first, 2);
+        world.planWithNextStep(second, w1, List.of(part(1, 0), part(1, 1), part(1, 2), part(1, -1), part(7, 0)));
+
+        assertThat(Affinity.preferredWorkers(
+                        world.state(), world.state().job(second).orElseThrow()))
+                .containsOnly(
+                        Map.entry(new TaskId(second, TaskKind.MAP, 0), w2),
+                        Map.entry(new TaskId(second, TaskKind.MAP, 1), w1));
     }
 
     @Test

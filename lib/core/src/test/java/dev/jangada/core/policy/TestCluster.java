@@ -89,9 +89,13 @@ final class TestCluster {
 
     /** Plans {@code step} as a map-only step whose result the next step reads. */
     void planWithNextStep(JobId step, WorkerRef worker, int maps) {
+        planWithNextStep(step, worker, Collections.nCopies(maps, Blob.EMPTY));
+    }
+
+    void planWithNextStep(JobId step, WorkerRef worker, List<Blob> splits) {
         AttemptId plan = run(new TaskId(step, TaskKind.PLAN, 0), worker);
-        apply(new Command.AddSplits(plan, worker, 0, Collections.nCopies(maps, Blob.EMPTY)));
-        PlanSummary summary = new PlanSummary(maps, 0, true, true, Blob.EMPTY, 1, 1);
+        apply(new Command.AddSplits(plan, worker, 0, splits));
+        PlanSummary summary = new PlanSummary(splits.size(), 0, true, true, Blob.EMPTY, 1, 1);
         NextStep next = new NextStep(Blob.EMPTY, List.of());
         apply(new Command.CommitAttempt(plan, worker, new AttemptResult.Planned(summary, Optional.of(next))));
     }

@@ -1,28 +1,32 @@
 package dev.jangada.engine.collect;
 
 import dev.jangada.api.internal.KeyBytes;
+import dev.jangada.api.text.ByteSink;
 import dev.jangada.engine.run.RunWriter;
 import dev.jangada.engine.task.TaskException;
 import dev.jangada.planner.shuffle.Aggregator;
+import dev.jangada.planner.shuffle.FixedAggregate;
 import java.io.IOException;
 import java.util.Arrays;
 
 /**
- * An open-addressing hash table that aggregates one {@code long} for each key, without allocating objects. Keys of up
+ * An open-addressing hash table that holds one {@link FixedAggregate} state for each key, without allocating objects. Keys of up
  * to 15 bytes are stored in the entry, so a lookup costs one cache miss. Longer keys are stored in an arena. Pairs are
  * inserted in batches, so that their cache misses overlap. Owned by one thread.
  *
- * <p>An entry consists of three longs:
+ * <p>An entry consists of these longs:
  * <ol>
  * <li>The first 8 bytes of the key.
  * <li>For a short key, the next 7 bytes and then the length plus one. For a long key, some hash bits, the arena offset
  *   and {@link #LONG_KEY}. Zero marks a free entry.
- * <li>The value.
+ * <li>The state, in one or more longs.
  * </ol>
  */
 final class AggregationTable implements SortKeys {
 
-    private static final int ENTRY = 3;
+    /** The position of the state in an entry. */
+    private static final int STATE = 2;
+
     private static final int INLINE = 2 * Long.BYTES - 1;
     /** Marks a long key in the lowest byte of the second long. */
     private static final int LONG_KEY = 0xff;
@@ -33,7 +37,7 @@ final class AggregationTable implements SortKeys {
 
     private static final int BATCH = 1 << 8;
     /** The number of entries that are prefetched together while the table is written in key order. */
-    static final int AHEAD = 1 << 5;
+    private static final int AHEAD = 1 << 5;
 
     private static final int SMALLEST = 4 * BATCH;
     /** Chosen so that {@code LARGE * BATCH + MAX_REACH} does not overflow. */
@@ -46,17 +50,32 @@ final class AggregationTable implements SortKeys {
     /** Memory for each key in addition to its entry: the partition number and the sort's scratch space. */
     private static final int BYTES_PER_KEY = Integer.BYTES + PartitionOrder.BYTES_PER_ID;
 
+    /** For aggregates that always take another value. */
+    static final Overflow NO_OVERFLOW = (key, keyOffset, keyLength, value, valueOffset, valueLength) -> {
+        throw new IllegalStateException("the aggregate refused a value");
+    };
+
     private static final long MIX_1 = 0x9E3779B97F4A7C15L; // 2^64 / golden ratio
     private static final long MIX_2 = 0xC2B2AE3D27D4EB4FL; // the second prime of xxHash64
 
+    /** Receives a partial result that cannot take another value, as an exact sum of very different numbers. */
+    @FunctionalInterface
+    interface Overflow {
+        void add(byte[] key, int keyOffset, int keyLength, byte[] value, int valueOffset, int valueLength)
+                throws IOException, TaskException;
+    }
+
     private final PartitionOrder order = new PartitionOrder();
-    private Aggregator aggregator = Aggregator.SUM;
-    /** Whether the aggregator adds its values, which has a faster path. */
+    private FixedAggregate aggregate = Aggregator.SUM;
+    private Overflow overflow = NO_OVERFLOW;
+    private int entryLength = STATE + 1;
+    private int valueLength = 1;
+    /** Whether the aggregate adds single longs, which has a faster path. */
     private boolean additive = true;
 
     private long budget;
 
-    private long[] entries = new long[SMALLEST * ENTRY];
+    private long[] entries = new long[SMALLEST * entryLength];
     private int mask = SMALLEST - 1;
     private int size;
     /** The number of keys when the table was last cleared. */
@@ -68,11 +87,14 @@ final class AggregationTable implements SortKeys {
 
     private final long[] firsts = new long[BATCH];
     private final long[] seconds = new long[BATCH];
-    private final long[] values = new long[BATCH];
+    private long[] values = new long[BATCH];
     private final int[] places = new int[BATCH];
     private final int[] displaced = new int[BATCH];
     private int waiting;
     private final LongKeyBatch longKeys = new LongKeyBatch(BATCH);
+    private long[] longKeyValues = new long[BATCH];
+    private final byte[] inline = new byte[2 * Long.BYTES];
+    private final ByteSink encoded = new ByteSink(64);
     /** The bitwise OR of the magnitudes of the batched values. It bounds each of them. */
     private long bits;
     /** An upper bound on the magnitude of every sum, or {@code Long.MAX_VALUE} once additions need overflow checks. */
@@ -85,13 +107,19 @@ final class AggregationTable implements SortKeys {
      * Empties the table for another attempt. The arrays are kept only if they fit the new budget and were reasonably
      * full, because scanning a large, sparse table is slow.
      */
-    void reset(Aggregator newAggregator, int partitions, long newBudget) {
-        aggregator = newAggregator;
-        additive = newAggregator == Aggregator.SUM || newAggregator == Aggregator.COUNT;
+    void reset(FixedAggregate newAggregate, Overflow newOverflow, int partitions, long newBudget) {
+        aggregate = newAggregate;
+        overflow = newOverflow;
+        additive = aggregate == Aggregator.SUM || aggregate == Aggregator.COUNT;
+        valueLength = aggregate.valueLength();
+        values = new long[BATCH * valueLength];
+        longKeyValues = new long[BATCH * valueLength];
+        boolean hasOtherEntries = entryLength != STATE + aggregate.stateLength();
+        entryLength = STATE + aggregate.stateLength();
         budget = Math.min(newBudget, 1 << 30);
         order.reset(partitions);
-        if (bytes(capacity()) > budget || Math.max(size, cleared) < capacity() >> 4) {
-            entries = new long[SMALLEST * ENTRY];
+        if (hasOtherEntries || bytes(capacity()) > budget || Math.max(size, cleared) < capacity() >> 4) {
+            entries = new long[SMALLEST * entryLength];
             mask = SMALLEST - 1;
             arena = new byte[SMALLEST_ARENA];
             partitionOf = new int[0];
@@ -100,13 +128,20 @@ final class AggregationTable implements SortKeys {
         clear();
     }
 
+    /** Drops the references to an attempt, and thus to the classes of its job. */
+    void detach() {
+        overflow = NO_OVERFLOW;
+    }
+
     private int capacity() {
         return mask + 1;
     }
 
     /** Returns the peak memory of a table with this capacity, which it reaches while it is sorted. */
     private long bytes(long capacity) {
-        return arena.length + capacity * ENTRY * Long.BYTES + (capacity - (capacity >> FREE_SHIFT)) * BYTES_PER_KEY;
+        return arena.length
+                + capacity * entryLength * Long.BYTES
+                + (capacity - (capacity >> FREE_SHIFT)) * BYTES_PER_KEY;
     }
 
     /** Returns the number of distinct keys. Valid only after {@link #flush()}. */
@@ -128,10 +163,32 @@ final class AggregationTable implements SortKeys {
     }
 
     /** Adds a pair. Returns false if the table must be spilled and cleared before the next pair is added. */
-    boolean add(byte[] bytes, int offset, int length, long value) {
+    boolean add(byte[] key, int offset, int length, long value) throws IOException, TaskException {
         if (length > INLINE) {
-            return !longKeys.add(bytes, offset, length, value) || flush();
+            longKeyValues[longKeys.count()] = value;
+            return !longKeys.add(key, offset, length) || flush();
         }
+        values[waiting] = value;
+        bits |= value ^ (value >> (Long.SIZE - 1));
+        return addShortKey(key, offset, length) || flush();
+    }
+
+    /** Like the other {@code add}, for an encoded value of the length that the aggregate expects. */
+    boolean add(byte[] key, int offset, int length, byte[] value, int valueOffset) throws IOException, TaskException {
+        if (valueLength == 1) {
+            return add(key, offset, length, KeyBytes.fullWord(value, valueOffset) ^ Long.MIN_VALUE);
+        }
+        boolean isLong = length > INLINE;
+        long[] batch = isLong ? longKeyValues : values;
+        int at = (isLong ? longKeys.count() : waiting) * valueLength;
+        for (int i = 0; i < valueLength; i++) {
+            batch[at + i] = KeyBytes.fullWord(value, valueOffset + i * Long.BYTES) ^ Long.MIN_VALUE;
+        }
+        return (isLong ? !longKeys.add(key, offset, length) : addShortKey(key, offset, length)) || flush();
+    }
+
+    /** Returns whether the batch has room for another key. */
+    private boolean addShortKey(byte[] bytes, int offset, int length) {
         int place = waiting++;
         long second;
         if (offset + 2 * Long.BYTES <= bytes.length) {
@@ -143,9 +200,7 @@ final class AggregationTable implements SortKeys {
             second = KeyBytes.word(bytes, offset + Long.BYTES, length - Long.BYTES);
         }
         seconds[place] = second | (length + 1);
-        values[place] = value;
-        bits |= value ^ (value >> (Long.SIZE - 1));
-        return waiting < BATCH || flush();
+        return waiting < BATCH;
     }
 
     /**
@@ -153,7 +208,7 @@ final class AggregationTable implements SortKeys {
      *
      * @throws ArithmeticException if a sum overflows
      */
-    boolean flush() {
+    boolean flush() throws IOException, TaskException {
         if (longKeys.count() > 0) {
             addLongKeys();
         }
@@ -162,7 +217,7 @@ final class AggregationTable implements SortKeys {
             addWaiting();
         } else {
             for (int i = 0; i < waiting; i++) {
-                probe(places[i], firsts[i], seconds[i], values[i]);
+                probe(i);
             }
         }
         waiting = 0;
@@ -182,7 +237,7 @@ final class AggregationTable implements SortKeys {
         long[] table = entries;
         long sum = 0;
         for (int i = 0; i < count; i++) {
-            sum += table[places[i]] + table[places[i] + ENTRY - 1];
+            sum += table[places[i]] + table[places[i] + entryLength - 1];
         }
         touched = sum;
     }
@@ -201,7 +256,7 @@ final class AggregationTable implements SortKeys {
      * unpredictable. The first pass is therefore branch-free: a pair that does not match adds zero and is queued for
      * the second pass.
      */
-    private void addWaiting() {
+    private void addWaiting() throws IOException, TaskException {
         long[] table = entries;
         int[] at = places;
         long[] first = firsts;
@@ -214,53 +269,75 @@ final class AggregationTable implements SortKeys {
             int entry = at[i];
             long difference = (table[entry] ^ first[i]) | (table[entry + 1] ^ second[i]);
             long onesIfOther = (difference | -difference) >> (Long.SIZE - 1);
-            table[entry + 2] += value[i] & ~onesIfOther;
+            table[entry + STATE] += value[i] & ~onesIfOther;
             noted[left] = i;
             left -= (int) onesIfOther;
         }
         for (int k = 0; k < left; k++) {
-            int i = noted[k];
-            probe(at[i], first[i], second[i], value[i]);
+            probe(noted[k]);
         }
     }
 
-    private void probe(int start, long first, long second, long value) {
-        int entry = start;
+    /** Adds one pair of the batch. */
+    private void probe(int index) throws IOException, TaskException {
+        int entry = places[index];
+        long first = firsts[index];
+        long second = seconds[index];
         while (entries[entry] != first || entries[entry + 1] != second) {
             if (entries[entry + 1] == 0) {
-                insert(entry, first, second, value);
+                insert(entry, first, second, values, index);
                 return;
             }
             entry = next(entry);
         }
-        entries[entry + 2] = aggregator.merge(entries[entry + 2], value);
+        update(entry, values, index);
+    }
+
+    private void update(int entry, long[] batch, int index) throws IOException, TaskException {
+        if (!aggregate.add(entries, entry + STATE, batch, index * valueLength)) {
+            int id = entry / entryLength;
+            encode(id);
+            overflow.add(keyArray(id), keyOffset(id), length(id), encoded.bytes(), 0, encoded.length());
+            aggregate.begin(entries, entry + STATE, batch, index * valueLength);
+        }
+    }
+
+    private void encode(int id) {
+        encoded.clear();
+        aggregate.encode(entries, id * entryLength + STATE, encoded);
     }
 
     /** Inserts the batched long keys, after a first pass that prefetches their entries. */
-    private void addLongKeys() {
+    private void addLongKeys() throws IOException, TaskException {
         long sum = 0;
         for (int i = 0; i < longKeys.count(); i++) {
             sum += entries[entryOf(longKeys.hash(i))];
         }
         touched = sum;
         for (int i = 0; i < longKeys.count(); i++) {
-            addLongKey(longKeys.bytes(), longKeys.offset(i), longKeys.length(i), longKeys.hash(i), longKeys.value(i));
+            addLongKey(longKeys.bytes(), longKeys.offset(i), longKeys.length(i), longKeys.hash(i), i);
         }
         longKeys.clear();
     }
 
-    private void addLongKey(byte[] bytes, int offset, int length, long hash, long value) {
+    private void addLongKey(byte[] bytes, int offset, int length, long hash, int index)
+            throws IOException, TaskException {
         long first = KeyBytes.fullWord(bytes, offset);
         long tag = hash << HASH_SHIFT;
         int entry = entryOf(hash);
         while (entries[entry] != first || !isLongKey(entry, tag, bytes, offset, length)) {
             if (entries[entry + 1] == 0) {
-                insert(entry, first, tag | (long) append(bytes, offset, length) << Byte.SIZE | LONG_KEY, value);
+                insert(
+                        entry,
+                        first,
+                        tag | (long) append(bytes, offset, length) << Byte.SIZE | LONG_KEY,
+                        longKeyValues,
+                        index);
                 return;
             }
             entry = next(entry);
         }
-        entries[entry + 2] = aggregator.merge(entries[entry + 2], value);
+        update(entry, longKeyValues, index);
     }
 
     private boolean isLongKey(int entry, long tag, byte[] bytes, int offset, int length) {
@@ -278,11 +355,11 @@ final class AggregationTable implements SortKeys {
     }
 
     private int entryOf(long hash) {
-        return ((int) hash & mask) * ENTRY;
+        return ((int) hash & mask) * entryLength;
     }
 
     private int next(int entry) {
-        int next = entry + ENTRY;
+        int next = entry + entryLength;
         return next == entries.length ? 0 : next;
     }
 
@@ -314,10 +391,10 @@ final class AggregationTable implements SortKeys {
         return at;
     }
 
-    private void insert(int entry, long first, long second, long value) {
+    private void insert(int entry, long first, long second, long[] batch, int index) {
         entries[entry] = first;
         entries[entry + 1] = second;
-        entries[entry + 2] = value;
+        aggregate.begin(entries, entry + STATE, batch, index * valueLength);
         size++;
     }
 
@@ -338,7 +415,7 @@ final class AggregationTable implements SortKeys {
         long[] old = entries;
         entries = new long[old.length * 2];
         mask = 2 * mask + 1;
-        for (int from = 0; from < old.length; from += ENTRY) {
+        for (int from = 0; from < old.length; from += entryLength) {
             long second = old[from + 1];
             if (second != 0) {
                 long hash = isLong(second) ? second >>> HASH_SHIFT : hash(old[from], second);
@@ -346,8 +423,15 @@ final class AggregationTable implements SortKeys {
                 while (entries[entry + 1] != 0) {
                     entry = next(entry);
                 }
-                System.arraycopy(old, from, entries, entry, ENTRY);
+                copy(old, from, entry);
             }
+        }
+    }
+
+    /** Copies an entry. For so few elements, a loop is faster than {@code System.arraycopy}. */
+    private void copy(long[] source, int from, int to) {
+        for (int i = 0; i < entryLength; i++) {
+            entries[to + i] = source[from + i];
         }
     }
 
@@ -357,15 +441,13 @@ final class AggregationTable implements SortKeys {
         if (partitionOf.length < size) {
             partitionOf = new int[capacity()];
         }
-        byte[] inline = new byte[2 * Long.BYTES];
         for (int id = 0; id < size; id++) {
             if ((id & (AHEAD - 1)) == 0) {
                 touched = touchLongKeys(id, Math.min(id + AHEAD, size));
             }
-            partitionOf[id] = partitioner.partition(keyArray(id, inline), keyOffset(id), length(id));
+            partitionOf[id] = partitioner.partition(keyArray(id), keyOffset(id), length(id));
         }
         order.sort(size, partitionOf, this);
-        byte[] value = new byte[Long.BYTES];
         for (int partition = 0; partition < partitioner.partitions(); partition++) {
             int end = order.start(partition + 1);
             for (int i = order.start(partition); i < end; i++) {
@@ -373,8 +455,8 @@ final class AggregationTable implements SortKeys {
                     touched = touchLongKeys(order, i, Math.min(i + AHEAD, end));
                 }
                 int id = order.id(i);
-                KeyBytes.putWord(value, 0, value(id) ^ Long.MIN_VALUE);
-                out.append(keyArray(id, inline), keyOffset(id), length(id), value, 0, Long.BYTES);
+                encode(id);
+                out.append(keyArray(id), keyOffset(id), length(id), encoded.bytes(), 0, encoded.length());
             }
             out.endPartition();
         }
@@ -384,15 +466,15 @@ final class AggregationTable implements SortKeys {
     private long touchLongKeys(int from, int to) {
         long sum = 0;
         for (int id = from; id < to; id++) {
-            sum += touchLongKey(entries[id * ENTRY + 1]);
+            sum += touchLongKey(entries[id * entryLength + 1]);
         }
         return sum;
     }
 
     private long touchLongKeys(PartitionOrder sorted, int from, int to) {
-        long sum = sorted.touch(entries, ENTRY, from, to);
+        long sum = sorted.touch(entries, entryLength, from, to);
         for (int i = from; i < to && arenaLength > 0; i++) {
-            sum += touchLongKey(entries[sorted.id(i) * ENTRY + 1]);
+            sum += touchLongKey(entries[sorted.id(i) * entryLength + 1]);
         }
         return sum;
     }
@@ -408,12 +490,10 @@ final class AggregationTable implements SortKeys {
     /** Compacts the used entries, so that their indexes can serve as sort ids. No pairs can be added afterwards. */
     void moveTogether() {
         int to = 0;
-        for (int from = 0; from < entries.length; from += ENTRY) {
+        for (int from = 0; from < entries.length; from += entryLength) {
             if (entries[from + 1] != 0) {
-                entries[to] = entries[from];
-                entries[to + 1] = entries[from + 1];
-                entries[to + 2] = entries[from + 2];
-                to += ENTRY;
+                copy(entries, from, to);
+                to += entryLength;
             }
         }
     }
@@ -422,8 +502,8 @@ final class AggregationTable implements SortKeys {
      * Returns the array that holds a key: the arena for a long key, or {@code inline} after copying a short key into
      * it.
      */
-    private byte[] keyArray(int id, byte[] inline) {
-        int entry = id * ENTRY;
+    private byte[] keyArray(int id) {
+        int entry = id * entryLength;
         if (isLong(entries[entry + 1])) {
             return arena;
         }
@@ -433,19 +513,19 @@ final class AggregationTable implements SortKeys {
     }
 
     private int keyOffset(int id) {
-        long second = entries[id * ENTRY + 1];
+        long second = entries[id * entryLength + 1];
         return isLong(second) ? arenaOffset(second) : 0;
     }
 
     /** Returns the length of a key in bytes. */
     int length(int id) {
-        long second = entries[id * ENTRY + 1];
+        long second = entries[id * entryLength + 1];
         return isLong(second) ? arenaKeyLength(second) : (int) (second & 0xff) - 1;
     }
 
-    /** Returns the aggregated value of a key. */
+    /** Returns the first long of the state of a key. */
     long value(int id) {
-        return entries[id * ENTRY + 2];
+        return entries[id * entryLength + STATE];
     }
 
     @Override
@@ -457,17 +537,17 @@ final class AggregationTable implements SortKeys {
 
     /** Returns the {@link KeyBytes#sortWord} of a key at byte offset {@code depth}. */
     long word(int id, int depth) {
-        long second = entries[id * ENTRY + 1];
+        long second = entries[id * entryLength + 1];
         if (!isLong(second)) {
-            return sortWord(entries[id * ENTRY], second, depth);
+            return sortWord(entries[id * entryLength], second, depth);
         } else if (depth == 0) {
-            return (entries[id * ENTRY] & ~0xffL) | Long.BYTES;
+            return (entries[id * entryLength] & ~0xffL) | Long.BYTES;
         }
         return KeyBytes.sortWord(arena, arenaOffset(second) + depth, arenaKeyLength(second) - depth);
     }
 
     /** Returns the {@link KeyBytes#sortWord} of a short key that is stored in two longs. */
-    static long sortWord(long first, long second, int depth) {
+    private static long sortWord(long first, long second, int depth) {
         int length = (int) (second & 0xff) - 1;
         if (length <= depth) {
             return 0;

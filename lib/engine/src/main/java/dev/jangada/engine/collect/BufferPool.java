@@ -1,7 +1,6 @@
 package dev.jangada.engine.collect;
 
-import dev.jangada.planner.shuffle.Aggregator;
-import dev.jangada.planner.shuffle.CompactSums;
+import dev.jangada.planner.shuffle.FixedAggregate;
 import java.lang.ref.SoftReference;
 import org.jspecify.annotations.Nullable;
 
@@ -15,8 +14,6 @@ final class BufferPool {
 
     private @Nullable SoftReference<SortBuffer> sortBuffer;
     private @Nullable SoftReference<AggregationTable> table;
-
-    private @Nullable SoftReference<SumTable> sums;
 
     private BufferPool() {}
 
@@ -38,28 +35,17 @@ final class BufferPool {
     }
 
     /** Returns an empty aggregation table. The caller owns it until it is released. */
-    AggregationTable takeTable(Aggregator aggregator, int partitions, long budget) {
+    AggregationTable takeTable(
+            FixedAggregate aggregate, AggregationTable.Overflow overflow, int partitions, long budget) {
         AggregationTable cached = table == null ? null : table.get();
         table = null;
         AggregationTable taken = cached == null ? new AggregationTable() : cached;
-        taken.reset(aggregator, partitions, budget);
+        taken.reset(aggregate, overflow, partitions, budget);
         return taken;
-    }
-
-    /** Returns an empty sum table. The caller owns it until it is released. */
-    SumTable takeSums(CompactSums type, int partitions, long budget) {
-        SumTable cached = sums == null ? null : sums.get();
-        sums = null;
-        SumTable taken = cached == null ? new SumTable(type) : cached;
-        taken.reset(type, partitions, budget);
-        return taken;
-    }
-
-    void release(SumTable given) {
-        sums = new SoftReference<>(given);
     }
 
     void release(AggregationTable given) {
+        given.detach();
         table = new SoftReference<>(given);
     }
 }

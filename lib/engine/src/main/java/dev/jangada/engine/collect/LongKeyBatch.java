@@ -4,7 +4,7 @@ import dev.jangada.api.internal.KeyBytes;
 import dev.jangada.api.text.ByteSink;
 
 /**
- * A batch of keys longer than 15 bytes and their values, waiting for insertion into an {@link AggregationTable}. Owned
+ * A batch of keys longer than 15 bytes, waiting for insertion into an {@link AggregationTable}. Owned
  * by one thread.
  */
 final class LongKeyBatch {
@@ -19,22 +19,19 @@ final class LongKeyBatch {
     private ByteSink bytes = new ByteSink(MIN_BYTES);
     private final int[] ends;
     private final int[] hashes;
-    private final long[] values;
     private int count;
 
     /** Creates a batch for at most {@code room} keys. */
     LongKeyBatch(int room) {
         this.ends = new int[room];
         this.hashes = new int[room];
-        this.values = new long[room];
     }
 
     /** Copies a key into the batch. Returns whether the batch is now full. */
-    boolean add(byte[] key, int offset, int length, long value) {
+    boolean add(byte[] key, int offset, int length) {
         bytes.write(key, offset, length);
         ends[count] = bytes.length();
         hashes[count] = (int) KeyBytes.hash(key, offset, length) & ((1 << HASH_BITS) - 1);
-        values[count] = value;
         return ++count == ends.length || bytes.length() > MAX_BYTES;
     }
 
@@ -65,9 +62,5 @@ final class LongKeyBatch {
 
     long hash(int index) {
         return hashes[index];
-    }
-
-    long value(int index) {
-        return values[index];
     }
 }

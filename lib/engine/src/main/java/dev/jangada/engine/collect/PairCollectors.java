@@ -38,7 +38,8 @@ public final class PairCollectors {
         }
         if ((Object) shuffle.spec().valueType() instanceof SumType sums) {
             PairCollector others = new SortingCollector(partitioner, budget / 4, combiner, spills);
-            return new SummingCollector(sums, partitioner, budget - budget / 4, others, spills, tally);
+            return new AggregatingCollector(
+                    sums.compactSums(), partitioner, budget - budget / 4, others, spills, tally);
         }
         return new SortingCollector(partitioner, budget, combiner, spills);
     }

@@ -3,7 +3,7 @@ package dev.jangada.engine.collect;
 import dev.jangada.api.function.PairFlatMapFunction;
 import dev.jangada.engine.run.RunFile;
 import dev.jangada.engine.user.PairEmitter;
-import dev.jangada.planner.graph.Join;
+import dev.jangada.planner.join.Join;
 import dev.jangada.planner.shuffle.Reduction;
 import dev.jangada.planner.shuffle.Shuffle;
 import dev.jangada.planner.shuffle.ShuffleSpec;

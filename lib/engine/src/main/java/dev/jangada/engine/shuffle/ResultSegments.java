@@ -11,6 +11,7 @@ import dev.jangada.engine.task.TaskException;
 import java.io.Closeable;
 import java.io.IOException;
 import java.util.List;
+import java.util.function.Predicate;
 
 /**
  * Opens parts of earlier results, and fetches those that are on other workers. Owned by one thread.
@@ -51,6 +52,15 @@ public final class ResultSegments implements Closeable {
     /** Returns a cursor for each part, over its records in their stored order. */
     public List<RecordCursor> cursors() throws IOException, TaskException {
         return segments.cursors();
+    }
+
+    /**
+     * Passes the records of all parts and partitions to a visitor, in their stored order, until it returns false.
+     *
+     * @return whether all records were visited
+     */
+    public boolean visit(Predicate<RecordCursor> visitor) throws IOException, TaskException {
+        return segments.visit(visitor);
     }
 
     @Override

@@ -27,6 +27,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -132,7 +133,7 @@ public final class ShuffledSegments implements Closeable {
         for (int taken = 0; taken < task.maps(); taken++) {
             environment.cancellation().check();
             Segment segment = source.next();
-            int index = segment.mapIndex();
+            int index = segment.mapIndex() - source.firstIndex();
             if (index < 0 || index >= segments.length || segments[index] != null) {
                 throw new IllegalStateException("the segment of map " + index + " was not expected (again)");
             }
@@ -249,6 +250,23 @@ public final class ShuffledSegments implements Closeable {
             open.add(Objects.requireNonNull(segment).open());
         }
         return List.copyOf(open);
+    }
+
+    /** Implements {@link ResultSegments#visit}. Call this after {@link #fetchAll}. */
+    boolean visit(Predicate<RecordCursor> visitor) throws IOException, TaskException {
+        for (FetchedSegment segment : segments) {
+            for (FetchedSegment partition : partitions(Objects.requireNonNull(segment))) {
+                environment.cancellation().check();
+                try (SegmentReader reader = partition.open()) {
+                    while (reader.advance()) {
+                        if (!visitor.test(reader)) {
+                            return false;
+                        }
+                    }
+                }
+            }
+        }
+        return true;
     }
 
     private List<FetchedSegment> mergeOnce(List<FetchedSegment> runs, int pass) throws IOException, TaskException {

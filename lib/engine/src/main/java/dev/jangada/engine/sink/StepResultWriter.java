@@ -22,7 +22,9 @@ import dev.jangada.engine.task.TaskException;
 import dev.jangada.engine.user.PairEmitter;
 import dev.jangada.planner.PhysicalStep;
 import dev.jangada.planner.physical.StepSink;
+import dev.jangada.planner.transform.EmitStage;
 import dev.jangada.planner.transform.Pair;
+import dev.jangada.planner.transform.StageClasses;
 import java.io.Closeable;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -84,7 +86,7 @@ public abstract class StepResultWriter implements Closeable {
                     PairCollectors.encoding(sink.shuffle()), collector, context, environment.cancellation(), latch);
             PairFlatMapFunction<Object, Object, Object> function = sink.function();
             emitted = emitter;
-            return pair -> function.map(pair, emitter);
+            return StageClasses.create(EmitStage.class, function, emitter);
         }
 
         @Override

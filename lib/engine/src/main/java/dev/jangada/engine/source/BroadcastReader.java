@@ -4,12 +4,10 @@ import dev.jangada.api.WriteOnceStore;
 import dev.jangada.api.error.JobDefinitionException;
 import dev.jangada.api.internal.ElementTypes;
 import dev.jangada.engine.task.IoFailures;
-import dev.jangada.engine.task.Segment;
-import dev.jangada.engine.task.StepResultParts;
-import dev.jangada.engine.task.TaskCancelledException;
+import dev.jangada.engine.task.StepCache;
 import dev.jangada.engine.task.TaskEnvironment;
 import dev.jangada.engine.task.TaskException;
-import dev.jangada.planner.JobGraph;
+import dev.jangada.planner.graph.SortedSide;
 import dev.jangada.planner.graph.SourceKind;
 import dev.jangada.planner.graph.StepResults;
 import java.io.IOException;
@@ -21,6 +19,7 @@ import java.util.Collections;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -104,47 +103,35 @@ public final class BroadcastReader implements StepResults {
         return recordingFailure(() -> readAll(new SourceKind.StepResult(step, types)));
     }
 
-    @Override
-    public long bytes(String step, long limit) {
-        return recordingFailure(() -> {
-            long bytes = 0;
-            int parts = environment.steps().count(step);
-            for (int part = 0; part < parts && bytes <= limit; part++) {
-                bytes += length(step, part);
-            }
-            return bytes;
-        });
-    }
-
-    private long length(String step, int part) throws IOException, TaskException {
-        try (StepResultParts.Opened source = environment.steps().open(List.of(new StepResultParts.Part(step, part)))) {
-            Segment segment = source.next();
-            if (segment instanceof Segment.Streamed streamed) {
-                streamed.stream().close();
-            }
-            return segment.length();
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            throw new TaskCancelledException("the attempt was interrupted");
-        }
+    /** Returns the approximate size of a materialized result. */
+    public long storedBytes(String step) {
+        return recordingFailure(() -> new SortedSideReader(environment).storedBytes(List.of(step), 1));
     }
 
     @Override
-    public BuildTable buildTable(String step, ElementTypes types) {
-        return recordingFailure(() -> {
-            BroadcastHashTable table = new BroadcastHashTable(types, bytes(step, JobGraph.MAX_BROADCAST_JOIN_BYTES));
-            int parts = environment.steps().count(step);
-            for (int part = 0; part < parts; part++) {
-                environment.cancellation().check();
-                try (StepResultReader input =
-                        StepResultReader.open(new SourceKind.StepResult(step, types), part, environment)) {
-                    while (input.next()) {
-                        table.add(input.encoded());
-                    }
-                }
-            }
-            return table;
-        });
+    public long storedBytes(SortedSide side) {
+        return recordingFailure(() -> new SortedSideReader(environment).storedBytes(side.steps(), side.partitions()));
+    }
+
+    @Override
+    public long tableBytes(SortedSide side, long limit) {
+        return recordingFailure(() -> new SortedSideReader(environment).tableBytes(side, limit));
+    }
+
+    @Override
+    public BuildTable buildTable(SortedSide side, long bytes) {
+        return shared(side, BroadcastHashTable.class, () -> new SortedSideReader(environment).table(side, bytes))
+                .view(side.types());
+    }
+
+    @Override
+    public Predicate<Object> keyFilter(SortedSide side, long bytes) {
+        return shared(side, BloomFilter.class, () -> new SortedSideReader(environment).filter(side, bytes))
+                .view(side.types().keyType().orElseThrow());
+    }
+
+    private <T> T shared(SortedSide side, Class<T> type, StepCache.Loader<T> loader) {
+        return recordingFailure(() -> environment.steps().cache().get(side.steps(), type, loader));
     }
 
     private List<Object> readAll(SourceKind.StepResult result) throws IOException, TaskException {

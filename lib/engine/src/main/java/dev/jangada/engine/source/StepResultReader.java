@@ -75,11 +75,6 @@ final class StepResultReader extends RecordReader {
                 : new Pair(keys.decode(cursor.bytes(), cursor.keyOffset(), cursor.keyLength()), value);
     }
 
-    /** Returns the current record in encoded form. */
-    RecordCursor encoded() {
-        return cursor;
-    }
-
     @Override
     public long bytesRead() {
         return bytes;

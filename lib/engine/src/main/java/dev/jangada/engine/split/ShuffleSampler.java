@@ -59,7 +59,10 @@ final class ShuffleSampler implements MapSampler.Selection, Probe.Visitor {
             throws IOException, TaskException {
         boolean isSentAsItIs =
                 plan.shuffle().filter(each -> !each.combinesOnMapSide()).isPresent();
-        if (!isSentAsItIs || !plan.mergedSteps().isEmpty() || !plan.deterministic()) {
+        if (!isSentAsItIs
+                || !plan.mergedSteps().isEmpty()
+                || !plan.broadcastSteps().isEmpty()
+                || !plan.deterministic()) {
             return Optional.empty();
         }
         if (plan.branches().stream().anyMatch(branch -> Transform.anyUserDefined(branch.transforms()))) {

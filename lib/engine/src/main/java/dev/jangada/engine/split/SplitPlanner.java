@@ -2,6 +2,7 @@ package dev.jangada.engine.split;
 
 import dev.jangada.engine.collect.KeyRanges;
 import dev.jangada.engine.input.Split;
+import dev.jangada.engine.source.BroadcastReader;
 import dev.jangada.engine.source.RecordSource;
 import dev.jangada.engine.source.SourceInput;
 import dev.jangada.engine.source.SplitRequest;
@@ -11,7 +12,9 @@ import dev.jangada.engine.task.TaskEnvironment;
 import dev.jangada.engine.task.TaskException;
 import dev.jangada.planner.JobGraph;
 import dev.jangada.planner.PhysicalStep;
-import dev.jangada.planner.graph.StepResults;
+import dev.jangada.planner.graph.SourceKind;
+import dev.jangada.planner.physical.JoinPlanner;
+import dev.jangada.planner.physical.JoinPlanner.InputSizes;
 import dev.jangada.planner.physical.MapBranch;
 import dev.jangada.planner.physical.PlanCursor;
 import dev.jangada.planner.physical.StepSink;
@@ -21,9 +24,12 @@ import dev.jangada.planner.transform.Sampler;
 import dev.jangada.planner.transform.Transform;
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Function;
+import java.util.function.ToLongFunction;
 
 /** Divides the input of a step into splits. For a total order, it also samples the key ranges of the partitions. */
 public final class SplitPlanner {
@@ -53,8 +59,7 @@ public final class SplitPlanner {
     }
 
     /**
-     * Advances a cursor to the next step, like {@link JobGraph#resolve}. It also skips a step that would materialize
-     * the build side of a broadcast join if that step's input is too large.
+     * Advances a cursor to the next step with {@link JobGraph#resolve}.
      *
      * @param from the cursor after the previous step
      * @param counted the user counters of the previous step
@@ -64,21 +69,61 @@ public final class SplitPlanner {
             JobGraph graph,
             PlanCursor from,
             Map<String, Long> counted,
-            StepResults results,
+            BroadcastReader results,
             SplitRequest request,
             TaskEnvironment environment)
             throws TaskException {
-        PlanCursor cursor = graph.resolve(from, counted, results);
+        return measuring(
+                request, environment, results::storedBytes, sizes -> graph.resolve(from, counted, results, sizes));
+    }
+
+    /**
+     * Calls a function that needs the sizes of sources. Each source is measured only once.
+     *
+     * @param resultBytes returns the size of the materialized result of a step
+     * @throws TaskException if an input cannot be listed
+     */
+    public static PlanCursor measuring(
+            SplitRequest request,
+            TaskEnvironment environment,
+            ToLongFunction<String> resultBytes,
+            Function<InputSizes, PlanCursor> function)
+            throws TaskException {
+        Map<List<Object>, Long> known = new HashMap<>();
         try {
-            while (graph.preparesBroadcastJoin(cursor)
-                    && bytes(inputs(graph.step(cursor, ""), request, environment))
-                            > JobGraph.MAX_BROADCAST_JOIN_BYTES) {
-                cursor = graph.resolve(graph.skip(cursor), Map.of(), results);
-            }
-        } catch (IOException e) {
-            throw IoFailures.of(e);
+            return function.apply(branch -> known.computeIfAbsent(
+                    List.of(branch.source(), branch.inputNames()),
+                    source -> sourceBytes(branch, request, environment, resultBytes)));
+        } catch (ListingFailure e) {
+            throw e.failure;
         }
-        return cursor;
+    }
+
+    /** Carries a checked exception through the planner. */
+    @SuppressWarnings("serial")
+    private static final class ListingFailure extends RuntimeException {
+        private final TaskException failure;
+
+        ListingFailure(TaskException failure) {
+            super(failure);
+            this.failure = failure;
+        }
+    }
+
+    private static long sourceBytes(
+            MapBranch branch, SplitRequest request, TaskEnvironment environment, ToLongFunction<String> resultBytes) {
+        if (branch.source() instanceof SourceKind.Generated) {
+            return JoinPlanner.UNKNOWN_BYTES;
+        } else if (!branch.source().isInput()) {
+            return branch.source().steps().stream().mapToLong(resultBytes).sum();
+        }
+        try {
+            return bytes(RecordSource.of(branch.source()).find(0, branch, request, environment));
+        } catch (IOException e) {
+            throw new ListingFailure(IoFailures.of(e));
+        } catch (TaskException e) {
+            throw new ListingFailure(e);
+        }
     }
 
     private static List<SourceInput> inputs(PhysicalStep plan, SplitRequest request, TaskEnvironment environment)

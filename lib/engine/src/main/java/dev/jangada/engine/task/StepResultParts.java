@@ -22,12 +22,26 @@ public interface StepResultParts {
     /** Returns the number of parts in a step's result. */
     int count(String step);
 
-    /** Opens parts that have a single partition. */
+    /** Returns the values that this task shares with the other tasks of its step. */
+    default StepCache cache() {
+        return new StepCache();
+    }
+
+    /** Opens parts. Each becomes one segment with all of its partitions. */
     Opened open(List<Part> parts) throws IOException;
 
-    /** A part of the result of a step. */
-    record Part(String step, int index) {}
+    /**
+     * A part of the result of a step.
+     *
+     * @param partitions the number of its partitions; only shuffle output has more than one
+     */
+    record Part(String step, int index, int partitions) {
+        /** Refers to a part of a materialized result. */
+        public Part(String step, int index) {
+            this(step, index, 1);
+        }
+    }
 
-    /** Supplies one segment for each part. The map index of a segment is the position of its part in the list. */
+    /** Supplies one segment for each part. Their map indexes are consecutive, in the order of the parts. */
     interface Opened extends SegmentSource, Closeable {}
 }

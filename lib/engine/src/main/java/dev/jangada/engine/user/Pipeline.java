@@ -9,6 +9,7 @@ import dev.jangada.engine.task.SkipMode;
 import dev.jangada.engine.task.TaskException;
 import dev.jangada.engine.task.UserCodeException;
 import dev.jangada.planner.transform.TaskOperators;
+import dev.jangada.planner.transform.Throwables;
 import dev.jangada.planner.transform.Transform;
 import java.io.IOException;
 import java.util.List;
@@ -134,14 +135,8 @@ public final class Pipeline implements AutoCloseable {
             try {
                 next.accept(record);
             } catch (Exception e) {
-                throw Pipeline.<RuntimeException>unchecked(e);
+                throw Throwables.<RuntimeException>unchecked(e);
             }
         }
-    }
-
-    /** Lets a checked exception of a later function pass through {@code emit}, which cannot declare it. */
-    @SuppressWarnings({"unchecked", "TypeParameterUnusedInFormals"})
-    private static <E extends Exception> E unchecked(Exception e) throws E {
-        throw (E) e;
     }
 }

@@ -30,18 +30,26 @@ import dev.jangada.planner.JobGraph;
 import dev.jangada.planner.PhysicalStep;
 import dev.jangada.storage.memory.InMemoryStorage;
 import java.io.IOException;
+import java.math.BigDecimal;
+import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.security.GeneralSecurityException;
+import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.SplittableRandom;
 import java.util.function.BooleanSupplier;
 import java.util.function.UnaryOperator;
+import javax.crypto.Cipher;
+import javax.crypto.SecretKey;
+import javax.crypto.spec.GCMParameterSpec;
+import javax.crypto.spec.SecretKeySpec;
 
 /**
  * Runs small jobs in an idle executor JVM, so that the JIT compiler has compiled the engine's hot paths before the
- * first real job. The jobs cover reading, tokenizing, aggregating, sorting, merging, joins, loops and writing. The
+ * first real job. The jobs cover reading, tokenizing, aggregating, sorting, merging, joins, loops, writing and decryption. The
  * warm-up takes a few seconds of CPU time.
  */
 public final class WarmUp {
@@ -54,6 +62,12 @@ public final class WarmUp {
     private static final int LINKS = 30_000;
     private static final int PAGES = 10_000;
     private static final int PARTITIONS = 3;
+    private static final int TLS_RECORDS = 3_000;
+    private static final int TLS_RECORD_BYTES = 256;
+    // The parameters of TLS_AES_256_GCM_SHA384 (RFC 8446).
+    private static final int AES_KEY_BYTES = 32;
+    private static final int NONCE_BYTES = 12;
+    private static final int TAG_BITS = 128;
     private static final long MEMORY = 64L << 20;
 
     private final Path directory;
@@ -87,6 +101,8 @@ public final class WarmUp {
                 warmUp.job(WarmUp::countWords, text);
                 warmUp.job(WarmUp::countStrings, text);
                 warmUp.steps(WarmUp::rankPages, links);
+                warmUp.steps(WarmUp::report, links);
+                warmUp.decrypt();
             }
         } catch (TaskCancelledException e) {
             // Cancellation is a normal way to end the warm-up.
@@ -145,6 +161,49 @@ public final class WarmUp {
                     return ranks.leftJoin(given, (old, sum) -> old / 2 + sum.orElse(0.0));
                 })
                 .writeText();
+    }
+
+    record Sale(long id, LocalDate day, BigDecimal price) {}
+
+    record Total(long id, BigDecimal revenue, long sales) {}
+
+    /** Exercises the types and operators of a typical query: decimals, dates, a broadcast join and aggregates. */
+    private static void report(JobBuilder job) {
+        DataSet<Sale> sales = job.readTsv(Link.class).map(link -> {
+            long id = link.from().hashCode();
+            return new Sale(
+                    id,
+                    LocalDate.ofEpochDay(id % PAGES),
+                    BigDecimal.valueOf(link.to().hashCode() % PAGES, 2));
+        });
+        sales.semiJoin(sales.filter(sale -> sale.id() % 2 == 0), Sale::id, Sale::id)
+                .keyBy(Sale::id)
+                .aggregate(Total.class, all -> all.sum(Sale::price).count())
+                .orderBy(by -> by.desc(Total::revenue))
+                .writeText();
+    }
+
+    /**
+     * Exercises the cipher of a shuffle with TLS. The JVM uses the processor's AES instructions only in compiled code,
+     * which it produces after thousands of calls. Short messages get there sooner.
+     */
+    private void decrypt() throws TaskException {
+        SecretKey key = new SecretKeySpec(new byte[AES_KEY_BYTES], "AES");
+        ByteBuffer nonce = ByteBuffer.allocate(NONCE_BYTES);
+        try {
+            Cipher cipher = Cipher.getInstance("AES/GCM/NoPadding");
+            for (int i = 0; i < TLS_RECORDS; i++) {
+                check.check();
+                GCMParameterSpec parameters =
+                        new GCMParameterSpec(TAG_BITS, nonce.putInt(0, i).array());
+                cipher.init(Cipher.ENCRYPT_MODE, key, parameters);
+                ByteBuffer record = ByteBuffer.wrap(cipher.doFinal(new byte[TLS_RECORD_BYTES]));
+                cipher.init(Cipher.DECRYPT_MODE, key, parameters);
+                cipher.doFinal(record.duplicate(), record);
+            }
+        } catch (GeneralSecurityException e) {
+            throw new IllegalStateException("every Java has AES in GCM mode", e);
+        }
     }
 
     private static byte[] links() {

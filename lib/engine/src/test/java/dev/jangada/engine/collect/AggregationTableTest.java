@@ -37,13 +37,13 @@ class AggregationTableTest {
     }
 
     @Test
-    void matchesAReferenceMap() {
+    void matchesAReferenceMap() throws Exception {
         long seed = 20261217;
         System.out.println("AggregationTableTest seed " + seed);
         Random random = new Random(seed);
         AggregationTable table = new AggregationTable();
         for (int round = 0; round < 40; round++) {
-            table.reset(Aggregator.SUM, 1, 64 << 20);
+            table.reset(Aggregator.SUM, AggregationTable.NO_OVERFLOW, 1, 64 << 20);
             Map<String, Long> expected = new TreeMap<>();
             for (int i = random.nextInt(30_000); i > 0; i--) {
                 byte[] key = key(random);
@@ -63,12 +63,12 @@ class AggregationTableTest {
 
     /** Uses values of all magnitudes and both signs, because the table checks for overflow only when it is possible. */
     @Test
-    void sumsAreExactOrRefused() {
+    void sumsAreExactOrRefused() throws Exception {
         Random random = new Random(61);
         AggregationTable table = new AggregationTable();
         int refused = 0;
         for (int round = 0; round < 300; round++) {
-            table.reset(Aggregator.SUM, 1, 1 << 20);
+            table.reset(Aggregator.SUM, AggregationTable.NO_OVERFLOW, 1, 1 << 20);
             int shift = random.nextInt(12);
             Map<String, BigInteger> sums = new TreeMap<>();
             boolean isBeyond = false;
@@ -98,10 +98,10 @@ class AggregationTableTest {
     }
 
     @Test
-    void keysAreSortedByTheirBytes() {
+    void keysAreSortedByTheirBytes() throws Exception {
         Random random = new Random(5);
         AggregationTable table = new AggregationTable();
-        table.reset(Aggregator.SUM, 1, 1 << 20);
+        table.reset(Aggregator.SUM, AggregationTable.NO_OVERFLOW, 1, 1 << 20);
         for (int i = 0; i < 500; i++) {
             byte[] key = key(random);
             table.add(key, 0, key.length, 1);
@@ -115,9 +115,9 @@ class AggregationTableTest {
     }
 
     @Test
-    void requestsASpillWhenItsBudgetIsExhausted() {
+    void requestsASpillWhenItsBudgetIsExhausted() throws Exception {
         AggregationTable table = new AggregationTable();
-        table.reset(Aggregator.SUM, 1, 1 << 20);
+        table.reset(Aggregator.SUM, AggregationTable.NO_OVERFLOW, 1, 1 << 20);
         byte[] key = new byte[Long.BYTES];
         long added = 0;
         do {

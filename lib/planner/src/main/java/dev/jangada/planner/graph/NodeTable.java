@@ -18,7 +18,7 @@ public final class NodeTable {
      * Maximum number of operators between two groupings. Each calls the next, and about twice as many overflow the
      * default stack.
      */
-    private static final int MAX_CHAIN = 600;
+    public static final int MAX_CHAIN = 600;
 
     private final IdentityHashMap<Node, Entry> entries = new IdentityHashMap<>();
     private final List<Node> inOrder = new ArrayList<>();
@@ -108,6 +108,11 @@ public final class NodeTable {
 
     public int number(Node node) {
         return entry(node).number();
+    }
+
+    /** Returns the length of the longest chain of operators that ends at a node and contains no grouping. */
+    public int chainLength(Node node) {
+        return entry(node).chainLength();
     }
 
     /** Returns the nodes that read a node. A consumer that reads it twice is listed twice. */

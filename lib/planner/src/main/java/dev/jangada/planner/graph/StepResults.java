@@ -4,6 +4,7 @@ import dev.jangada.api.WriteOnceStore;
 import dev.jangada.api.internal.ElementTypes;
 import dev.jangada.planner.transform.Pair;
 import java.util.List;
+import java.util.function.Predicate;
 
 /** Reads complete results of earlier steps, for broadcast variables and broadcast joins. */
 @FunctionalInterface
@@ -26,16 +27,24 @@ public interface StepResults {
         throw new IllegalStateException("the write-once store is not available here");
     }
 
-    /**
-     * Returns the size of a step's result in bytes. The method may stop counting once the size exceeds the given limit.
-     */
-    default long bytes(String step, long limit) {
-        return Long.MAX_VALUE;
+    /** Returns the approximate size of the run files of a side, without reading them. */
+    default long storedBytes(SortedSide side) {
+        throw new IllegalStateException("the steps " + side.steps() + " have no results here");
     }
 
-    /** Loads the {@link Pair pairs} of a step into a hash table. */
-    default BuildTable buildTable(String step, ElementTypes types) {
-        throw new IllegalStateException("step " + step + " has no result to broadcast here");
+    /** Returns the size of a side in a hash table. The method may stop counting once the size exceeds the limit. */
+    default long tableBytes(SortedSide side, long limit) {
+        return storedBytes(side);
+    }
+
+    /** Loads a side into a hash table, given its {@link #tableBytes}. */
+    default BuildTable buildTable(SortedSide side, long bytes) {
+        throw new IllegalStateException("the steps " + side.steps() + " have no results here");
+    }
+
+    /** Returns a test that passes all keys of a side and few others, given its {@link #storedBytes}. */
+    default Predicate<Object> keyFilter(SortedSide side, long bytes) {
+        return key -> true;
     }
 
     /** The build side of a broadcast join, held in memory. */

@@ -4,6 +4,8 @@ import dev.jangada.planner.graph.BroadcastValue;
 import dev.jangada.planner.graph.Node;
 import dev.jangada.planner.graph.NodeTable;
 import dev.jangada.planner.graph.SinkNode;
+import dev.jangada.planner.join.Join;
+import dev.jangada.planner.join.JoinSide;
 import java.util.List;
 import java.util.Map;
 
@@ -32,6 +34,11 @@ public final class GraphFingerprint {
         }
         for (BroadcastValue<?> value : values) {
             text.append("value " + value.id() + " " + value.definedBefore() + "\n");
+        }
+        for (Node.Grouping join : plan.adaptiveJoins()) {
+            // The strategy in a cursor is valid only for this kind of join.
+            String kind = Join.valueJoin(join).orElseThrow().kind().id();
+            text.append("join " + kind + " " + plan.mayBroadcast(join, JoinSide.RIGHT) + "\n");
         }
         int hash = text.toString().hashCode(); // The Java API specifies this hash function.
         return hash == 0 ? 1 : hash;

@@ -2,10 +2,13 @@ package dev.jangada.planner.physical;
 
 import dev.jangada.api.function.PairFlatMapFunction;
 import dev.jangada.planner.graph.BroadcastValue;
-import dev.jangada.planner.graph.CoPartitioning;
-import dev.jangada.planner.graph.Join;
 import dev.jangada.planner.graph.Node;
 import dev.jangada.planner.graph.NodeTable;
+import dev.jangada.planner.join.CoPartitioning;
+import dev.jangada.planner.join.Join;
+import dev.jangada.planner.join.JoinSide;
+import dev.jangada.planner.join.ReduceSideJoin;
+import dev.jangada.planner.join.ValueJoin;
 import dev.jangada.planner.shuffle.Partitioning;
 import dev.jangada.planner.transform.Transform;
 import java.util.ArrayList;
@@ -13,6 +16,7 @@ import java.util.Collections;
 import java.util.Comparator;
 import java.util.IdentityHashMap;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 
@@ -31,10 +35,18 @@ public final class PhysicalPlan {
     private final Set<Node> materialized = Collections.newSetFromMap(new IdentityHashMap<>());
 
     private final List<Entry> entries = new ArrayList<>();
-    /** Joins of co-partitioned inputs. They run in map tasks and have no shuffle. */
+    /** Joins of co-partitioned inputs. They have no shuffle. */
     private final Set<Node> mergeJoins;
-    /** Maps each join that may run as a broadcast join to its build side. */
-    private final IdentityHashMap<Node, Node> broadcastSide = new IdentityHashMap<>();
+    /** The merge joins that run in reduce tasks, by the grouping of those tasks. */
+    private final IdentityHashMap<Node, ReduceSideJoin> reduceSideJoins = new IdentityHashMap<>();
+    /** The entry that computes each grouping that has a shuffle, and each reduce-side join. */
+    private final IdentityHashMap<Node, Compute> groupings = new IdentityHashMap<>();
+
+    /** The joins whose strategy is chosen at run time, in definition order. */
+    private final List<Node.Grouping> adaptiveJoins = new ArrayList<>();
+
+    /** The nodes whose order can show in an output or in a broadcast variable without passing another grouping. */
+    private final Set<Node> ordered = Collections.newSetFromMap(new IdentityHashMap<>());
 
     private final LocationAnalysis locations;
 
@@ -54,6 +66,22 @@ public final class PhysicalPlan {
      * @param chain the operators that are fused after the node
      */
     public record Compute(Node node, int order, OperatorChain chain) implements Entry {}
+
+    /**
+     * An optional entry that sorts one side of a join in a map-only step, so that the side can be measured.
+     *
+     * @param node the join
+     * @param order the node number of the join
+     */
+    public record SortSide(Node.Grouping node, int order, JoinSide side, Phase phase) implements Entry {
+        /** The points at which a side can be sorted. A feeder is a grouping whose reduce tasks write a side. */
+        enum Phase {
+            BEFORE_FEEDERS,
+            AFTER_FEEDERS,
+            /** Sorts a side once for all iterations of a loop. */
+            LOOP_INVARIANT
+        }
+    }
 
     /**
      * The end of a loop body, where the stop conditions are tested. It runs no step.
@@ -78,7 +106,12 @@ public final class PhysicalPlan {
     }
 
     /** A later grouping, and the function that emits the pairs for its shuffle. */
-    record ShuffleTarget(Node.Grouping grouping, PairFlatMapFunction<Object, Object, Object> function) {}
+    record ShuffleTarget(Node.Grouping grouping, PairFlatMapFunction<Object, Object, Object> function) {
+        /** Returns the side that the function emits, if the grouping is a join. */
+        JoinSide side() {
+            return Join.isProbeSide(function) ? JoinSide.LEFT : JoinSide.RIGHT;
+        }
+    }
 
     private PhysicalPlan(NodeTable nodes, boolean hasOneOutput) {
         this.nodes = nodes;
@@ -96,6 +129,8 @@ public final class PhysicalPlan {
     public static PhysicalPlan of(NodeTable nodes, List<Node> sinkInputs, Iterable<Node> broadcastSources) {
         PhysicalPlan plan = new PhysicalPlan(nodes, sinkInputs.size() == 1);
         broadcastSources.forEach(plan.materialized::add);
+        broadcastSources.forEach(plan.ordered::add);
+        plan.ordered.addAll(sinkInputs);
         Set<Node> seen = Collections.newSetFromMap(new IdentityHashMap<>());
         for (Node node : sinkInputs) {
             boolean isWrittenTwice = !seen.add(node) && !node.isReadByEachConsumer();
@@ -107,7 +142,8 @@ public final class PhysicalPlan {
         }
         plan.findMaterialized();
         plan.addEntries();
-        plan.findBroadcastJoins();
+        plan.findOrdered();
+        plan.addSideEntries();
         plan.order();
         return plan;
     }
@@ -143,8 +179,13 @@ public final class PhysicalPlan {
                             || consumers.stream().anyMatch(consumer -> isUsedInLaterLoop(node, consumer)))) {
                 materialized.add(node);
             }
+        }
+        for (Node node : nodes.all()) {
             if (mergeJoins.contains(node) && CoPartitioning.storedJoin(node).isEmpty()) {
-                materialized.addAll(node.inputs());
+                Optional<ReduceSideJoin> join = ReduceSideJoin.of((Node.Grouping) node, materialized::contains);
+                join.ifPresent(found -> reduceSideJoins.put(found.grouping(), found));
+                materialized.addAll(
+                        join.map(found -> List.of(found.storedSide())).orElse(node.inputs()));
             }
         }
         materialized.removeIf(node -> node instanceof Node.IterationInput || node instanceof Node.Loop);
@@ -174,9 +215,13 @@ public final class PhysicalPlan {
         Set<Node> chainEnds = Collections.newSetFromMap(new IdentityHashMap<>());
         for (Node node : nodes.all()) {
             if (grouping(node).isPresent()) {
-                OperatorChain chain = chainFrom(node);
+                Node last = reduceSideJoin(node).<Node>map(ReduceSideJoin::join).orElse(node);
+                OperatorChain chain = chainFrom(last);
                 chain.end().filter(end -> end != node).ifPresent(chainEnds::add);
-                entries.add(new Compute(node, order(chain), chain));
+                Compute entry = new Compute(node, order(chain), chain);
+                entries.add(entry);
+                groupings.put(node, entry);
+                groupings.put(last, entry);
             }
         }
         for (Node node : nodes.all()) {
@@ -188,33 +233,73 @@ public final class PhysicalPlan {
         }
     }
 
-    /**
-     * Finds candidates for broadcast joins. Their output is unsorted, so only a join that feeds another grouping
-     * qualifies.
-     */
-    private void findBroadcastJoins() {
-        for (Entry entry : List.copyOf(entries)) {
-            if (entry.node() instanceof Node.Grouping join
-                    && ((Compute) entry).chain().target().isPresent()
-                    && Join.perValueMatcher(join).isPresent()
-                    && origins(join.sides().get(0).pairs()).stream().noneMatch(this::writesShuffleOutput)) {
-                Node buildSide = join.sides().get(1).pairs();
-                if (!isOrigin(buildSide) && origins(buildSide).stream().allMatch(this::isReadFromSource)) {
-                    broadcastSide.put(join, buildSide);
-                    entries.add(new Compute(buildSide, nodes.number(buildSide), OperatorChain.endingAt(buildSide)));
-                } else if (isOrigin(buildSide) && !writesShuffleOutput(buildSide)) {
-                    broadcastSide.put(join, buildSide);
+    private void findOrdered() {
+        for (int i = nodes.all().size() - 1; i >= 0; i--) {
+            Node node = nodes.all().get(i);
+            boolean carriesOrder = node instanceof Node.Transformed || node instanceof Node.Union;
+            if (carriesOrder ? ordered.contains(node) : !(node instanceof Node.Grouping)) {
+                ordered.addAll(node.inputs());
+            }
+        }
+    }
+
+    private void addSideEntries() {
+        for (Node node : nodes.all()) {
+            Node.Grouping join = grouping(node).orElse(null);
+            if (join == null || Join.valueJoin(join).isEmpty()) {
+                continue;
+            }
+            adaptiveJoins.add(join);
+            for (JoinSide side : JoinSide.values()) {
+                if (!feeders(side.other().of(join).pairs()).isEmpty()) {
+                    entries.add(new SortSide(join, nodes.number(join), side, SortSide.Phase.BEFORE_FEEDERS));
+                }
+                entries.add(new SortSide(join, nodes.number(join), side, SortSide.Phase.AFTER_FEEDERS));
+                if (isLoopInvariant(join, side)) {
+                    entries.add(new SortSide(join, nodes.number(join), side, SortSide.Phase.LOOP_INVARIANT));
                 }
             }
         }
     }
 
-    /** Returns whether a node's records come directly from a source, whose size the split planner can measure. */
-    private boolean isReadFromSource(Node node) {
-        return node.isReadByEachConsumer() || (node instanceof Node.Read && !isMaterialized(node));
+    /** Returns the joins whose strategy is chosen at run time. */
+    List<Node.Grouping> adaptiveJoins() {
+        return adaptiveJoins;
     }
 
-    private List<Node> origins(Node node) {
+    /** Returns the adaptive joins whose inputs exist at an entry, and which have not run. Earlier joins come first. */
+    List<Node.Grouping> openJoins(int index) {
+        int order = index < entries.size() ? entries.get(index).order() : Integer.MAX_VALUE;
+        Set<Entry> remaining = Collections.newSetFromMap(new IdentityHashMap<>());
+        remaining.addAll(entries.subList(index, entries.size()));
+        return adaptiveJoins.stream()
+                .filter(join -> nodes.number(join) <= order && remaining.contains(compute(join)))
+                .toList();
+    }
+
+    /** Returns whether a join may broadcast a side. Its results are then not sorted. */
+    boolean mayBroadcast(Node.Grouping join, JoinSide side) {
+        ValueJoin kind = Join.valueJoin(join).orElseThrow();
+        return kind.kind().canBroadcast(side) && !(kind.isSorted() && ordered.contains(join));
+    }
+
+    /** Returns whether a join is in a loop, and a side of it was defined before that loop. */
+    boolean isLoopInvariant(Node.Grouping join, JoinSide side) {
+        return isUsedInLaterLoop(side.of(join).pairs(), join);
+    }
+
+    /** Returns the join that the reduce tasks of a grouping perform on their results. */
+    Optional<ReduceSideJoin> reduceSideJoin(Node grouping) {
+        return Optional.ofNullable(reduceSideJoins.get(grouping));
+    }
+
+    /** Returns the entry that computes a grouping. */
+    Compute compute(Node grouping) {
+        return Objects.requireNonNull(groupings.get(grouping));
+    }
+
+    /** Returns the nodes at which the chains of operators that compute a node start. */
+    List<Node> origins(Node node) {
         return isOrigin(node)
                 ? List.of(node)
                 : node.inputs().stream()
@@ -222,23 +307,37 @@ public final class PhysicalPlan {
                         .toList();
     }
 
-    /** Returns the build side of a join that may run as a broadcast join. */
-    public Optional<Node> broadcastSide(Node join) {
-        return Optional.ofNullable(broadcastSide.get(join));
+    /** Returns the groupings whose tasks compute some of the given pairs, and write them for the next grouping. */
+    List<Compute> feeders(Node pairs) {
+        return origins(pairs).stream()
+                .filter(this::writesShuffleOutput)
+                .map(this::compute)
+                .toList();
     }
 
-    /** Returns whether an entry exists only to materialize the build side of a possible broadcast join. */
-    public boolean preparesBroadcastJoin(Entry entry) {
-        return preparesBroadcastJoin(entry.node());
-    }
-
-    /** Returns whether a node is a build side that is materialized only if its input is small enough to broadcast. */
-    boolean preparesBroadcastJoin(Node node) {
-        return !isOrigin(node) && broadcastSide.containsValue(node);
+    /** Orders the entries that belong to one join. The right side precedes the left, because it should be smaller. */
+    private int rank(Entry entry) {
+        if (entry instanceof SortSide sort) {
+            int side = sort.side() == JoinSide.RIGHT ? 0 : 1;
+            return side
+                    + switch (sort.phase()) {
+                        case BEFORE_FEEDERS -> 0;
+                        case AFTER_FEEDERS -> 4;
+                        case LOOP_INVARIANT -> 6;
+                    };
+        }
+        Optional<ShuffleTarget> target =
+                entry instanceof Compute compute ? compute.chain().target() : Optional.empty();
+        if (target.isPresent() && Join.valueJoin(target.get().grouping()).isPresent()) {
+            return target.get().side() == JoinSide.RIGHT ? 2 : 3;
+        }
+        return 8;
     }
 
     private void order() {
-        entries.sort(Comparator.comparingInt(Entry::order).thenComparingInt(entry -> nodes.number(entry.node())));
+        entries.sort(Comparator.comparingInt(Entry::order)
+                .thenComparingInt(this::rank)
+                .thenComparingInt(entry -> nodes.number(entry.node())));
         for (int i = 0; i < entries.size(); i++) {
             if (entries.get(i) instanceof EndOfIteration end) {
                 entries.set(
@@ -319,17 +418,14 @@ public final class PhysicalPlan {
     boolean isOrigin(Node node) {
         return materialized.contains(node)
                 || node instanceof Node.Read
-                || grouping(node).isPresent()
+                || groupings.containsKey(node)
                 || node instanceof Node.IterationInput
                 || node instanceof Node.Loop;
     }
 
     /** Returns whether the step of a node writes its result as shuffle output for a later grouping. */
     boolean writesShuffleOutput(Node node) {
-        return entries.stream()
-                .anyMatch(entry -> entry.node() == node
-                        && entry instanceof Compute compute
-                        && compute.chain().target().isPresent());
+        return groupings.containsKey(node) && compute(node).chain().target().isPresent();
     }
 
     public boolean isMaterialized(Node node) {

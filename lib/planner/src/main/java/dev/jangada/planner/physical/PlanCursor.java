@@ -27,6 +27,7 @@ import java.util.TreeMap;
  * @param results the producing step of each result that is still needed, by node number
  * @param loopOutputs the steps whose results each sink inside a loop will write, by sink index
  * @param counters the user counters of the current iteration, for the stop conditions
+ * @param joins the strategy of each join that has not finished, by node number
  */
 public record PlanCursor(
         int partitions,
@@ -38,7 +39,8 @@ public record PlanCursor(
         int iteration,
         SortedMap<Integer, String> results,
         SortedMap<Integer, List<String>> loopOutputs,
-        SortedMap<String, Long> counters) {
+        SortedMap<String, Long> counters,
+        SortedMap<Integer, JoinChoice> joins) {
     /** The cursor of a job that has not started. */
     public static final PlanCursor START = new PlanCursor(
             0,
@@ -48,6 +50,7 @@ public record PlanCursor(
             0,
             0,
             0,
+            Collections.emptySortedMap(),
             Collections.emptySortedMap(),
             Collections.emptySortedMap(),
             Collections.emptySortedMap());
@@ -75,6 +78,7 @@ public record PlanCursor(
         results = Collections.unmodifiableSortedMap(new TreeMap<>(results));
         loopOutputs = Collections.unmodifiableSortedMap(new TreeMap<>(loopOutputs));
         counters = Collections.unmodifiableSortedMap(new TreeMap<>(counters));
+        joins = Collections.unmodifiableSortedMap(new TreeMap<>(joins));
     }
 
     /**
@@ -85,7 +89,8 @@ public record PlanCursor(
      * @param graph the fingerprint of the graph
      */
     public PlanCursor started(int reduces, long state, int graph) {
-        return new PlanCursor(reduces, slots, state, versions, graph, entry, iteration, results, loopOutputs, counters);
+        return new PlanCursor(
+                reduces, slots, state, versions, graph, entry, iteration, results, loopOutputs, counters, joins);
     }
 
     /** Returns a copy for an adaptive job that is planned for the given number of slots. */
@@ -100,7 +105,8 @@ public record PlanCursor(
                 iteration,
                 results,
                 loopOutputs,
-                counters);
+                counters,
+                joins);
     }
 
     /** Returns whether the reduce tasks of each step follow its measured size. */
@@ -139,7 +145,8 @@ public record PlanCursor(
                 iteration,
                 results,
                 loopOutputs,
-                counters);
+                counters,
+                joins);
     }
 
     /** Returns a copy with the given counters. */
@@ -154,7 +161,31 @@ public record PlanCursor(
                 iteration,
                 results,
                 loopOutputs,
-                now);
+                now,
+                joins);
+    }
+
+    /** Returns a copy with the given strategies of joins. */
+    public PlanCursor withJoins(SortedMap<Integer, JoinChoice> choices) {
+        return new PlanCursor(
+                partitions,
+                slots,
+                inputFingerprint,
+                versions,
+                fingerprint,
+                entry,
+                iteration,
+                results,
+                loopOutputs,
+                counters,
+                choices);
+    }
+
+    /** Returns a copy with the strategy of one more join. */
+    PlanCursor withJoin(int node, JoinChoice choice) {
+        SortedMap<Integer, JoinChoice> choices = new TreeMap<>(joins);
+        choices.put(node, choice);
+        return withJoins(choices);
     }
 
     /** Returns a copy that points at another entry and has no counters. */
@@ -170,7 +201,8 @@ public record PlanCursor(
                 iterations,
                 results,
                 outputs,
-                Collections.emptySortedMap());
+                Collections.emptySortedMap(),
+                joins);
     }
 
     /** Encodes this cursor. */
@@ -200,8 +232,12 @@ public record PlanCursor(
                 }
             }
             write(counters, out);
-            if (!versions.isEmpty()) {
+            if (!versions.isEmpty() || !joins.isEmpty()) {
                 write(versions, out); // Optional, so that older workers can decode the cursors of other jobs.
+            }
+            for (var each : joins.entrySet()) {
+                out.writeInt(each.getKey());
+                each.getValue().write(out);
             }
         } catch (IOException e) {
             throw new UncheckedIOException(e);
@@ -243,11 +279,22 @@ public record PlanCursor(
             }
             SortedMap<String, Long> counts = read(in);
             SortedMap<String, Long> versions = in.available() > 0 ? read(in) : new TreeMap<>();
-            if (in.read() >= 0) {
-                throw new IllegalArgumentException("the plan cursor has trailing bytes");
+            SortedMap<Integer, JoinChoice> joins = new TreeMap<>();
+            while (in.available() > 0) {
+                joins.put(in.readInt(), JoinChoice.read(in));
             }
             return new PlanCursor(
-                    partitions, slots, inputs, versions, fingerprint, entry, iteration, results, loopOutputs, counts);
+                    partitions,
+                    slots,
+                    inputs,
+                    versions,
+                    fingerprint,
+                    entry,
+                    iteration,
+                    results,
+                    loopOutputs,
+                    counts,
+                    joins);
         } catch (IOException e) {
             throw new IllegalArgumentException("the plan cursor is truncated", e);
         }

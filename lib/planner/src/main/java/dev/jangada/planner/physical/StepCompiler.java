@@ -3,17 +3,23 @@ package dev.jangada.planner.physical;
 import dev.jangada.api.function.PairFlatMapFunction;
 import dev.jangada.api.internal.ElementTypes;
 import dev.jangada.formats.TextWriteFormat;
-import dev.jangada.planner.graph.CoPartitioning;
 import dev.jangada.planner.graph.Destination;
-import dev.jangada.planner.graph.Join;
 import dev.jangada.planner.graph.Node;
 import dev.jangada.planner.graph.NodeTable;
 import dev.jangada.planner.graph.OutputSpec;
 import dev.jangada.planner.graph.SinkNode;
+import dev.jangada.planner.graph.SortedSide;
 import dev.jangada.planner.graph.SourceKind;
 import dev.jangada.planner.graph.StepResults;
+import dev.jangada.planner.join.CoPartitioning;
+import dev.jangada.planner.join.Join;
+import dev.jangada.planner.join.JoinFilter;
+import dev.jangada.planner.join.JoinSide;
+import dev.jangada.planner.join.ReduceSideJoin;
 import dev.jangada.planner.physical.PhysicalPlan.Compute;
 import dev.jangada.planner.physical.PhysicalPlan.OperatorChain;
+import dev.jangada.planner.physical.PhysicalPlan.ShuffleTarget;
+import dev.jangada.planner.physical.PhysicalPlan.SortSide;
 import dev.jangada.planner.shuffle.Reduction;
 import dev.jangada.planner.shuffle.Shuffle;
 import dev.jangada.planner.transform.Pair;
@@ -21,6 +27,7 @@ import dev.jangada.planner.transform.Transform;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.Deque;
 import java.util.List;
 import java.util.Map;
@@ -35,6 +42,7 @@ public final class StepCompiler {
     private final NodeTable nodes;
     private final PhysicalPlan plan;
     private final SortedMap<Integer, String> producers;
+    private final JoinState joins;
     private final Supplier<StepResults> results;
     private final List<MapBranch> branches = new ArrayList<>();
     private final List<String> mergedSteps = new ArrayList<>();
@@ -43,6 +51,7 @@ public final class StepCompiler {
     private final Deque<Integer> downstream = new ArrayDeque<>();
 
     private List<Integer> reduceOperators = List.of();
+    private final List<JoinUse> joinUses = new ArrayList<>();
 
     /**
      * The parts of a step that follow from the graph.
@@ -52,40 +61,41 @@ public final class StepCompiler {
      * @param reduceTransforms the transforms that follow the reduction
      * @param sink the destination of the step's records
      * @param probeSide the inputs that several reduce tasks can divide
+     * @param storedSide the result that the reduce tasks join with their own
      */
     public record CompiledStep(
             List<MapBranch> branches,
             List<String> mergedSteps,
             List<Transform> reduceTransforms,
             StepSink sink,
-            ProbeSide probeSide) {
+            ProbeSide probeSide,
+            Optional<StoredSide> storedSide) {
 
         CompiledStep(
                 List<MapBranch> branches, List<String> mergedSteps, List<Transform> reduceTransforms, StepSink sink) {
-            this(branches, mergedSteps, reduceTransforms, sink, ProbeSide.NONE);
+            this(branches, mergedSteps, reduceTransforms, sink, ProbeSide.NONE, Optional.empty());
         }
     }
 
     /**
      * Creates a compiler for one step.
      *
-     * @param producers the producing step of each available result, by node number
+     * @param cursor the available results, and the strategies of joins
      * @param results supplies the results of earlier steps at run time
      */
-    public StepCompiler(
-            NodeTable nodes, PhysicalPlan plan, SortedMap<Integer, String> producers, Supplier<StepResults> results) {
+    public StepCompiler(NodeTable nodes, PhysicalPlan plan, PlanCursor cursor, Supplier<StepResults> results) {
         this.nodes = nodes;
         this.plan = plan;
-        this.producers = producers;
+        this.producers = cursor.results();
+        this.joins = new JoinState(nodes, plan, cursor);
         this.results = results;
     }
 
-    /**
-     * Returns the key under which a cursor stores the build step of a broadcast join. It is negative, unlike node
-     * numbers.
-     */
-    public static int broadcastKey(NodeTable nodes, Node join) {
-        return -1 - nodes.number(join);
+    /** Returns the joins that the compiled step performs, in the order of their definition. */
+    public List<JoinUse> joins() {
+        return joinUses.stream()
+                .sorted(Comparator.comparingInt(use -> nodes.number(use.join())))
+                .toList();
     }
 
     /** Returns the operators of the step that was compiled. */
@@ -132,47 +142,115 @@ public final class StepCompiler {
         }
         Node.Grouping grouping = grouped.get();
         OperatorChain chain = entry.chain();
-        String buildStep = producers.get(broadcastKey(nodes, grouping));
-        if (buildStep != null) {
+        List<Transform> after = new ArrayList<>(chain.transforms());
+        if (chain.end().isEmpty()) {
+            end.naming().ifPresent(after::add);
+        }
+        if (joins.broadcastSide(grouping).isPresent()) {
             downstream.addAll(operators(grouping, chain));
-            return broadcastJoin(grouping, buildStep, chain);
+            addBroadcastJoin(grouping, after, Optional.empty());
+            StepSink sink = chain.end()
+                    .<StepSink>map(node -> new StepSink.Materialized(types(node)))
+                    .orElseGet(() -> new StepSink.Parts(end.types(), end.output()));
+            return new CompiledStep(branches, mergedSteps, List.of(), sink);
         }
         reduceOperators = operators(grouping, chain);
-        ProbeSide probeSide = ProbeSide.NONE;
-        for (Node.GroupingInput side : grouping.sides()) {
-            add(side.pairs(), List.of(), Optional.of(side.function()));
-            if (Join.isProbeSide(side.function())
-                    && Join.perValueMatcher(grouping).isPresent()) {
-                probeSide = new ProbeSide(branches.size(), mergedSteps.size());
-            }
-        }
-        List<Transform> after = chain.transforms();
+        ProbeSide probeSide = addInputs(grouping);
+        Optional<StoredSide> stored = plan.reduceSideJoin(grouping).map(this::storedSide);
         StepSink sink;
         if (chain.target().isPresent()) {
-            sink = shuffleOutput(chain.target().get());
+            ShuffleTarget target = chain.target().get();
+            after.addAll(filter(target.grouping(), target.side()));
+            sink = joins.broadcastSide(target.grouping()).isPresent()
+                    ? new StepSink.Materialized(
+                            nodes.types(target.side().of(target.grouping()).pairs()))
+                    : shuffleOutput(target);
         } else if (chain.end().isPresent()) {
             sink = new StepSink.Materialized(types(chain.end().get()));
         } else {
-            List<Transform> all = new ArrayList<>(after);
-            end.naming().ifPresent(all::add);
-            after = all;
             OutputSpec direct = directOutput(after, end.output());
             if (!direct.isUserDefined() && (!direct.equals(end.output()) || after.equals(List.of(Pair.VALUES)))) {
-                after = List.of();
+                after.clear();
             }
-            if (after.isEmpty() && grouping.reduction() instanceof Reduction.ByFunction reduce) {
+            Reduction reduction = stored.<Reduction>map(StoredSide::reduction).orElse(grouping.reduction());
+            if (after.isEmpty() && reduction instanceof Reduction.ByFunction reduce) {
                 reduce.keyType().type();
                 reduce.valueType().type();
             }
             sink = new StepSink.Parts(end.types(), direct);
         }
-        return new CompiledStep(branches, mergedSteps, after, sink, probeSide);
+        return new CompiledStep(branches, mergedSteps, after, sink, probeSide, stored);
+    }
+
+    private StoredSide storedSide(ReduceSideJoin join) {
+        joinUses.add(new JoinUse(join.join(), nodes.callSite(join.join()), JoinUse.Fixed.MERGE));
+        return new StoredSide(result(join.storedSide()), join.side().other(), join.reduction(nodes));
+    }
+
+    /** Adds the branches and the merged steps from which the reduce tasks of a grouping get their pairs. */
+    private ProbeSide addInputs(Node.Grouping grouping) {
+        if (Join.valueJoin(grouping).isEmpty()) {
+            if (Join.isJoin(grouping)) {
+                joinUses.add(new JoinUse(grouping, nodes.callSite(grouping), JoinUse.Fixed.WHOLE_GROUPS));
+            }
+            for (Node.GroupingInput input : grouping.sides()) {
+                add(input.pairs(), List.of(), Optional.of(input.function()));
+                mergedSteps.addAll(joins.feederSteps(input.pairs()));
+            }
+            return ProbeSide.NONE;
+        }
+        joinUses.add(new JoinUse(grouping, nodes.callSite(grouping), joins.choice(grouping), List.of()));
+        addShuffledSide(grouping, JoinSide.LEFT);
+        ProbeSide probeSide = new ProbeSide(branches.size(), mergedSteps.size());
+        addShuffledSide(grouping, JoinSide.RIGHT);
+        return probeSide;
+    }
+
+    private void addShuffledSide(Node.Grouping join, JoinSide side) {
+        if (joins.sideStep(join, side).isEmpty()) {
+            add(
+                    side.of(join).pairs(),
+                    filter(join, side),
+                    Optional.of(side.of(join).function()));
+        }
+        mergedSteps.addAll(joins.sorted(join, side).steps());
+    }
+
+    /** Returns the Bloom filter for a side of a join, or no transform if it has none. */
+    private List<Transform> filter(Node.Grouping join, JoinSide side) {
+        return joins.choice(join).filter(choice -> choice.filters(side)).stream()
+                .<Transform>map(choice -> {
+                    SortedSide keys = joins.sorted(join, side.other());
+                    return new Transform.Filter(
+                            new JoinFilter(() -> results.get().keyFilter(keys, choice.bytes())));
+                })
+                .toList();
+    }
+
+    /** Compiles the map-only step that sorts a side of a join. */
+    public CompiledStep sort(SortSide entry) {
+        Node.GroupingInput side = entry.side().of(entry.node());
+        add(side.pairs(), List.of(), Optional.empty());
+        return new CompiledStep(
+                branches, mergedSteps, List.of(), shuffleOutput(new ShuffleTarget(entry.node(), side.function())));
+    }
+
+    /** Returns the branches of map tasks that would compute the given pairs. */
+    List<MapBranch> branches(Node pairs) {
+        add(pairs, List.of(), Optional.empty());
+        return branches;
     }
 
     /** Returns the numbers of a grouping and of the operators that are fused after it. */
     private List<Integer> operators(Node grouping, OperatorChain chain) {
         List<Integer> operators = new ArrayList<>(List.of(nodes.number(grouping)));
-        for (Node node = grouping; operators.size() <= chain.transforms().size(); ) {
+        Node node = grouping;
+        for (ReduceSideJoin join : plan.reduceSideJoin(grouping).stream().toList()) {
+            join.between().forEach(step -> operators.add(nodes.number(step)));
+            operators.add(nodes.number(join.join()));
+            node = join.join();
+        }
+        for (int end = operators.size() + chain.transforms().size(); operators.size() < end; ) {
             node = nodes.consumers(node).get(0);
             if (node instanceof Node.Transformed) {
                 operators.add(nodes.number(node));
@@ -189,22 +267,29 @@ public final class StepCompiler {
         branchOperators.add(List.copyOf(downstream));
     }
 
-    private static StepSink shuffleOutput(PhysicalPlan.ShuffleTarget next) {
+    private static StepSink shuffleOutput(ShuffleTarget next) {
         Node.Grouping grouping = next.grouping();
         return new StepSink.ShuffleOutput(new Shuffle(grouping.spec(), grouping.reduction()), next.function());
     }
 
-    /** Compiles a join as a map-only step that looks up each probe record in the build side. */
-    private CompiledStep broadcastJoin(Node.Grouping grouping, String buildStep, OperatorChain chain) {
-        ElementTypes types = types(plan.broadcastSide(grouping).orElseThrow());
-        List<Transform> transforms = new ArrayList<>();
-        transforms.add(Join.perValueMatcher(grouping)
+    /** Adds the branches that stream the probe side of a broadcast join past its build side. */
+    private void addBroadcastJoin(
+            Node.Grouping join,
+            List<Transform> transforms,
+            Optional<PairFlatMapFunction<Object, Object, Object>> function) {
+        JoinChoice choice = joins.choice(join).orElseThrow();
+        SortedSide build = joins.sorted(join, choice.side());
+        joinUses.add(new JoinUse(join, nodes.callSite(join), Optional.of(choice), build.steps()));
+        List<Transform> longer = new ArrayList<>();
+        longer.add(Join.valueJoin(join)
                 .orElseThrow()
-                .broadcastJoinTransform(() -> results.get().buildTable(buildStep, types)));
-        transforms.addAll(chain.transforms());
-        add(grouping.sides().get(0).pairs(), transforms, Optional.empty());
-        return new CompiledStep(
-                branches, mergedSteps, List.of(), shuffleOutput(chain.target().orElseThrow()));
+                .broadcast(choice.side(), () -> results.get().buildTable(build, choice.bytes())));
+        longer.addAll(transforms);
+        Node probe = choice.side().other().of(join).pairs();
+        add(probe, longer, function);
+        for (String step : joins.feederSteps(probe)) {
+            addBranch(branch(new SourceKind.StepResult(step, nodes.types(probe)), List.of(), longer, function));
+        }
     }
 
     /** Lets the reduce task write only keys or only values directly from their bytes, without decoding them. */
@@ -217,16 +302,15 @@ public final class StepCompiler {
         return after.equals(List.of(Pair.VALUES)) ? output.with(TextWriteFormat.VALUES) : output;
     }
 
-    /** Adds the branches that read or compute a node and then apply the given transforms and function. */
+    /**
+     * Adds the branches that read or compute a node and then apply the given transforms and function. It adds nothing for
+     * a feeder, whose own tasks apply the transforms up to the next grouping.
+     */
     private void add(
             Node node, List<Transform> transforms, Optional<PairFlatMapFunction<Object, Object, Object>> function) {
-        // A build side that was materialized but is too large to broadcast must not be computed again.
-        boolean isComputed = plan.preparesBroadcastJoin(node) && producers.containsKey(nodes.number(node));
-        if ((!plan.isOrigin(node) && !isComputed) || (node instanceof Node.Read && !plan.isMaterialized(node))) {
+        if (!plan.isOrigin(node) || joins.isFused(node) || (node instanceof Node.Read && !plan.isMaterialized(node))) {
             addWithin(node, transforms, function);
-        } else if (plan.writesShuffleOutput(node)) {
-            mergedSteps.add(step(node));
-        } else {
+        } else if (!plan.writesShuffleOutput(node)) {
             addBranch(branch(result(node), List.of(), transforms, function));
         }
     }
@@ -249,7 +333,10 @@ public final class StepCompiler {
         } else if (node instanceof Node.Union union) {
             add(union.first(), transforms, function);
             add(union.second(), transforms, function);
+        } else if (node instanceof Node.Grouping join && joins.isFused(join)) {
+            addBroadcastJoin(join, transforms, function);
         } else if (node instanceof Node.Grouping join && plan.grouping(join).isEmpty()) {
+            joinUses.add(new JoinUse(join, nodes.callSite(join), JoinUse.Fixed.MERGE));
             List<Transform> longer = new ArrayList<>(List.of(Join.mergeJoinTransform(join)));
             longer.addAll(transforms);
             List<String> inputs = CoPartitioning.storedJoin(join)

@@ -10,7 +10,7 @@ import dev.jangada.api.type.Type;
  * rounding error. {@link #add} reports when a sum no longer fits this form, so no precision is lost. Owned by one
  * thread.
  */
-public final class CompactSums {
+public final class CompactSums implements FixedAggregate {
     private final boolean[] isDouble;
     private final long[] next;
 
@@ -23,17 +23,17 @@ public final class CompactSums {
         this.next = new long[length];
     }
 
-    /** Returns the number of components of a record. */
-    public int components() {
+    @Override
+    public int valueLength() {
         return isDouble.length;
     }
 
-    /** Returns the number of {@code long}s that one sum occupies. */
-    public int length() {
+    @Override
+    public int stateLength() {
         return next.length;
     }
 
-    /** Initializes the sum at {@code at} from a record, which is given as one encoded word for each component. */
+    @Override
     public void begin(long[] sums, int at, long[] record, int from) {
         int place = at;
         for (int i = 0; i < isDouble.length; i++) {
@@ -41,7 +41,7 @@ public final class CompactSums {
                 sums[place++] = Double.doubleToRawLongBits(decodeDouble(record[from + i]));
                 sums[place++] = 0;
             } else {
-                sums[place++] = decodeLong(record[from + i]);
+                sums[place++] = record[from + i];
             }
         }
     }
@@ -50,6 +50,7 @@ public final class CompactSums {
      * Adds a record to a sum. Returns false and leaves the sum unchanged if the result overflows, is inexact or is not
      * finite.
      */
+    @Override
     public boolean add(long[] sums, int at, long[] record, int from) {
         int place = 0;
         for (int i = 0; i < isDouble.length; i++) {
@@ -67,7 +68,7 @@ public final class CompactSums {
                 next[place++] = Double.doubleToRawLongBits(rest);
             } else {
                 long sum = sums[at + place];
-                long number = decodeLong(record[from + i]);
+                long number = record[from + i];
                 long both = sum + number;
                 if (((sum ^ both) & (number ^ both)) < 0) {
                     return false;
@@ -75,7 +76,9 @@ public final class CompactSums {
                 next[place++] = both;
             }
         }
-        System.arraycopy(next, 0, sums, at, next.length);
+        for (int i = 0; i < next.length; i++) { // Faster than System.arraycopy for so few elements.
+            sums[at + i] = next[i];
+        }
         return true;
     }
 
@@ -87,15 +90,13 @@ public final class CompactSums {
         return (a - (sum - ofB)) + (b - ofB);
     }
 
-    private static double decodeDouble(long encoded) {
-        return Double.longBitsToDouble(encoded ^ (~(encoded >> (Long.SIZE - 1)) | Long.MIN_VALUE));
-    }
-
-    private static long decodeLong(long encoded) {
-        return encoded ^ Long.MIN_VALUE;
+    /** Converts a {@code double} that was decoded as a {@code long}. */
+    private static double decodeDouble(long value) {
+        return Double.longBitsToDouble(value ^ ((value >> (Long.SIZE - 1)) >>> 1));
     }
 
     /** Encodes a sum in the format of {@link SumAccumulator}. */
+    @Override
     public void encode(long[] sums, int at, ByteSink out) {
         int place = at;
         for (boolean each : isDouble) {

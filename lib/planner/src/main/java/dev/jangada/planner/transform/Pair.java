@@ -1,6 +1,5 @@
 package dev.jangada.planner.transform;
 
-import dev.jangada.api.function.MapFunction;
 import dev.jangada.api.function.PairFlatMapFunction;
 
 /**
@@ -21,15 +20,6 @@ public record Pair(Object key, Object value) {
         Pair pair = (Pair) element;
         out.emit(pair.key(), pair.value());
     };
-
-    /** Replaces the value of a pair. The planner recognizes this class as preserving keys. */
-    public record ValueMapper(MapFunction<Object, Object> function) implements MapFunction<Object, Object> {
-        @Override
-        public Object map(Object element) throws Exception {
-            Pair pair = (Pair) element;
-            return new Pair(pair.key(), function.map(pair.value()));
-        }
-    }
 
     /** Rejects null, which no type can encode. */
     public Pair {

@@ -89,4 +89,10 @@ public final class Throwables {
             return String.valueOf(getMessage());
         }
     }
+
+    /** Lets a checked exception of a later function pass through {@code emit}, which cannot declare it. */
+    @SuppressWarnings({"unchecked", "TypeParameterUnusedInFormals"})
+    public static <E extends Exception> E unchecked(Exception e) throws E {
+        throw (E) e;
+    }
 }

@@ -25,9 +25,9 @@ public sealed interface Transform {
     /**
      * Creates the operator for one task attempt. The caller must open it with a collector that leads to {@code next}.
      *
-     * <p>The collector checks the calling thread, so it is the only output that user code may see. Filters and maps
-     * expose no output and call {@code next} directly. Each of them then has its own call site, whose type profile
-     * lets the JIT compiler inline the chain.
+     * <p>The collector checks the calling thread, so it is the only output that user code may see. Most operators
+     * expose no output and call {@code next} directly. They are created by {@link StageClasses}, so that the JIT
+     * compiler can inline the chain.
      *
      * @param next the operator that receives the output
      */
@@ -47,11 +47,7 @@ public sealed interface Transform {
     record Filter(FilterFunction<Object> condition) implements Transform {
         @Override
         public Operator<Object, Object> createOperator(Operator<Object, Object> next) {
-            return record -> {
-                if (condition.test(record)) {
-                    next.accept(record);
-                }
-            };
+            return StageClasses.create(FilterStage.class, condition, next);
         }
 
         @Override
@@ -64,14 +60,7 @@ public sealed interface Transform {
     record Map(MapFunction<Object, Object> function) implements Transform {
         @Override
         public Operator<Object, Object> createOperator(Operator<Object, Object> next) {
-            return record -> next.accept(requireResult(function.map(record)));
-        }
-
-        private static Object requireResult(@Nullable Object result) {
-            if (result == null) {
-                throw new IllegalArgumentException("a function returned null: to drop a record, use filter or flatMap");
-            }
-            return result;
+            return StageClasses.create(MapRecordsStage.class, function, next);
         }
 
         @Override
@@ -80,7 +69,46 @@ public sealed interface Transform {
         }
     }
 
-    /** Transforms each record into any number of records. */
+    /** Replaces the value of each {@link Pair}. */
+    record MapValues(MapFunction<Object, Object> function) implements Transform {
+        @Override
+        public Operator<Object, Object> createOperator(Operator<Object, Object> next) {
+            return StageClasses.create(MapValuesStage.class, function, next);
+        }
+
+        @Override
+        public String id() {
+            return "map";
+        }
+    }
+
+    /** Turns each record into a {@link Pair} of its key and itself. */
+    record KeyBy(MapFunction<Object, Object> function) implements Transform {
+        @Override
+        public Operator<Object, Object> createOperator(Operator<Object, Object> next) {
+            return StageClasses.create(KeyByStage.class, function, next);
+        }
+
+        @Override
+        public String id() {
+            return "to-pairs";
+        }
+    }
+
+    /** Transforms each record into the records that a function returns. */
+    record Expand(MapFunction<Object, Iterable<Object>> function) implements Transform {
+        @Override
+        public Operator<Object, Object> createOperator(Operator<Object, Object> next) {
+            return StageClasses.create(ExpandStage.class, function, next);
+        }
+
+        @Override
+        public String id() {
+            return "flat-map";
+        }
+    }
+
+    /** Transforms each record into the records that a function emits. */
     record FlatMap(FlatMapFunction<Object, Object> function) implements Transform {
         @Override
         public Operator<Object, Object> createOperator(Operator<Object, Object> next) {
@@ -101,21 +129,10 @@ public sealed interface Transform {
         }
 
         @Override
-        public boolean keepsLocation() {
-            return !(function instanceof Joining);
-        }
-
-        @Override
         public String id() {
             return "flat-map";
         }
     }
-
-    /**
-     * Marks the function of a {@link FlatMap} that performs a broadcast join. Like the results of any join, its
-     * results have no input location.
-     */
-    interface Joining extends FlatMapFunction<Object, Object> {}
 
     /** A built-in function whose result depends on values from the job definition. A resumed job must not change them. */
     interface Parameterized extends FlatMapFunction<Object, Object> {
@@ -181,7 +198,8 @@ public sealed interface Transform {
     }
 
     /**
-     * A built-in operator that keeps state during a task, such as a table of partial aggregates.
+     * A built-in operator that keeps state during a task, such as a table of partial aggregates or the hash table of a
+     * join. Its results have no input location.
      *
      * @param id a stable id of the operator
      * @param factory creates the operator, given the one that receives its output

@@ -97,7 +97,8 @@ public final class HistoryText implements JobHistoryEvent.Visitor<HistoryText.Li
     @Override
     public Line stepBegan(JobHistoryEvent.StepBegan event) {
         String done = event.done()
-                .map(label -> label.call() + (label.round() == 0 ? "" : " of round " + label.round()) + " is done. ")
+                .map(label ->
+                        label.operator() + (label.round() == 0 ? "" : " of round " + label.round()) + " is done. ")
                 .orElse("");
         return new Line("STEP", done + "The next step starts: " + event.step() + ".");
     }

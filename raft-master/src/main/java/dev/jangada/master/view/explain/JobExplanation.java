@@ -1,6 +1,7 @@
 package dev.jangada.master.view.explain;
 
 import dev.jangada.api.internal.JobId;
+import dev.jangada.core.command.StepLabel;
 import dev.jangada.core.event.JobHistoryEvent;
 import dev.jangada.core.lifecycle.TaskState;
 import dev.jangada.core.state.Attempt;
@@ -34,6 +35,7 @@ import java.util.List;
  */
 public final class JobExplanation {
     private static final int TASKS_SHOWN = 1_000;
+    private static final int STRATEGIES_SHOWN = 20;
     private static final int JOINS_SHOWN = 3;
 
     private JobExplanation() {}
@@ -58,6 +60,7 @@ public final class JobExplanation {
                 .addAllWaiting(waiting.reasons(job))
                 .addAllFindings(ConnectivityProblems.findings(job, state, soft))
                 .addAllFindings(adaptations(job))
+                .addAllFindings(joinStrategies(job, state))
                 .addAllFindings(spreads.stream()
                         .filter(StageSpread::getSkewed)
                         .map(StageSpread::getSentence)
@@ -81,6 +84,23 @@ public final class JobExplanation {
         return findings;
     }
 
+    /** Returns how each join was run and why. A join in a loop appears once, as it ran in the first iteration. */
+    private static List<String> joinStrategies(Job job, ClusterState state) {
+        List<StepLabel> labels = new ArrayList<>();
+        for (var entry : job.history()) {
+            if (entry.event() instanceof JobHistoryEvent.StepBegan began) {
+                began.done().ifPresent(labels::add);
+            }
+        }
+        JobWithSteps.of(job, state).label().ifPresent(labels::add);
+        return labels.stream()
+                .filter(label -> label.round() <= 1)
+                .flatMap(label -> label.joins().stream())
+                .distinct()
+                .limit(STRATEGIES_SHOWN)
+                .toList();
+    }
+
     /**
      * Returns the start and end of each step. The history entry that starts a step also carries the label of the
      * previous step.
@@ -95,7 +115,7 @@ public final class JobExplanation {
                         .setId(step.value())
                         .setBeganAtMillis(since)
                         .setEndedAtMillis(entry.timeMillis());
-                began.done().ifPresent(label -> done.setCall(label.call()).setRound(label.round()));
+                began.done().ifPresent(label -> done.setCall(label.operator()).setRound(label.round()));
                 if (Step.number(began.step()) == Step.number(step) + 1) { // otherwise the history has a gap
                     steps.add(done.build());
                 }

@@ -20,12 +20,16 @@ import dev.jangada.integration.support.OperatorSession;
 import dev.jangada.protocol.v1.JobRequest;
 import dev.jangada.security.CertificateAuthority;
 import java.io.IOException;
+import java.lang.management.ManagementFactory;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -53,6 +57,53 @@ class IsolationIT {
                     .sum()
                     .writeText();
         }
+    }
+
+    /** Writes the number of its calls in this class loader, and the start time of its JVM. */
+    public static final class Counting implements JobDefinition {
+        private static final AtomicInteger CALLS = new AtomicInteger();
+
+        @Override
+        public void define(JobBuilder job) {
+            job.generate(1)
+                    .map(task -> CALLS.incrementAndGet() + " "
+                            + ManagementFactory.getRuntimeMXBean().getStartTime())
+                    .writeText();
+        }
+    }
+
+    /** Runs {@link Counting} often enough that a worker gets it twice, and returns the distinct results. */
+    private static Set<String> jvms(String user, Job job) throws IOException {
+        Set<String> lines = new HashSet<>();
+        for (int i = 0; i < 4; i++) {
+            Path output = Files.createTempDirectory(cluster.data(), "jvms").resolve("out");
+            run(user, job.output(output));
+            lines.add(Files.readString(output.resolve("part-m-00000")));
+            cluster.awaitThat(
+                    "the workers have closed the job",
+                    () -> cluster.workers().stream().noneMatch(IsolationIT::hasOpenJob));
+        }
+        return lines;
+    }
+
+    private static boolean hasOpenJob(String worker) {
+        String[] links = cluster.cluster()
+                .directory()
+                .resolve("nodes/" + worker + "/jobs")
+                .toFile()
+                .list();
+        return links != null && links.length > 0;
+    }
+
+    @Test
+    @Tag("nightly")
+    void executorsAreReusedOnlyOnRequestAndOnlyForTheSameUser() throws IOException {
+        Job counting = Job.of(Counting.class);
+        Set<String> ana = jvms("ana", counting.reuseExecutors());
+
+        assertThat(ana).hasSizeLessThan(4).allMatch(line -> line.startsWith("1 "));
+        assertThat(jvms("bob", counting.reuseExecutors())).doesNotContainAnyElementsOf(ana);
+        assertThat(jvms("ana", counting)).hasSize(4).doesNotContainAnyElementsOf(ana);
     }
 
     private static String masters(String user) {

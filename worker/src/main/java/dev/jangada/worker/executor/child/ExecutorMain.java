@@ -28,14 +28,13 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
 import java.nio.file.Path;
-import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 
 /**
- * The main class of a child JVM. It runs the attempts of one job, or of several built-in jobs in sequence. It reads
+ * The main class of a child JVM. It runs the attempts of one job, or of several jobs in sequence. It reads
  * commands from one pipe and writes events to another. It exits when the worker is gone or the heap is exhausted.
  */
 public final class ExecutorMain {
@@ -54,6 +53,8 @@ public final class ExecutorMain {
     private static final long PARENT_CHECK_MILLIS = 2_000;
 
     private final OutputStream events;
+    /** The setup for the current job. Only its jars differ from those of earlier jobs. */
+    private volatile ExecutorSetup setup = ExecutorSetup.getDefaultInstance();
 
     private ExecutorMain(OutputStream events) {
         this.events = events;
@@ -124,8 +125,8 @@ public final class ExecutorMain {
                         2,
                         TimeUnit.SECONDS);
         JvmLeakCheck before = JvmLeakCheck.now();
-        ExecutorSetup setup = first.getSetup();
-        InProcessExecutor executor = new InProcessExecutor(sharedResources(setup), new Reporter(), this::outOfMemory);
+        setup = first.getSetup();
+        InProcessExecutor executor = new InProcessExecutor(sharedResources(), new Reporter(), this::outOfMemory);
         Runtime.getRuntime().addShutdownHook(new Thread(() -> reportExit(executor), "last-words"));
         IdleHeapShrinker memory = new IdleHeapShrinker();
         while (true) {
@@ -143,7 +144,8 @@ public final class ExecutorMain {
                     close(executor, command.getClose().getJob(), before);
                     memory.idle();
                 }
-                case SETUP, COMMAND_NOT_SET -> throw new IOException("unexpected command " + command.getCommandCase());
+                case SETUP -> setup = command.getSetup();
+                case COMMAND_NOT_SET -> throw new IOException("unexpected command " + command.getCommandCase());
             }
         }
     }
@@ -157,7 +159,7 @@ public final class ExecutorMain {
                         .build()));
     }
 
-    private static JobRuntime.SharedResources sharedResources(ExecutorSetup setup) {
+    private JobRuntime.SharedResources sharedResources() {
         ExecutorContext context = new ExecutorContext(
                 setup.getWorker(),
                 setup.getMachine(),
@@ -167,8 +169,9 @@ public final class ExecutorMain {
                 new MapOutputMemory(setup.getOutputMemory(), setup.getOutputMemoryForAll()),
                 setup.getCacheBytes(),
                 setup.getDisksList().stream().map(Path::of).toList());
-        List<Path> jars = setup.getArtifactsList().stream().map(Path::of).toList();
-        return new JobRuntime.SharedResources(context, digests -> jars);
+        return new JobRuntime.SharedResources(
+                context,
+                digests -> setup.getArtifactsList().stream().map(Path::of).toList());
     }
 
     private void send(ExecutorEvent event) {

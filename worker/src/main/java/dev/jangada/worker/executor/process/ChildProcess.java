@@ -152,11 +152,6 @@ final class ChildProcess {
         return directory;
     }
 
-    /** Returns whether the child has had an owner, and so has already received its setup. */
-    synchronized boolean hasBegun() {
-        return owner != null;
-    }
-
     /** Returns the file that receives the child's stderr. */
     synchronized Path log() {
         return log;

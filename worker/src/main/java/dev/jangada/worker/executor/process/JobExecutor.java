@@ -192,6 +192,10 @@ final class JobExecutor implements ChildProcess.Owner {
         }
     }
 
+    private synchronized Optional<ReuseGroup> reuseGroup() {
+        return ReuseGroup.of(description.getRequest());
+    }
+
     private boolean isBuiltIn() {
         return JobLoader.isBuiltIn(description.getRequest());
     }
@@ -240,11 +244,8 @@ final class JobExecutor implements ChildProcess.Owner {
         child = started;
         killedFor = null;
         exitReport = null;
-        boolean isNew = !started.hasBegun();
         started.begin(this); // Before sending work, so that its events come here.
-        if (isNew) {
-            started.send(ExecutorCommand.newBuilder().setSetup(setup).build());
-        }
+        started.send(ExecutorCommand.newBuilder().setSetup(setup).build());
         for (StepState step : steps.values()) {
             step.sendTo(started);
         }
@@ -300,7 +301,10 @@ final class JobExecutor implements ChildProcess.Owner {
         synchronized (this) {
             closing = true;
             resources.idle().remove(this);
-            if (child != null && running.isEmpty() && killedFor == null && isBuiltIn()) {
+            if (child != null
+                    && running.isEmpty()
+                    && killedFor == null
+                    && reuseGroup().isPresent()) {
                 ChildProcess asked = child;
                 asked.send(ExecutorCommand.newBuilder()
                         .setClose(JobClosing.newBuilder().setJob(description.getJob()))
@@ -341,8 +345,8 @@ final class JobExecutor implements ChildProcess.Owner {
             if (!from.equals(child)) {
                 return;
             }
-            // User code can send this event, too. Its JVM must never serve another job.
-            if (!closing || !isBuiltIn() || !answer.getLeft().isEmpty()) {
+            // User code can send this event, too. Its JVM must never serve a job outside its group.
+            if (!closing || reuseGroup().isEmpty() || !answer.getLeft().isEmpty()) {
                 LOG.debug("the executor of {} is not reused: it leaked {}", answer.getJob(), answer.getLeft());
                 from.end();
                 killLater(from);
@@ -356,7 +360,7 @@ final class JobExecutor implements ChildProcess.Owner {
             killLater(from);
             return;
         }
-        resources.spares().giveBack(from);
+        resources.spares().giveBack(from, reuseGroup().orElseThrow());
         synchronized (this) {
             retiring--;
         }

@@ -5,7 +5,6 @@ import dev.jangada.protocol.v1.ExecutorSetup;
 import dev.jangada.protocol.v1.JobRequest;
 import dev.jangada.protocol.v1.PoisonRecord;
 import dev.jangada.worker.job.ExecutorContext;
-import dev.jangada.worker.job.JobLoader;
 import dev.jangada.worker.local.JobDirectory;
 import dev.jangada.worker.local.SandboxDirectory;
 import dev.jangada.worker.task.CurrentRecordFile;
@@ -37,7 +36,9 @@ final class JobLauncher {
     /** Written under the lock. Read without it, because a launch holds the lock for a long time. */
     private volatile @Nullable SandboxDirectory directory;
 
-    /** A child, and the setup message that it needs if it is new. */
+    private boolean hasLaunched;
+
+    /** A child, and its setup message. */
     record Launched(ChildProcess child, ExecutorSetup setup) {}
 
     JobLauncher(String job, ExecutorContext context) {
@@ -76,8 +77,10 @@ final class JobLauncher {
 
     private @Nullable ChildProcess adoptSpare(ChildExecutor.Resources resources, JobRequest request, Path log)
             throws IOException {
-        ChildProcess spare =
-                resources.spares().take(JobLoader.isBuiltIn(request), log).orElse(null);
+        // If a job needs a second child, the state that earlier jobs left in the first may be the cause.
+        Optional<ReuseGroup> group = ReuseGroup.of(request).filter(found -> found.isBuiltIn() || !hasLaunched);
+        hasLaunched = true;
+        ChildProcess spare = resources.spares().take(group, log).orElse(null);
         SandboxDirectory own = spare == null ? null : spare.directory();
         if (spare == null || own == null) {
             return spare;

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import dev.jangada.api.internal.JobLabels;
 import dev.jangada.protocol.v1.AttemptRef;
 import dev.jangada.protocol.v1.JobDescription;
 import dev.jangada.worker.TestJobs;
@@ -157,6 +158,29 @@ class ExecutorPoolIT {
 
         assertThat(second.isAlive()).isTrue();
         assertThat(childOfJob(misbehaving("job-3", "behave"))).isNotEqualTo(second);
+    }
+
+    private static JobDescription reusing(String job, String principal) {
+        JobDescription described = misbehaving(job, "behave");
+        return described.toBuilder()
+                .setRequest(described.getRequest().toBuilder()
+                        .setPrincipal(principal)
+                        .putLabels(JobLabels.REUSE_EXECUTORS, "true"))
+                .build();
+    }
+
+    @Test
+    void jobsThatAskForReuseShareAChildWithNoOtherJob() throws Exception {
+        ProcessHandle first = childOfJob(reusing("job-1", "ana"));
+        childOfJob(reusing("job-2", "ana"));
+        assertThat(ChildExecutorIT.children()).containsExactly(first);
+
+        childOfJob(reusing("job-3", "bob"));
+        assertThat(ChildExecutorIT.children()).hasSize(2);
+        childOfJob(builtIn("job-4", "behave"));
+        assertThat(ChildExecutorIT.children()).hasSize(3);
+        busyChildOf(misbehaving("job-5", "behave"));
+        assertThat(ChildExecutorIT.children()).hasSize(4);
     }
 
     /** A retry needs a new JVM, because static state in the old one may remember the task's records. */

@@ -1,7 +1,9 @@
-package dev.jangada.planner.graph;
+package dev.jangada.planner.join;
 
+import dev.jangada.planner.graph.Node;
+import dev.jangada.planner.graph.NodeTable;
+import dev.jangada.planner.graph.SourceKind;
 import dev.jangada.planner.shuffle.Partitioning;
-import dev.jangada.planner.transform.Pair;
 import dev.jangada.planner.transform.Transform;
 import java.util.Collections;
 import java.util.IdentityHashMap;
@@ -103,14 +105,15 @@ public final class CoPartitioning {
         return Join.isJoin(grouping) && grouping.sides().stream().allMatch(side -> partitioned.contains(side.pairs()));
     }
 
-    static boolean isHashPartitioned(Node.Grouping grouping) {
+    /** Returns whether the result of a grouping is hash-partitioned and sorted by its keys. */
+    public static boolean isHashPartitioned(Node.Grouping grouping) {
         return grouping.spec().partitioning() instanceof Partitioning.ByHash
                 && grouping.spec().secondarySort().isEmpty()
                 && grouping.reduction().preservesKeys();
     }
 
-    static boolean preservesKeys(Transform step) {
-        return step instanceof Transform.Filter
-                || (step instanceof Transform.Map map && (Object) map.function() instanceof Pair.ValueMapper);
+    /** Returns whether a transform keeps the keys of pairs, and their order. */
+    public static boolean preservesKeys(Transform step) {
+        return step instanceof Transform.Filter || step instanceof Transform.MapValues;
     }
 }

@@ -1,4 +1,4 @@
-package dev.jangada.planner.graph;
+package dev.jangada.planner.physical;
 
 import dev.jangada.api.error.JobDefinitionException;
 import dev.jangada.api.function.PairFlatMapFunction;
@@ -8,6 +8,13 @@ import dev.jangada.api.internal.text.PrintableText;
 import dev.jangada.api.text.ByteSink;
 import dev.jangada.api.text.Utf8;
 import dev.jangada.api.type.Type;
+import dev.jangada.planner.graph.BroadcastValue;
+import dev.jangada.planner.graph.GroupingOptions;
+import dev.jangada.planner.graph.Node;
+import dev.jangada.planner.graph.NodeTable;
+import dev.jangada.planner.graph.OutputSpec;
+import dev.jangada.planner.graph.SinkNode;
+import dev.jangada.planner.join.CoPartitioning;
 import dev.jangada.planner.shuffle.Reduction;
 import dev.jangada.planner.transform.LazyType;
 import dev.jangada.planner.transform.Transform;

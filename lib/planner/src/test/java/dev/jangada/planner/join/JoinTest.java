@@ -1,4 +1,4 @@
-package dev.jangada.planner.graph;
+package dev.jangada.planner.join;
 
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
@@ -30,7 +30,7 @@ class JoinTest {
     private static void join(int held) throws Exception {
         Values<Object> values = () -> Collections.<Object>nCopies(held, new JoinValue(true, "x", 1 << 20))
                 .iterator();
-        new Join.JoinReducer(Join.inner((a, b) -> Collections.singletonList(a)))
+        new Join.JoinReducer(new ValueJoin(ValueJoin.Kind.INNER, (a, b) -> a, false, true))
                 .reduce(
                         "key",
                         values,

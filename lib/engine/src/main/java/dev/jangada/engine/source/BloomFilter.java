@@ -1,0 +1,51 @@
+package dev.jangada.engine.source;
+
+import dev.jangada.api.internal.KeyBytes;
+import dev.jangada.api.text.ByteSink;
+import dev.jangada.api.type.Type;
+import java.util.function.Predicate;
+
+/**
+ * A set of encoded keys that may report keys that were never added. All bits of a key are in one {@code long}, so a test
+ * costs one cache miss (Putze, Sanders and Singler, "Cache-, hash- and space-efficient Bloom filters", 2007). With 10 bits
+ * for each key, about 2% of the absent keys pass. One thread adds the keys. After that, tasks share the filter.
+ */
+final class BloomFilter {
+    private static final int BITS_SET_PER_KEY = 4;
+    private static final int BIT_INDEX_SIZE = 6;
+
+    private final long[] words;
+
+    /** Creates a filter of about {@code bits} bits. */
+    BloomFilter(long bits) {
+        words = new long[Math.toIntExact(Math.max(1, bits / Long.SIZE))];
+    }
+
+    void add(byte[] key, int length) {
+        long hash = KeyBytes.hash(key, 0, length);
+        words[word(hash)] |= bits(hash);
+    }
+
+    /** Returns a test for one thread, which encodes keys with the given type. */
+    Predicate<Object> view(Type<Object> keyType) {
+        ByteSink encoded = new ByteSink(64);
+        return key -> {
+            encoded.clear();
+            keyType.encode(key, encoded);
+            long hash = KeyBytes.hash(encoded.bytes(), 0, encoded.length());
+            return (~words[word(hash)] & bits(hash)) == 0;
+        };
+    }
+
+    private int word(long hash) {
+        return (int) (((hash >>> Integer.SIZE) * words.length) >>> Integer.SIZE);
+    }
+
+    private static long bits(long hash) {
+        long bits = 0;
+        for (int i = 0; i < BITS_SET_PER_KEY; i++) {
+            bits |= 1L << (hash >>> (i * BIT_INDEX_SIZE));
+        }
+        return bits;
+    }
+}

@@ -1,0 +1,108 @@
+package dev.jangada.engine.source;
+
+import dev.jangada.api.internal.codec.EscapedBytes;
+import dev.jangada.engine.shuffle.ResultSegments;
+import dev.jangada.engine.task.Segment;
+import dev.jangada.engine.task.StepResultParts;
+import dev.jangada.engine.task.TaskCancelledException;
+import dev.jangada.engine.task.TaskEnvironment;
+import dev.jangada.engine.task.TaskException;
+import dev.jangada.planner.graph.SortedSide;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+
+/** Measures and loads a side of a join from the shuffle output of earlier steps. Owned by one thread. */
+record SortedSideReader(TaskEnvironment environment) {
+    /** The size of a result with more parts is extrapolated from this many, because each costs a request. */
+    private static final int MAX_MEASURED_PARTS = 64;
+
+    /** A stored pair rarely has fewer than 20 bytes, so a Bloom filter gets 10 bits or more for each key. */
+    private static final int STORED_BYTES_PER_FILTER_BIT = 2;
+
+    /** Receives the pairs of a side in their plain encoding. */
+    private interface PairVisitor {
+        /** Returns whether to continue. */
+        boolean visit(byte[] key, int keyLength, byte[] value, int valueOffset, int valueLength);
+    }
+
+    /** Returns the approximate size of the run files of some steps. */
+    long storedBytes(List<String> steps, int partitions) throws IOException, TaskException {
+        long total = 0;
+        for (String step : steps) {
+            int parts = environment.steps().count(step);
+            int measured = Math.min(parts, MAX_MEASURED_PARTS);
+            long bytes = 0;
+            for (int i = 0; i < measured; i++) {
+                bytes += length(new StepResultParts.Part(step, (int) ((long) i * parts / measured), partitions));
+            }
+            total += (long) ((double) bytes * parts / Math.max(1, measured));
+        }
+        return total;
+    }
+
+    private long length(StepResultParts.Part part) throws IOException, TaskException {
+        try (StepResultParts.Opened source = environment.steps().open(List.of(part))) {
+            Segment segment = source.next();
+            if (segment instanceof Segment.Streamed streamed) {
+                streamed.stream().close();
+            }
+            return segment.length();
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw new TaskCancelledException("the attempt was interrupted");
+        }
+    }
+
+    /** Returns the exact size of a side in a hash table, or any larger number than {@code limit} if it exceeds that. */
+    long tableBytes(SortedSide side, long limit) throws IOException, TaskException {
+        long[] bytes = {0};
+        read(side, (key, keyLength, value, valueOffset, valueLength) -> {
+            bytes[0] += BroadcastHashTable.bytes(keyLength, valueLength);
+            return bytes[0] <= limit;
+        });
+        return bytes[0];
+    }
+
+    /** Loads a side whose {@link #tableBytes} are {@code bytes}. */
+    BroadcastHashTable table(SortedSide side, long bytes) throws IOException, TaskException {
+        BroadcastHashTable table = new BroadcastHashTable(bytes);
+        read(side, (key, keyLength, value, valueOffset, valueLength) -> {
+            table.add(key, keyLength, value, valueOffset, valueLength);
+            return true;
+        });
+        return table.index();
+    }
+
+    /** Loads the keys of a side whose {@link #storedBytes} are {@code bytes}. */
+    BloomFilter filter(SortedSide side, long bytes) throws IOException, TaskException {
+        BloomFilter filter = new BloomFilter(bytes / STORED_BYTES_PER_FILTER_BIT);
+        read(side, (key, keyLength, value, valueOffset, valueLength) -> {
+            filter.add(key, keyLength);
+            return true;
+        });
+        return filter;
+    }
+
+    /** The shuffle of a join escapes each key and appends a byte for the side. Each value starts with such a byte. */
+    private void read(SortedSide side, PairVisitor visitor) throws IOException, TaskException {
+        List<StepResultParts.Part> parts = new ArrayList<>();
+        for (String step : side.steps()) {
+            for (int index = 0; index < environment.steps().count(step); index++) {
+                parts.add(new StepResultParts.Part(step, index, side.partitions()));
+            }
+        }
+        for (StepResultParts.Part part : parts) {
+            try (ResultSegments segments = ResultSegments.open(List.of(part), environment)) {
+                boolean continues = segments.visit(pair -> {
+                    int start = pair.keyOffset();
+                    byte[] key = EscapedBytes.unescape(pair.bytes(), start, start + pair.keyLength() - 1);
+                    return visitor.visit(key, key.length, pair.bytes(), pair.valueOffset() + 1, pair.valueLength() - 1);
+                });
+                if (!continues) {
+                    return;
+                }
+            }
+        }
+    }
+}

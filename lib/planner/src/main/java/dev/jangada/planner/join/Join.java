@@ -1,0 +1,289 @@
+package dev.jangada.planner.join;
+
+import dev.jangada.api.error.JobDefinitionException;
+import dev.jangada.api.function.BiMapFunction;
+import dev.jangada.api.function.Emitter;
+import dev.jangada.api.function.PairFlatMapFunction;
+import dev.jangada.api.function.ReduceFunction;
+import dev.jangada.api.function.Values;
+import dev.jangada.api.text.ByteSink;
+import dev.jangada.api.type.Type;
+import dev.jangada.planner.graph.Node;
+import dev.jangada.planner.shuffle.OrderedKeyType;
+import dev.jangada.planner.shuffle.Partitioning;
+import dev.jangada.planner.shuffle.Reduction;
+import dev.jangada.planner.shuffle.ShuffleSpec;
+import dev.jangada.planner.transform.Erasure;
+import dev.jangada.planner.transform.FunctionResults;
+import dev.jangada.planner.transform.JoinValue;
+import dev.jangada.planner.transform.KeyGroup;
+import dev.jangada.planner.transform.Pair;
+import dev.jangada.planner.transform.Transform;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Iterator;
+import java.util.List;
+import java.util.NoSuchElementException;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Expresses a join as a grouping, and provides the transform for its merge variant.
+ *
+ * <p>The left input is the probe side and is streamed. The right input is the build side, and its values for one key
+ * are held in memory. In a shuffle join, a byte after each key sorts the build values before the probe values.
+ */
+public final class Join {
+    /** Maximum size of the build values of one key. */
+    static final long MAX_BUILD_BYTES_PER_KEY = 64L << 20;
+    /** Estimated memory overhead of one decoded value, in bytes. */
+    private static final int OVERHEAD = 64;
+
+    private final ShuffleSpec spec;
+
+    /** Produces the join results for one key from the values of both sides. */
+    public interface GroupMatcher {
+        void match(Values<Object> probe, List<Object> build, Consumer<Object> out) throws Exception;
+    }
+
+    /** Creates a join from the key and value types of the probe side and of the build side. */
+    public Join(Type<Object> keys, Type<Object> probe, Type<Object> buildKeys, Type<Object> build) {
+        boolean isSame = keys == buildKeys
+                || (keys.getClass() == buildKeys.getClass() && keys.name().equals(buildKeys.name()));
+        if (!isSame) {
+            throw new JobDefinitionException("both sides of a join need the same key type, but the left side has "
+                    + keys.name() + " and the right side has " + buildKeys.name() + ": convert the keys of one side");
+        }
+        Type<Object> sides = Erasure.erase(Type.of(Boolean.class));
+        this.spec = new ShuffleSpec(
+                new OrderedKeyType(keys, sides),
+                new ValueType(probe, build),
+                new Partitioning.ByHash(),
+                Optional.empty());
+    }
+
+    public Node group(Node probe, Node build, Reduction reduction) {
+        return new Node.Grouping(List.of(side(probe, false), side(build, true)), spec, reduction);
+    }
+
+    private static Node.GroupingInput side(Node pairs, boolean isBuildSide) {
+        return new Node.GroupingInput(pairs, new Side(isBuildSide));
+    }
+
+    /** Emits the pairs of one side into the shuffle. */
+    private record Side(boolean isBuildSide) implements PairFlatMapFunction<Object, Object, Object> {
+        @Override
+        public void map(Object element, Emitter<Object, Object> out) {
+            Pair pair = (Pair) element;
+            out.emit(new Pair(pair.key(), !isBuildSide), new JoinValue(isBuildSide, pair.value(), 0));
+        }
+    }
+
+    /** Returns whether a function emits the probe side of a join. */
+    public static boolean isProbeSide(PairFlatMapFunction<Object, Object, Object> function) {
+        return function instanceof Side side && !side.isBuildSide();
+    }
+
+    /** The reduce function of a join. */
+    public record JoinReducer(GroupMatcher matcher) implements ReduceFunction<Object, Object, Object, Object> {
+        @Override
+        public void reduce(Object key, Values<Object> values, Emitter<Object, Object> out) throws Exception {
+            Sides sides = new Sides(values.iterator());
+            List<Object> build = sides.takeBuildValues(new BuildValues());
+            matcher.match(
+                    sides.values(JoinSide.LEFT),
+                    build,
+                    result -> out.emit(key, FunctionResults.requireNonNull("join", result)));
+        }
+    }
+
+    /**
+     * Returns a full outer join. Both arguments of the function are {@code Optional}s.
+     *
+     * @param isFlat whether the function returns any number of results as an {@code Iterable}
+     */
+    public static GroupMatcher full(BiMapFunction<Object, Object, Object> function, boolean isFlat) {
+        ValueJoin left = new ValueJoin(ValueJoin.Kind.LEFT, function, isFlat, false);
+        return (probe, build, out) -> {
+            JoinMatcher matcher = left.matcher(out);
+            boolean isMatched = false;
+            for (Object value : probe) {
+                isMatched = true;
+                matcher.match(left, Optional.of(value), build);
+            }
+            if (!isMatched) {
+                matcher.match(left, Optional.empty(), build);
+            }
+        };
+    }
+
+    /** Returns whether a grouping is a join of any kind. */
+    public static boolean isJoin(Node.Grouping grouping) {
+        return grouping.reduction() instanceof Reduction.ByFunction reduction
+                && (Object) reduction.function() instanceof JoinReducer;
+    }
+
+    /** Returns the map-side transform of a merge join, which joins the values of each {@link KeyGroup}. */
+    public static Transform mergeJoinTransform(Node.Grouping join) {
+        Optional<ValueJoin> byValue = valueJoin(join);
+        if (byValue.isPresent()) {
+            return new Transform.Stateful("to-pairs", next -> {
+                JoinMatcher matcher = byValue.get().stage(next);
+                BuildValues build = new BuildValues();
+                return element -> {
+                    KeyGroup group = (KeyGroup) element;
+                    Sides sides = new Sides(group.values().iterator());
+                    build.clear();
+                    sides.takeBuildValues(build);
+                    byValue.get().match(group.key(), sides.values(JoinSide.LEFT), build.list(), matcher);
+                };
+            });
+        }
+        Reduction.ByFunction reduction = (Reduction.ByFunction) join.reduction();
+        return new Transform.ToPairs(
+                (element, out) -> {
+                    KeyGroup group = (KeyGroup) element;
+                    reduction.function().reduce(group.key(), group.values(), out);
+                },
+                reduction.keyType(),
+                reduction.valueType());
+    }
+
+    /** Returns the join that a grouping performs. The result is empty for a cogroup or a full outer join. */
+    public static Optional<ValueJoin> valueJoin(Node.Grouping grouping) {
+        return grouping.reduction() instanceof Reduction.ByFunction reduction
+                        && (Object) reduction.function() instanceof JoinReducer joining
+                        && joining.matcher() instanceof ValueJoin each
+                ? Optional.of(each)
+                : Optional.empty();
+    }
+
+    /** The build values of one key, within {@link #MAX_BUILD_BYTES_PER_KEY}. */
+    static final class BuildValues {
+        private final List<Object> values = new ArrayList<>(1);
+        private long bytes;
+
+        void clear() {
+            values.clear();
+            bytes = 0;
+        }
+
+        void add(Object value, int encodedBytes) {
+            bytes += encodedBytes + OVERHEAD;
+            if (bytes > MAX_BUILD_BYTES_PER_KEY) {
+                throw new JobDefinitionException(
+                        "the right side of the join has more than " + (MAX_BUILD_BYTES_PER_KEY >> 20)
+                                + " MiB of values for this key, and they must fit in memory: swap"
+                                + " the two sides of the join, or filter the values first");
+            }
+            values.add(value);
+        }
+
+        List<Object> list() {
+            return values;
+        }
+    }
+
+    /** Separates the values of one key, which arrive as {@link JoinValue}s with those of the right side first. */
+    static final class Sides {
+        private final Iterator<Object> all;
+        /** The value that was read ahead to find the end of the right side. */
+        private @Nullable JoinValue ahead;
+
+        Sides(Iterator<Object> all) {
+            this.all = all;
+        }
+
+        /** Returns whether a side has another value. Asking for the left side skips the rest of the right side. */
+        boolean has(JoinSide side) {
+            while (ahead == null || (side == JoinSide.LEFT && ahead.isBuildSide())) {
+                if (!all.hasNext()) {
+                    return false;
+                }
+                ahead = (JoinValue) all.next();
+            }
+            return side == JoinSide.LEFT || ahead.isBuildSide();
+        }
+
+        private JoinValue take(JoinSide side) {
+            if (!has(side)) {
+                throw new NoSuchElementException("the key has no more values");
+            }
+            JoinValue taken = Objects.requireNonNull(ahead);
+            ahead = null;
+            return taken;
+        }
+
+        List<Object> takeBuildValues(BuildValues build) {
+            while (has(JoinSide.RIGHT)) {
+                JoinValue next = take(JoinSide.RIGHT);
+                build.add(next.value(), next.bytes());
+            }
+            return Collections.unmodifiableList(build.list());
+        }
+
+        /** Returns the remaining values of a side, which can be iterated once. */
+        Values<Object> values(JoinSide side) {
+            return new Values<>() {
+                private boolean isIterated;
+
+                @Override
+                public Iterator<Object> iterator() {
+                    if (isIterated) {
+                        throw new IllegalStateException("the values of a key can be iterated only once:"
+                                + " copy them to a list to read them again");
+                    }
+                    isIterated = true;
+                    return new SideIterator(Sides.this, side);
+                }
+            };
+        }
+    }
+
+    private record SideIterator(Sides sides, JoinSide side) implements Iterator<Object> {
+        @Override
+        public boolean hasNext() {
+            return sides.has(side);
+        }
+
+        @Override
+        public Object next() {
+            return sides.take(side).value();
+        }
+    }
+
+    /** Encodes a value as one byte for its side, followed by the encoding of that side's type. */
+    private record ValueType(Type<Object> probe, Type<Object> build) implements Type<Object> {
+        private static final byte BUILD_SIDE = 1;
+
+        @Override
+        public String name() {
+            return probe.name() + " or " + build.name();
+        }
+
+        @Override
+        public void encode(Object element, ByteSink out) {
+            JoinValue value = (JoinValue) element;
+            out.write(value.isBuildSide() ? BUILD_SIDE : 0);
+            (value.isBuildSide() ? build : probe).encode(value.value(), out);
+        }
+
+        @Override
+        public Decoder<Object> decoder() {
+            Decoder<Object> probeDecoder = probe.decoder();
+            Decoder<Object> buildDecoder = build.decoder();
+            return (bytes, offset, length) -> {
+                boolean isBuildSide = bytes[offset] == BUILD_SIDE;
+                Object value = (isBuildSide ? buildDecoder : probeDecoder).decode(bytes, offset + 1, length - 1);
+                return new JoinValue(isBuildSide, value, length);
+            };
+        }
+
+        @Override
+        public void render(byte[] bytes, int offset, int length, ByteSink out) {
+            (bytes[offset] == BUILD_SIDE ? build : probe).render(bytes, offset + 1, length - 1, out);
+        }
+    }
+}

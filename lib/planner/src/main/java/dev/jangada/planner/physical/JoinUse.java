@@ -1,0 +1,85 @@
+package dev.jangada.planner.physical;
+
+import dev.jangada.planner.graph.CallSite;
+import dev.jangada.planner.graph.Node;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+
+/**
+ * Describes to users how a step performs a join.
+ *
+ * @param join the join
+ * @param callSite the call that defines it
+ * @param choice the strategy that was chosen from the size of a side, or empty if the graph decides it
+ * @param fixed the strategy if there is no choice
+ * @param buildSteps the steps whose results form the hash table of a broadcast join
+ */
+public record JoinUse(Node join, CallSite callSite, Optional<JoinChoice> choice, Fixed fixed, List<String> buildSteps) {
+    private static final double MIB = 1 << 20;
+
+    /** The strategies that do not depend on sizes, with their reasons. */
+    public enum Fixed {
+        MERGE("merge join; both sides are already partitioned and sorted by key"),
+        SORTED_RESULT("shuffle join, because its result must be sorted"),
+        WHOLE_GROUPS("shuffle join, because it needs all values of a key together");
+
+        private final String text;
+
+        Fixed(String text) {
+            this.text = text;
+        }
+    }
+
+    /** Describes a join that can be chosen by size. */
+    public JoinUse(Node join, CallSite callSite, Optional<JoinChoice> choice, List<String> buildSteps) {
+        this(join, callSite, choice, Fixed.SORTED_RESULT, buildSteps);
+    }
+
+    /** Describes a join whose strategy follows from the graph. */
+    JoinUse(Node join, CallSite callSite, Fixed fixed) {
+        this(join, callSite, Optional.empty(), fixed, List.of());
+    }
+
+    /** Copies the list. */
+    public JoinUse {
+        buildSteps = List.copyOf(buildSteps);
+    }
+
+    /** Returns a sentence with the strategy and its reason, for a job that has measured the side. */
+    public String describe() {
+        return describe("has");
+    }
+
+    /** Like {@link #describe()}, for a preview that knows only the size of the side's input. */
+    public String describeEstimate() {
+        return describe("is computed from");
+    }
+
+    private String describe(String verb) {
+        if (choice.isEmpty()) {
+            return callSite + ": " + fixed.text + ".";
+        }
+        JoinChoice chosen = choice.get();
+        String side = chosen.side().label();
+        String strategy = switch (chosen.strategy()) {
+            case BROADCAST -> "broadcast join";
+            case FILTERED_SHUFFLE -> "shuffle join with a Bloom filter";
+            case SHUFFLE -> "shuffle join";
+        };
+        String obstacle = switch (chosen.obstacle()) {
+            case NONE -> "";
+            case SIZE -> ", too much to broadcast";
+            case SORTED_RESULT -> ", but the result must be sorted";
+            case KIND -> ", but this kind of join cannot broadcast it";
+            case OTHER_SIDE_SORTED -> ", but the other side was already sorted";
+            case TASK_FULL -> ", too much beside the earlier joins of the same tasks";
+        };
+        return callSite + ": " + strategy + "; the " + side + " side " + verb + " " + size(chosen.bytes()) + obstacle
+                + ".";
+    }
+
+    private static String size(long bytes) {
+        return bytes < MIB / 10 ? bytes + " bytes" : String.format(Locale.ROOT, "%.1f MiB", bytes / MIB);
+    }
+}
