@@ -6,6 +6,7 @@ import dev.jangada.benchmarks.load.PlanningBenchmark;
 import dev.jangada.benchmarks.load.ScaleBenchmark;
 import dev.jangada.benchmarks.suite.DataSetBenchmark;
 import dev.jangada.benchmarks.suite.IterationBenchmark;
+import dev.jangada.benchmarks.suite.ProgramBenchmark;
 import dev.jangada.benchmarks.suite.Programs;
 import dev.jangada.benchmarks.suite.StorageBenchmark;
 import dev.jangada.benchmarks.suite.Suite;
@@ -20,6 +21,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.Callable;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
@@ -38,7 +40,7 @@ public final class Benchmarks implements Callable<Integer> {
     @Option(names = "--quick", description = "use at most 100 MB of input and one round")
     private boolean quick;
 
-    @Option(names = "--peers", description = "also measure Spark, Hadoop, DuckDB and Unix tools")
+    @Option(names = "--peers", description = "also measure Spark, Hadoop, DuckDB, Unix tools and plain Java")
     private boolean peers;
 
     @Option(
@@ -69,7 +71,7 @@ public final class Benchmarks implements Callable<Integer> {
     @Option(
             names = "--by",
             split = ",",
-            description = "systems to run, such as cluster, embedded, Spark or DuckDB (default: all)")
+            description = "systems to run, such as cluster, embedded, Spark, DuckDB or plain (default: all)")
     private Set<String> contestants = Set.of();
 
     @Option(names = "--dir", description = "working directory (default: a temporary one)")
@@ -99,18 +101,54 @@ public final class Benchmarks implements Callable<Integer> {
 
     @Override
     public Integer call() throws Exception {
-        Path module = Path.of(System.getProperty("jangada.benchmarks", "tests/benchmarks"));
-        String launcher = System.getProperty("jangada.launcher", "bin/jangada");
-        Programs programs = programs(launcher, module);
-        Suite.Setup setup = new Suite.Setup(
+        return new Suite(workDirectory(directory), out, setup(only, contestants)).run() ? 0 : 1;
+    }
+
+    private Suite.Setup setup(Set<String> workloads, Set<String> systems) {
+        return new Suite.Setup(
                 quick ? Math.min(megabytes, QUICK_MEGABYTES) : megabytes,
                 quick ? 1 : rounds,
                 peers,
-                only,
-                contestants,
-                programs,
+                workloads,
+                systems,
+                ownPrograms(),
                 Optional.ofNullable(other).map(Benchmarks::programsOfClone));
-        return new Suite(workDirectory(directory), out, setup).run() ? 0 : 1;
+    }
+
+    @Command(
+            name = "programs",
+            description = "Measure five programs and the TPC-H queries beside DuckDB, and with --peers beside Spark."
+                    + " Compare the outputs and draw a chart. The options before the subcommand apply.")
+    int multiStepPrograms(
+            @Option(
+                            names = "--scales",
+                            split = ",",
+                            defaultValue = "1,10",
+                            description = "TPC-H scale factors (default: ${DEFAULT-VALUE})")
+                    List<String> scales,
+            @Option(
+                            names = "--formats",
+                            split = ",",
+                            defaultValue = "csv,parquet",
+                            description = "formats of the tables (default: ${DEFAULT-VALUE})")
+                    List<String> formats,
+            @Option(names = "--queries", split = ",", description = "numbers of the TPC-H queries (default: all)")
+                    @Nullable
+                    List<Integer> queries,
+            @Option(
+                            names = "--chart",
+                            defaultValue = "programs.svg",
+                            description = "the chart to write (default: ${DEFAULT-VALUE})")
+                    Path chart)
+            throws Exception {
+        Suite.Setup setup = setup(
+                only.isEmpty() ? Set.of("WORD_COUNT_STRINGS", "SORT", "VISITS", "PAGE_RANK", "K_MEANS") : only,
+                contestants.isEmpty() ? Set.of("cluster", "embedded", "DuckDB", "Spark", "plain") : contestants);
+        List<Integer> numbers =
+                queries == null ? IntStream.rangeClosed(1, 22).boxed().toList() : queries;
+        ProgramBenchmark.Tpch tpch = new ProgramBenchmark.Tpch(quick ? List.of("0.1") : scales, formats, numbers);
+        Path script = Path.of(System.getProperty("jangada.benchmarks", "tests/benchmarks"), "chart");
+        return new ProgramBenchmark(workDirectory(directory), out, setup).run(tpch, script, chart) ? 0 : 1;
     }
 
     /** Locates the programs of another build. Older builds have the benchmarks module at the top level. */

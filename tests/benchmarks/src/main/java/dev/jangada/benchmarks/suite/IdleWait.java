@@ -16,7 +16,6 @@ final class IdleWait {
     private static final int WAITING = 5;
 
     private static final int SAMPLE_MILLIS = 500;
-    private static final int IDLE_SAMPLES = 6;
     private static final int MAX_SAMPLES = 120;
     /** Two idle clusters and the memory sampler use up to 20% of two cores. One busy thread uses 50%. */
     private static final double MAX_BUSY_SHARE = 0.35;
@@ -24,24 +23,25 @@ final class IdleWait {
     private IdleWait() {}
 
     /**
-     * Waits up to a minute for three consecutive idle seconds.
+     * Waits up to a minute for a number of consecutive idle seconds.
      *
      * @return whether the machine became idle; always false on systems other than Linux
      */
-    static boolean await() throws IOException, InterruptedException {
+    static boolean await(int seconds) throws IOException, InterruptedException {
+        int wanted = seconds * 1000 / SAMPLE_MILLIS;
         if (!Files.exists(TIMES)) {
             return false;
         }
         int idle = 0;
         long[] before = times();
-        for (int sample = 0; sample < MAX_SAMPLES && idle < IDLE_SAMPLES; sample++) {
+        for (int sample = 0; sample < MAX_SAMPLES && idle < wanted; sample++) {
             Thread.sleep(SAMPLE_MILLIS);
             long[] now = times();
             double busy = (double) (now[0] - before[0]) / Math.max(1, now[1] - before[1]);
             idle = busy > MAX_BUSY_SHARE ? 0 : idle + 1;
             before = now;
         }
-        return idle == IDLE_SAMPLES;
+        return idle == wanted;
     }
 
     /** Returns the busy and total CPU time, in ticks. */

@@ -62,7 +62,8 @@ record OutputDigest(long lines, long bytes, long digest) {
         return rounded.append('\n').toString();
     }
 
-    private static List<Path> parts(Path output) throws IOException {
+    /** Returns a file itself, or the {@code part-*} files of a directory in name order. */
+    static List<Path> parts(Path output) throws IOException {
         if (Files.isRegularFile(output)) {
             return List.of(output);
         }

@@ -7,6 +7,8 @@ import java.util.Optional;
 
 /** Runs workloads with Spark in local mode, using the JVM options that Spark's launcher sets for Java 17. */
 final class SparkContestant implements Contestant {
+    static final String NAME = "Spark 4.1.0 local[*]";
+
     private static final String HEAP = "-Xmx6g";
 
     private static final List<String> OPENED = List.of(
@@ -31,16 +33,22 @@ final class SparkContestant implements Contestant {
         this.programs = programs;
     }
 
+    /** Returns a modifiable command that starts a main class of the project {@code peers}. */
+    static List<String> jvm(Programs programs, String main) {
+        List<String> command = new ArrayList<>(List.of(Programs.java(), HEAP, "-XX:+UseParallelGC"));
+        OPENED.forEach(opened -> command.add("--add-opens=" + opened + "=ALL-UNNAMED"));
+        command.addAll(List.of("-cp", programs.peersClassPath(), "dev.jangada.peers." + main));
+        return command;
+    }
+
     @Override
     public String name() {
-        return "Spark 4.1.0 local[*]";
+        return NAME;
     }
 
     @Override
     public Optional<List<String>> command(Workload workload, Path input, Path output) {
-        List<String> command = new ArrayList<>(List.of(Programs.java(), HEAP, "-XX:+UseParallelGC"));
-        OPENED.forEach(opened -> command.add("--add-opens=" + opened + "=ALL-UNNAMED"));
-        command.addAll(List.of("-cp", programs.peersClassPath(), "dev.jangada.peers.SparkJobs"));
+        List<String> command = jvm(programs, "SparkJobs");
         command.add(
                 switch (workload) {
                     case WORD_COUNT_STRINGS, WORD_COUNT_VIEWS -> "wordcount";

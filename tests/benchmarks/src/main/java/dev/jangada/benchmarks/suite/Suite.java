@@ -4,7 +4,6 @@ import dev.jangada.benchmarks.support.BenchmarkCluster;
 import dev.jangada.storage.fs.FileTrees;
 import java.io.IOException;
 import java.io.PrintWriter;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -14,20 +13,21 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
 /** Runs every workload on every system in interleaved rounds, and checks that their outputs are equal. */
 public final class Suite {
-    private static final String CLUSTER = "Jangada, cluster";
+    static final String CLUSTER = "Jangada, cluster";
+    static final String EMBEDDED = "Jangada, embedded";
     private static final String ONE_MASTER = "Jangada, one master";
-    private static final int TIMEOUT_MINUTES = 30;
+    private static final int IDLE_SECONDS = 3;
     /** The default of {@link BenchmarkCluster#start}. Together, the workers have one slot per core. */
     private static final int WORKERS = 2;
 
     private final Path directory;
     private final PrintWriter out;
     private final Setup setup;
+    private final CommandTimer timer;
     private final Results results = new Results(CLUSTER);
     private final Map<Workload, OutputDigest> expected = new EnumMap<>(Workload.class);
     private boolean isSame = true;
@@ -52,7 +52,7 @@ public final class Suite {
             Programs programs,
             Optional<Programs> otherBuild) {
 
-        private boolean isWanted(String contestant) {
+        boolean isWanted(String contestant) {
             return contestants.isEmpty() || contestants.stream().anyMatch(contestant::contains);
         }
     }
@@ -62,6 +62,13 @@ public final class Suite {
         this.directory = directory;
         this.out = out;
         this.setup = setup;
+        this.timer = new CommandTimer(directory.resolve("command.log"), out, IDLE_SECONDS);
+    }
+
+    /** Returns the options of {@code cluster start} that give the cluster one slot per core. */
+    static List<String> slotOptions() {
+        return List.of(
+                "--slots", String.valueOf(Math.max(1, Runtime.getRuntime().availableProcessors() / WORKERS)));
     }
 
     /** Runs the suite and returns whether all systems gave the same output for each workload. */
@@ -76,8 +83,7 @@ public final class Suite {
                 Inputs.SEED,
                 setup.rounds());
         Inputs inputs = new Inputs(directory.resolve("data"), setup.megabytes());
-        int cores = Runtime.getRuntime().availableProcessors();
-        List<String> slots = List.of("--slots", String.valueOf(Math.max(1, cores / WORKERS)));
+        List<String> slots = slotOptions();
         List<String> oneMaster =
                 Stream.concat(slots.stream(), Stream.of("--masters", "1")).toList();
         try (BenchmarkCluster cluster = BenchmarkCluster.start(directory.resolve("cluster"), slots);
@@ -95,14 +101,18 @@ public final class Suite {
                 contestants.add(
                         new JangadaContestant(ONE_MASTER, setup.programs(), Optional.of(singleMaster.masters())));
             }
-            contestants.add(new JangadaContestant("Jangada, embedded", setup.programs(), Optional.empty()));
+            contestants.add(new JangadaContestant(EMBEDDED, setup.programs(), Optional.empty()));
             contestants.addAll(other.contestants());
             if (setup.withPeers()) {
                 contestants.add(new SparkContestant(setup.programs()));
                 contestants.add(new HadoopContestant(setup.programs()));
                 contestants.add(new YarnContestant(setup.programs(), directory.resolve("yarn")));
                 contestants.add(new UnixContestant());
-                contestants.add(new DuckContestant(setup.programs()));
+            }
+            if (setup.withPeers() || !setup.contestants().isEmpty()) { // These two need no download.
+                String java = cluster.process("w1").info().command().orElseGet(Programs::java);
+                contestants.add(MainContestant.duckDb(java));
+                contestants.add(MainContestant.floor(java));
             }
             for (Workload workload : Workload.values()) {
                 if (setup.workloads().isEmpty() || setup.workloads().contains(workload.name())) {
@@ -119,6 +129,11 @@ public final class Suite {
         out.println();
         out.println(results.table());
         return isSame;
+    }
+
+    /** Returns the times that {@link #run} has measured. */
+    Results results() {
+        return results;
     }
 
     private void measure(Workload workload, Path input, List<Contestant> contestants) throws Exception {
@@ -140,13 +155,13 @@ public final class Suite {
                 Path output = directory.resolve("output");
                 Optional<List<String>> command = contestant.command(workload, input, output);
                 if (command.isPresent() && setup.isWanted(contestant.name())) {
-                    double seconds = time(command.get(), input);
+                    double seconds = timer.time(command.get(), input);
                     check(workload, contestant, output);
                     print(
                             "%-28s %-26s %s %7.2f s",
                             workload.title(), contestant.name(), round == 0 ? "warm-up" : "round " + round, seconds);
                     if (round > 0) {
-                        results.add(workload, contestant.name(), seconds);
+                        results.add(workload.title(), contestant.name(), seconds);
                     }
                     FileTrees.delete(output);
                     FileTrees.delete(directory.resolve("hadoop-tmp"));
@@ -160,32 +175,6 @@ public final class Suite {
         List<Contestant> order = new ArrayList<>(contestants);
         Collections.rotate(order, Math.min(0, 1 - round));
         return order;
-    }
-
-    private double time(List<String> command, Path input) throws IOException, InterruptedException {
-        Path log = directory.resolve("command.log");
-        new ProcessBuilder("sync").start().waitFor(); // Flush earlier writes, so that they do not slow this run.
-        if (!IdleWait.await()) {
-            print("warning: the machine may be busy during the next command");
-        }
-        Inputs.warm(input);
-        long begin = System.nanoTime();
-        Process process = new ProcessBuilder(command)
-                .redirectErrorStream(true)
-                .redirectOutput(log.toFile())
-                .start();
-        process.getOutputStream().close();
-        boolean ended = process.waitFor(TIMEOUT_MINUTES, TimeUnit.MINUTES);
-        double seconds = (System.nanoTime() - begin) / 1e9;
-        if (!ended) {
-            process.destroyForcibly();
-        }
-        if (!ended || process.exitValue() != 0) {
-            throw new IOException(String.join(" ", command)
-                    + (ended ? " ended with code " + process.exitValue() : " took too long") + ":\n"
-                    + Files.readString(log));
-        }
-        return seconds;
     }
 
     private void check(Workload workload, Contestant contestant, Path output) throws IOException {
