@@ -53,7 +53,16 @@ public final class MapRunner {
         this.plan = plan;
         this.branch = plan.branches().get(task.split().source());
         this.task = task;
-        this.environment = environment;
+        this.environment = environment.withMemory(bufferBytes(plan, environment.memoryBytes()));
+    }
+
+    /**
+     * Returns the budget for buffers beside the hash tables of broadcast joins. A worker leaves as much heap for user
+     * code as for buffers. The tables may take half of that, and take the rest of their memory from the buffers.
+     */
+    private static long bufferBytes(PhysicalStep plan, long budget) {
+        long tables = 2 * plan.broadcastBytes(); // The slots of a table are smaller than its pairs.
+        return Math.max(budget / 4, Math.min(budget, budget + budget / 2 - tables));
     }
 
     /**

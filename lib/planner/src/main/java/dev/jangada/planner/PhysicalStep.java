@@ -79,6 +79,14 @@ public record PhysicalStep(
                 .toList();
     }
 
+    /** Returns the total size of the pairs that the map tasks load into hash tables. */
+    public long broadcastBytes() {
+        return label.joins().stream()
+                .filter(join -> !join.buildSteps().isEmpty())
+                .mapToLong(join -> join.choice().orElseThrow().bytes())
+                .sum();
+    }
+
     /** Returns whether the step reads any of the job's inputs. */
     public boolean readsInputs() {
         return branches.stream().anyMatch(branch -> branch.source().isInput());

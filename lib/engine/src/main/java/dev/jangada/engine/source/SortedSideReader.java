@@ -92,8 +92,9 @@ record SortedSideReader(TaskEnvironment environment) {
                 parts.add(new StepResultParts.Part(step, index, side.partitions()));
             }
         }
+        TaskEnvironment small = environment.withMemory(environment.memoryBytes() / 4); // Leaves room for the table.
         for (StepResultParts.Part part : parts) {
-            try (ResultSegments segments = ResultSegments.open(List.of(part), environment)) {
+            try (ResultSegments segments = ResultSegments.open(List.of(part), small)) {
                 boolean continues = segments.visit(pair -> {
                     int start = pair.keyOffset();
                     byte[] key = EscapedBytes.unescape(pair.bytes(), start, start + pair.keyLength() - 1);

@@ -58,6 +58,12 @@ public record TaskEnvironment(
                 workDirectory, memoryBytes, input, output, progress, cancellation, skipMode, steps, cache);
     }
 
+    /** Returns a copy with another budget for buffers. */
+    public TaskEnvironment withMemory(long bytes) {
+        return new TaskEnvironment(
+                workDirectory, bytes, storage, output, progress, cancellation, skipMode, steps, cache);
+    }
+
     /** Returns a copy with another output area. */
     public TaskEnvironment with(OutputArea parts) {
         return new TaskEnvironment(
