@@ -35,6 +35,8 @@ final class ResumableRun implements AutoCloseable {
     private final EmbeddedCluster cluster;
     private final MasterClient client;
     private @Nullable String job;
+    /** Whether a resume has not been accepted. Its refusal says what to do, so no general advice is printed. */
+    private volatile boolean isRefused;
 
     ResumableRun(Terminal terminal, Path directory) {
         this.terminal = terminal;
@@ -87,7 +89,9 @@ final class ResumableRun implements AutoCloseable {
         JobWaiter waiter = attach(id);
         if (info.hasSuspension() || !changes.equals(ResumeOptions.NONE)) {
             client.pause(id);
+            isRefused = true;
             waiter.resume(changes, Optional.empty(), form);
+            isRefused = false;
         }
         return waiter;
     }
@@ -114,7 +118,9 @@ final class ResumableRun implements AutoCloseable {
                 info = client.watch(
                         id, within(STORE_TIMEOUT), now -> now.getSuspension().getUnstoredOutputs() < left);
             }
-            JobWaiter.printResumeCommand(terminal, StatusDecoder.job(info), " --state-dir " + directory);
+            if (!isRefused) {
+                JobWaiter.printResumeCommand(terminal, StatusDecoder.job(info), " --state-dir " + directory);
+            }
         } catch (JangadaException e) {
             terminal.printMessage("some work of " + id + " may run again (" + e.getMessage()
                     + "). Resume it: jangada jobs resume " + id + " --state-dir " + directory);

@@ -13,6 +13,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.IntSupplier;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import java.util.zip.CRC32C;
 import org.objectweb.asm.Handle;
@@ -45,12 +47,15 @@ final class CodeHash {
     /** Bounds the time for a jar that bundles its libraries. The methods nearest to the call are hashed first. */
     private static final int MAX_METHODS = 500;
 
+    private static final Pattern CLASS_NAME = Pattern.compile("L([^;<]+)");
+
     private static final String API_FUNCTIONS = "dev/jangada/api/function/";
 
     private final JarClasses classes;
     /** The instructions that create functions whose code is left out. */
     private final Set<AbstractInsnNode> skippedFunctions;
 
+    private final boolean isSetup;
     private final CRC32C hash = new CRC32C();
     /** The methods in the order in which they were found. */
     private final List<Member> methods = new ArrayList<>();
@@ -59,8 +64,9 @@ final class CodeHash {
     private final Set<String> fields = new HashSet<>();
     private boolean usesSetup;
 
-    private CodeHash(JarClasses classes, Set<AbstractInsnNode> skippedFunctions) {
+    private CodeHash(JarClasses classes, Set<AbstractInsnNode> skippedFunctions, boolean isSetup) {
         this.classes = classes;
+        this.isSetup = isSetup;
         this.skippedFunctions = skippedFunctions;
     }
 
@@ -70,7 +76,7 @@ final class CodeHash {
      * @param setup the hash of the setup code, which is included if that code can affect the arguments
      */
     static int ofArguments(JarClasses classes, Call call, IntSupplier setup) {
-        CodeHash code = new CodeHash(classes, Set.of());
+        CodeHash code = new CodeHash(classes, Set.of(), false);
         Sources arguments = classes.sources(call.caller()).of(call.instruction());
         code.addSources(call.caller(), arguments);
         code.addBodies();
@@ -88,11 +94,12 @@ final class CodeHash {
     static int ofSetup(JarClasses classes, List<Member> definitions, List<Call> calls) {
         Set<AbstractInsnNode> functions = new HashSet<>();
         for (Call call : calls) {
-            functions.addAll(
-                    classes.sources(call.caller()).of(call.instruction()).instructions());
+            String method = ((MethodInsnNode) call.instruction()).name;
+            classes.sources(call.caller()).of(call.instruction()).instructions().stream()
+                    .filter(instruction -> createsFunction(classes, instruction, method))
+                    .forEach(functions::add);
         }
-        functions.removeIf(instruction -> !createsApiFunction(classes, instruction));
-        CodeHash code = new CodeHash(classes, functions);
+        CodeHash code = new CodeHash(classes, functions, true);
         for (Member definition : definitions) {
             code.number(definition);
             code.addInitializers(definition.owner());
@@ -101,9 +108,12 @@ final class CodeHash {
         return (int) code.hash.getValue();
     }
 
-    private static boolean createsApiFunction(JarClasses classes, AbstractInsnNode instruction) {
+    /** Returns whether an instruction creates a function that an API method takes. */
+    private static boolean createsFunction(JarClasses classes, AbstractInsnNode instruction, String method) {
         if (instruction instanceof InvokeDynamicInsnNode lambda) {
-            return Type.getReturnType(lambda.desc).getInternalName().startsWith(API_FUNCTIONS);
+            String type = Type.getReturnType(lambda.desc).getInternalName();
+            return type.startsWith(API_FUNCTIONS)
+                    || (type.equals("java/util/function/UnaryOperator") && method.matches("aggregate|orderBy"));
         }
         return instruction.getOpcode() == Opcodes.NEW
                 && classes.type(((TypeInsnNode) instruction).desc).stream()
@@ -175,6 +185,25 @@ final class CodeHash {
             addMethod(handle.getOwner(), handle.getName(), handle.getDesc());
         } else {
             add(constant);
+            if (constant instanceof Type type && type.getSort() == Type.OBJECT && !isSetup) {
+                addRecord(type.getDescriptor());
+            }
+        }
+    }
+
+    /** Adds the constructors of the records that a descriptor names, which readers and aggregations call by reflection. */
+    private void addRecord(String descriptor) {
+        for (MatchResult found : CLASS_NAME.matcher(descriptor).results().toList()) {
+            String name = found.group(1);
+            classes.type(name)
+                    .filter(type -> type.recordComponents != null && fields.add(name))
+                    .ifPresent(type -> {
+                        initializers(type)
+                                .filter(member -> member.method().name.equals("<init>"))
+                                .forEach(this::number);
+                        type.recordComponents.forEach(
+                                part -> addRecord(part.signature == null ? part.descriptor : part.signature));
+                    });
         }
     }
 

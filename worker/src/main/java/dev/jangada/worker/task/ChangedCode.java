@@ -5,6 +5,8 @@ import dev.jangada.planner.JobGraph;
 import dev.jangada.worker.code.OperatorCode;
 import java.util.Arrays;
 import java.util.BitSet;
+import java.util.List;
+import java.util.stream.Collectors;
 
 /**
  * Decides whether a job may keep results of code that has changed.
@@ -18,6 +20,7 @@ import java.util.BitSet;
  * @param step the number of the current step, as users see it
  */
 record ChangedCode(BitSet inFinishedSteps, BitSet inFinishedTasks, BitSet fixable, int step) {
+    private static final int MAX_OTHERS_NAMED = 5;
 
     /**
      * Checks that the results remain valid if the given operators change.
@@ -33,8 +36,16 @@ record ChangedCode(BitSet inFinishedSteps, BitSet inFinishedTasks, BitSet fixabl
             return;
         }
         boolean needsEarlierStep = Arrays.stream(invalid).anyMatch(inFinishedSteps::get);
-        throw new JobDefinitionException("the code of " + OperatorCode.callSite(graph, invalid[0])
-                + " has changed, or code that prepares a value that it uses. Finished tasks have run the old code: use --from-step "
+        List<String> names = Arrays.stream(invalid)
+                .mapToObj(operator -> OperatorCode.callSite(graph, operator).toString())
+                .distinct()
+                .toList();
+        String others = names.stream().skip(1).limit(MAX_OTHERS_NAMED).collect(Collectors.joining(", "));
+        throw new JobDefinitionException("the code of " + names.get(0)
+                + " has changed, or the setup code that prepares its values, such as define or a static initializer."
+                + (others.isEmpty() ? "" : " This also affects " + others)
+                + (names.size() > 1 + MAX_OTHERS_NAMED ? " and others." : others.isEmpty() ? "" : ".")
+                + " Finished tasks have run the old code: use --from-step "
                 + (needsEarlierStep ? 1 : step)
                 + " to compute their results again, or --keep-results if the new code gives the same results");
     }

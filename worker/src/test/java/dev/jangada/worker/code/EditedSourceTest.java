@@ -84,6 +84,18 @@ class EditedSourceTest {
         assertThat(changed(members, statements, function)).containsExactly("filter");
     }
 
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            record R(long x) { R { x = Math.min(x, 11); } } | all = all.union(job.readTsv(R.class).map(r -> 1L)); | readTsv
+            record Q(long x) { Q { x = Math.min(x, 11); } } record R(Q q) {} | all = all.union(job.readTsv(R.class).map(r -> 1L)); | readTsv
+            record R(long x) {} | all = all.aggregate(R.class, a -> a.sum(n -> n + 11)).map(r -> 1L); | aggregate
+            | all = all.orderBy(by -> by.asc(n -> n % 11)); | orderBy
+            """)
+    void editChangesOnlyTheOperatorThatUsesIt(String members, String statements, String operator) throws Exception {
+        String withList = "List<Long> list = new ArrayList<>(); " + statements;
+        assertThat(changed(members, withList, "list::contains")).containsOnly(operator);
+    }
+
     private List<String> changed(String members, String statements, String function) throws Exception {
         String source = JOB.formatted(members == null ? "" : members, statements == null ? "" : statements, function);
         try (URLClassLoader before = compile("before", source);
