@@ -171,7 +171,7 @@ class AdaptiveIT {
     void mergeJoinReadsSidesWithDifferentNumbersOfParts() throws IOException {
         jangada.run(job("merge", "merged"));
 
-        assertThat(parts("merged")).hasSize(SLOTS).containsKey("part-m-00000");
+        assertThat(parts("merged")).hasSize(SLOTS).containsKey("part-r-00000");
         assertThat(lines("merged")).hasSize(LINES).doesNotHaveDuplicates();
     }
 

@@ -59,7 +59,7 @@ class ProgramsIT {
         static final Moment IN_MAPS = new Moment(1, 0, List.of(MAP));
         static final Moment IN_REDUCES = new Moment(1, 0, List.of(REDUCE));
         static final Moment IN_SECOND_STEP = new Moment(2, 0, List.of(MAP, REDUCE));
-        static final Moment IN_SECOND_ROUND = new Moment(5, 2, List.of(MAP, REDUCE));
+        static final Moment IN_SECOND_ROUND = new Moment(4, 2, List.of(MAP, REDUCE));
     }
 
     /** Jobs that are not listed have a single step with reduce tasks. */
