@@ -68,6 +68,9 @@ final class JobExecutor implements ChildProcess.Owner {
     private int childVersion;
 
     private boolean launching;
+    /** The group of the job when its child was launched. */
+    private Optional<ReuseGroup> childGroup = Optional.empty();
+
     private boolean closing;
     /** The number of former children that have not yet exited or returned to the pool. */
     private int retiring;
@@ -192,8 +195,10 @@ final class JobExecutor implements ChildProcess.Owner {
         }
     }
 
+    /** Returns the group in which the child may be reused. A resume with other jars can move the job to another group. */
     private synchronized Optional<ReuseGroup> reuseGroup() {
-        return ReuseGroup.of(description.getRequest());
+        return childGroup.filter(
+                group -> ReuseGroup.of(description.getRequest()).equals(Optional.of(group)));
     }
 
     private boolean isBuiltIn() {
@@ -225,6 +230,7 @@ final class JobExecutor implements ChildProcess.Owner {
             JobDescription described;
             synchronized (this) {
                 described = description;
+                childGroup = ReuseGroup.of(described.getRequest());
                 number = resources.children().incrementAndGet();
             }
             JobLauncher.Launched launched = launcher.launch(this, resources, described.getRequest(), executorLog());

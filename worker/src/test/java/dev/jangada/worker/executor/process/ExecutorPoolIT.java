@@ -183,6 +183,15 @@ class ExecutorPoolIT {
         assertThat(ChildExecutorIT.children()).hasSize(4);
     }
 
+    @Test
+    void childOfBuiltInJobsDoesNotJoinTheGroupOfAUser() throws Exception {
+        ProcessHandle child = busyChildOf(builtIn("job-1", "behave"));
+        executor.describe(reusing("job-1", "ana").toBuilder().setVersion(1).build());
+        executor.closeJob("job-1").get(10, TimeUnit.SECONDS);
+
+        await().until(() -> !child.isAlive());
+    }
+
     /** A retry needs a new JVM, because static state in the old one may remember the task's records. */
     @Test
     void retriedTaskGetsANewChild() throws Exception {
