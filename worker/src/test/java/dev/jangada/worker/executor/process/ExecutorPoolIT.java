@@ -29,6 +29,9 @@ class ExecutorPoolIT {
     /** An idle timeout that is long enough for the test to inspect an executor. */
     private static final Duration A_LOOK = Duration.ofSeconds(2);
 
+    private static final ChildExecutor.IdlePolicy NEVER_EXPIRES =
+            new ChildExecutor.IdlePolicy(4, Duration.ofDays(1), Duration.ofDays(1), Duration.ofDays(1), 0);
+
     @TempDir
     private Path directory;
 
@@ -171,6 +174,7 @@ class ExecutorPoolIT {
 
     @Test
     void jobsThatAskForReuseShareAChildWithNoOtherJob() throws Exception {
+        restart(NEVER_EXPIRES);
         ProcessHandle first = childOfJob(reusing("job-1", "ana"));
         childOfJob(reusing("job-2", "ana"));
         assertThat(ChildExecutorIT.children()).containsExactly(first);
@@ -185,6 +189,7 @@ class ExecutorPoolIT {
 
     @Test
     void childOfBuiltInJobsDoesNotJoinTheGroupOfAUser() throws Exception {
+        restart(NEVER_EXPIRES);
         ProcessHandle child = busyChildOf(builtIn("job-1", "behave"));
         executor.describe(reusing("job-1", "ana").toBuilder().setVersion(1).build());
         executor.closeJob("job-1").get(10, TimeUnit.SECONDS);
