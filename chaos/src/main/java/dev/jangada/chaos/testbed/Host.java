@@ -21,6 +21,9 @@ public final class Host {
 
     private static final Duration TIMEOUT = Duration.ofMinutes(2);
 
+    /** Only ends commands that hang. Uploading 256 MiB over TLS can take minutes while other tests share two cores. */
+    private static final Duration COMMAND_TIMEOUT = Duration.ofMinutes(8);
+
     /** The disk first shrinks to what is in use, so that filling it takes little memory. Writers may interfere. */
     private static final String FILL = """
             for try in 1 2 3 4 5; do
@@ -80,16 +83,16 @@ public final class Host {
     /**
      * Runs a command in the directory {@code /} and waits for it.
      *
-     * @throws IOException if it does not end within two minutes
+     * @throws IOException if it does not end within eight minutes
      */
     public CommandResult run(String... command) throws IOException {
-        return CommandResult.of(inside(List.of(command)), TIMEOUT);
+        return CommandResult.of(inside(List.of(command)), COMMAND_TIMEOUT);
     }
 
     /**
      * Runs a script with {@code sh} and returns its output.
      *
-     * @throws IOException if its exit code is not 0, or it does not end within two minutes
+     * @throws IOException if its exit code is not 0, or it does not end within eight minutes
      */
     public String shell(String script) throws IOException {
         return run("sh", "-c", script).orThrow("'" + script + "' on " + name);
