@@ -86,7 +86,9 @@ final class JobWaiter {
             if (changes.jar().isPresent() && changes.fromStep().isEmpty() && !kept.equals("no results")) {
                 to.println(
                         "Kept results were computed by the old code. If the fix changes keys or results of records that did not fail,");
-                to.println("the output will be wrong: pause the job, and resume it with --from-step 1.");
+                to.println(
+                        "the output will be wrong: pause the job, and resume it with --from-step and the first step that");
+                to.println("runs the changed code. If the job has already ended, run it again.");
             }
             to.flush();
         } finally {

@@ -329,7 +329,7 @@ public final class JobsCommand {
                     step.getCall(),
                     step.getRound() == 0 ? "" : step.getRound(),
                     step.getEndedAtMillis() == 0
-                            ? "running"
+                            ? "unfinished"
                             : Format.duration(Duration.ofMillis(step.getEndedAtMillis() - step.getBeganAtMillis())));
         }
         table.print(terminal.out());

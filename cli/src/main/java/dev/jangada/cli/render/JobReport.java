@@ -22,6 +22,11 @@ public final class JobReport {
     private static final String REJECTED = "rejected.";
     private static final int LOG_LINES = 20;
 
+    /** Starts a stack frame of the job's own code, whose class loader has the name {@code job}. */
+    private static final String JOB_FRAME = "at job//";
+
+    private static final int MAX_JOB_FRAMES = 3;
+
     private JobReport() {}
 
     /** Returns a one-line description of the job's state. */
@@ -142,7 +147,7 @@ public final class JobReport {
      * Prints the reason for a job's failure, followed by the end of the failed attempt's log.
      *
      * @param explain the command that prints more detail; empty if the cluster ends with this process
-     * @param stackTraces whether to include stack trace lines from the log
+     * @param stackTraces whether to include whole stack traces, instead of only the top frames of the job's code
      */
     public static void failure(JobStatus job, Optional<String> explain, boolean stackTraces, Terminal terminal) {
         StringBuilder text = new StringBuilder(job.id())
@@ -158,9 +163,10 @@ public final class JobReport {
                         text.append(" Nothing was published at ").append(output).append('.'));
         explain.ifPresent(command -> text.append(" For details, run: ").append(command));
         terminal.printMessage(text.toString());
-        List<String> log = Arrays.stream(job.failureLogTail().split("\r?\n"))
-                .filter(line -> !line.isBlank() && (stackTraces || !isTrace(line)))
+        List<String> lines = Arrays.stream(job.failureLogTail().split("\r?\n"))
+                .filter(line -> !line.isBlank())
                 .toList();
+        List<String> log = stackTraces ? lines : withShortTraces(lines);
         if (!log.isEmpty()) {
             terminal.err().println("Last lines of the log:");
             log.subList(Math.max(0, log.size() - LOG_LINES), log.size())
@@ -172,6 +178,20 @@ public final class JobReport {
     private static String asSentence(String reason) {
         String text = reason.strip();
         return text.isEmpty() ? "no reason was given." : text.endsWith(".") ? text : text + ".";
+    }
+
+    private static List<String> withShortTraces(List<String> lines) {
+        List<String> shown = new ArrayList<>();
+        int frames = 0;
+        for (String line : lines) {
+            if (!isTrace(line)) {
+                shown.add(line);
+                frames = 0;
+            } else if (line.strip().startsWith(JOB_FRAME) && frames++ < MAX_JOB_FRAMES) {
+                shown.add("    at " + line.strip().substring(JOB_FRAME.length()));
+            }
+        }
+        return shown;
     }
 
     private static boolean isTrace(String line) {

@@ -165,12 +165,13 @@ class ProgressTest {
     }
 
     @Test
-    void failureIsOneParagraphWithTheLogButNoStackTrace() {
+    void failureIsOneParagraphWithTheLogAndOnlyTheFramesOfTheJob() {
         JobStatus failed = status(running(3, 0.1)
                 .setState(JobPhase.FAILED)
                 .setReason("map task 3, attempt 1 on w2: no number in a.txt at offset 17")
                 .setOutput("/tmp/out")
-                .setFailureLogTail("reading a.txt\njava.lang.X: no\n\tat a.B.c(B.java:1)\n\t... 3 more\n"));
+                .setFailureLogTail("reading a.txt\njava.lang.X: no\n\tat a.B.c(B.java:1)\n"
+                        + "\tat job//My.f(My.java:7)\n".repeat(4) + "\t... 3 more\n"));
         TestTerminal console = new TestTerminal();
         JobReport.failure(failed, Optional.of("jangada jobs explain job-7"), false, console.console());
         assertThat(console.err().lines())
@@ -180,7 +181,10 @@ class ProgressTest {
                                 + " For details, run: jangada jobs explain job-7",
                         "Last lines of the log:",
                         "  | reading a.txt",
-                        "  | java.lang.X: no");
+                        "  | java.lang.X: no",
+                        "  |     at My.f(My.java:7)",
+                        "  |     at My.f(My.java:7)",
+                        "  |     at My.f(My.java:7)");
         TestTerminal verbose = new TestTerminal();
         JobReport.failure(failed, Optional.empty(), true, verbose.console());
         assertThat(verbose.err()).contains("at a.B.c");

@@ -129,7 +129,8 @@ final class CheckAttempt {
         if (planned.getOperatorsCount() > 0) {
             GraphSignature.difference(graph, planned.getOperatorsList()).ifPresent(difference -> {
                 throw new JobDefinitionException("the new code builds a different job: " + difference
-                        + "; change only the code inside functions, or run it as a new job");
+                        + "; a resume cannot change the operators, even with --from-step:"
+                        + " change only the code inside functions, or run it as a new job");
             });
         } else if (kept.getChangesCode()
                 && (keepsWork || DataSetAddress.parse(job.request().getOutput()).isPresent())) {

@@ -241,7 +241,7 @@ final class JobFindings {
                     open,
                     text);
             add("these tasks continued in another attempt: ", goOn, text);
-            add("these tasks belong to finished steps: ", over, text);
+            add("the steps of these tasks have since ended: ", over, text);
             return text.toString();
         }
 
