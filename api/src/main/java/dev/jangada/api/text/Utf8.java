@@ -1,8 +1,10 @@
 package dev.jangada.api.text;
 
 import dev.jangada.api.error.JobDefinitionException;
+import dev.jangada.api.internal.text.ByteScan;
 import dev.jangada.api.internal.text.ByteSearch;
 import dev.jangada.api.internal.text.PrintableText;
+import dev.jangada.api.internal.text.ShortNumbers;
 import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
@@ -217,6 +219,11 @@ public final class Utf8 implements Comparable<Utf8> {
      * @throws NumberFormatException if the text is not an integer or does not fit in a {@code long}
      */
     public long parseLong() {
+        long number = ShortNumbers.whole(bytes(), offset, length);
+        return number >= 0 ? number : parseDigitByDigit();
+    }
+
+    private long parseDigitByDigit() {
         byte[] digits = bytes();
         int at = offset;
         int end = offset + length;
@@ -303,14 +310,9 @@ public final class Utf8 implements Comparable<Utf8> {
      * @return its index, or -1
      */
     public int indexOf(byte target, int from) {
-        byte[] searched = bytes();
         int end = offset + length;
-        for (int at = offset + Math.max(from, 0); at < end; at++) {
-            if (searched[at] == target) {
-                return at - offset;
-            }
-        }
-        return -1;
+        int found = ByteScan.find(bytes(), offset + Math.min(Math.max(from, 0), length), end, target);
+        return found == end ? -1 : found - offset;
     }
 
     /**

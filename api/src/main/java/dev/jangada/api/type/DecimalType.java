@@ -1,5 +1,6 @@
 package dev.jangada.api.type;
 
+import dev.jangada.api.internal.text.ShortNumbers;
 import dev.jangada.api.text.ByteSink;
 import dev.jangada.api.text.Utf8;
 import java.math.BigDecimal;
@@ -153,9 +154,14 @@ final class DecimalType extends ScalarType<BigDecimal> {
         out.writeAscii(read(bytes, offset, length).toPlainString());
     }
 
-    /** Reads short plain numbers directly, and leaves all others to the JDK. */
     @Override
     BigDecimal parse(Utf8 column) {
+        BigDecimal number = ShortNumbers.decimal(column.bytes(), column.offset(), column.length());
+        return number != null ? number : parseDigitByDigit(column);
+    }
+
+    /** Reads plain numbers whose digits fit in a {@code long}, and leaves all others to the JDK. */
+    private static BigDecimal parseDigitByDigit(Utf8 column) {
         byte[] bytes = column.bytes();
         int end = column.offset() + column.length();
         boolean isNegative = column.length() > 0 && bytes[column.offset()] == '-';

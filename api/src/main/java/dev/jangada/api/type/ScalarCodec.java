@@ -78,11 +78,11 @@ record ScalarCodec(String typeName, ScalarType<Object> type, Type.Decoder<Object
 
     @Override
     public void writeColumns(byte[] bytes, int from, int to, ColumnWriter out) {
-        if (isEscaped) {
+        if (isEscaped && !EscapedBytes.hasNoEscapes(bytes, from, to)) {
             byte[] unescaped = EscapedBytes.unescape(bytes, from, to);
             type.render(unescaped, 0, unescaped.length, out.next());
         } else {
-            type.render(bytes, from, to - from, out.next());
+            type.render(bytes, from, to - from - (isEscaped ? EscapedBytes.END_BYTES : 0), out.next());
         }
     }
 

@@ -66,6 +66,23 @@ class TableOperatorsTest {
     }
 
     @Test
+    void extremesOfNumbersAndDatesRespectTheirSigns() {
+        record Extremes(long lowest, long highest, double half, int negated, LocalDate day) {}
+
+        assertThat(numbers(
+                        all -> all.map(n -> (n + 2) % 7 - 3)
+                                .aggregate(
+                                        Extremes.class,
+                                        each -> each.min(n -> n)
+                                                .max(n -> n)
+                                                .min(n -> n / 2.0)
+                                                .max(n -> -10 - n.intValue())
+                                                .min(LocalDate::ofEpochDay)),
+                        7))
+                .containsExactly("-3\t3\t-1.5\t-7\t1969-12-29");
+    }
+
+    @Test
     void aggregateOfNothingIsOneRecord() {
         record Totals(long sales, BigDecimal total, Optional<Double> mean) {}
         record Latest(LocalDate day) {}

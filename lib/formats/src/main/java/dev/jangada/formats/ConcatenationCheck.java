@@ -75,7 +75,7 @@ final class ConcatenationCheck {
     private static boolean hasNoNulOrBackspace(byte[] bytes, int from, int to) {
         long zeros = 0;
         int at = from;
-        for (int end = to - (Long.BYTES - 1); at < end; at += Long.BYTES) { // see Newlines.count for the loop's form
+        for (int end = to - (Long.BYTES - 1); at < end; at += Long.BYTES) { // see ByteScan.count for the loop's form
             long word = (long) LONG.get(bytes, at) & ~BACKSPACES;
             zeros |= (word - LOW) & ~word;
         }

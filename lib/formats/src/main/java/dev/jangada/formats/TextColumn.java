@@ -2,6 +2,7 @@ package dev.jangada.formats;
 
 import dev.jangada.api.format.FormatException;
 import dev.jangada.api.internal.EngineAccess;
+import dev.jangada.api.internal.text.ByteScan;
 import dev.jangada.api.internal.text.PrintableText;
 import dev.jangada.api.text.ByteSink;
 import dev.jangada.api.type.RecordType;
@@ -61,7 +62,7 @@ record TextColumn(Type<Object> type, boolean isChecked, int columns, boolean isL
                     + " is an empty text in an Optional or a one-element List, which would be read back as an empty"
                     + " Optional or List: remove the empty text");
         }
-        if (expected != ANY && 1 + Newlines.count(out.bytes(), start, out.length(), (byte) '\t') != expected) {
+        if (expected != ANY && 1 + ByteScan.count(out.bytes(), start, out.length(), (byte) '\t') != expected) {
             throw new FormatException("the job writes tab-separated columns, but a column of " + quote(start, out)
                     + " has a tab: replace it, or use a record for a key of several columns");
         }

@@ -4,6 +4,7 @@ import static dev.jangada.formats.Signature.matches;
 
 import dev.jangada.api.format.FormatException;
 import dev.jangada.api.internal.OutputNames;
+import dev.jangada.api.internal.text.ByteScan;
 import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import java.util.Optional;
@@ -69,7 +70,7 @@ public final class TextEncoding {
             throw new FormatException(
                     "file " + fileName + " is " + type.description() + ", not text: " + type.advice());
         }
-        if (Newlines.count(bytes, from, end, (byte) 0) > 0 && !OutputNames.isPart(fileName)) {
+        if (ByteScan.count(bytes, from, end, (byte) 0) > 0 && !OutputNames.isPart(fileName)) {
             ConcatenationCheck.check(fileName, bytes, from, end, 0); // gives better advice where it applies
             int nul = from;
             while (bytes[nul] != 0) {

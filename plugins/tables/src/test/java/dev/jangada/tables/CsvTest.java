@@ -10,6 +10,7 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.time.ZoneId;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -33,6 +34,19 @@ class CsvTest {
                         new Row(1, "a,\r\n\"b\"", Optional.of("")),
                         new Row(2, "", Optional.empty()),
                         new Row(3, "x", Optional.of("5\" disk")));
+    }
+
+    @Test
+    void fieldsMayEndAtAnyPositionOfALongRow() throws IOException {
+        List<Two> rows = new ArrayList<>();
+        for (int first = 0; first <= 130; first++) {
+            for (int second = 0; second <= 130; second++) {
+                rows.add(new Two("a".repeat(first), "b".repeat(second)));
+            }
+        }
+        String file = rows.stream().map(row -> row.a() + "," + row.b()).collect(Collectors.joining("\n"));
+
+        assertThat(TableFiles.read(Csv.of(Two.class).columns(), file)).isEqualTo(rows);
     }
 
     @Test

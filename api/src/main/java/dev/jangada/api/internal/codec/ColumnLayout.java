@@ -1,6 +1,7 @@
 package dev.jangada.api.internal.codec;
 
 import dev.jangada.api.error.JobDefinitionException;
+import dev.jangada.api.internal.text.ByteScan;
 import dev.jangada.api.internal.text.PrintableText;
 import dev.jangada.api.text.Utf8;
 import java.util.ArrayList;
@@ -104,11 +105,7 @@ public final class ColumnLayout {
 
     /** Returns the number of columns in a line. */
     public static int count(Utf8 line) {
-        int columns = 1;
-        for (int tab = line.indexOf((byte) '\t'); tab >= 0; tab = line.indexOf((byte) '\t', tab + 1)) {
-            columns++;
-        }
-        return columns;
+        return 1 + ByteScan.count(line.bytes(), line.offset(), line.offset() + line.length(), (byte) '\t');
     }
 
     /** An empty List takes one empty column, however many columns an element has. */

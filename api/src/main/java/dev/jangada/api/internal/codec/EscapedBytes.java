@@ -1,9 +1,7 @@
 package dev.jangada.api.internal.codec;
 
+import dev.jangada.api.internal.text.ByteScan;
 import dev.jangada.api.text.ByteSink;
-import java.lang.invoke.MethodHandles;
-import java.lang.invoke.VarHandle;
-import java.nio.ByteOrder;
 import java.util.Arrays;
 
 /**
@@ -17,28 +15,11 @@ public final class EscapedBytes {
     /** The length of the terminator. */
     public static final int END_BYTES = 2;
 
-    private static final VarHandle LONG = MethodHandles.byteArrayViewVarHandle(long[].class, ByteOrder.LITTLE_ENDIAN);
-    private static final long EACH = 0x0101010101010101L;
-    private static final long HIGH = 0x8080808080808080L;
-
     private EscapedBytes() {}
 
-    /**
-     * Returns the index of the first 0x00, or {@code end}. Tests eight bytes at a time (Warren, Hacker's Delight, 6-1).
-     */
+    /** Returns the index of the first 0x00, or {@code end}. */
     private static int zero(byte[] bytes, int from, int end) {
-        int at = from;
-        for (; at < end && at + Long.BYTES <= bytes.length; at += Long.BYTES) {
-            long word = (long) LONG.get(bytes, at);
-            long zeros = (word - EACH) & ~word & HIGH;
-            if (zeros != 0) {
-                return Math.min(end, at + Long.numberOfTrailingZeros(zeros) / Byte.SIZE);
-            }
-        }
-        while (at < end && bytes[at] != ESCAPE) {
-            at++;
-        }
-        return Math.min(at, end);
+        return ByteScan.find(bytes, from, end, ESCAPE);
     }
 
     /** Returns whether the only 0x00 bytes in an escaped range are those of the terminator. */
@@ -48,19 +29,20 @@ public final class EscapedBytes {
 
     /** Escapes the bytes of a sink from index {@code start}, and appends the terminator. */
     public static void escape(ByteSink out, int start) {
-        int zero = zero(out.bytes(), start, out.length());
-        if (zero < out.length()) {
-            byte[] rest = Arrays.copyOfRange(out.bytes(), zero, out.length());
-            out.truncate(zero);
-            for (byte b : rest) {
-                out.write(b);
-                if (b == ESCAPE) {
-                    out.write(ESCAPED_ZERO);
-                }
-            }
+        int end = out.length();
+        int zeros = ByteScan.count(out.bytes(), start, end, ESCAPE);
+        for (int i = 0; i < zeros; i++) {
+            out.write(END); // Makes room for one escape.
         }
         out.write(ESCAPE);
         out.write(END);
+        byte[] bytes = out.bytes();
+        for (int at = end - 1; zeros > 0; at--) {
+            if (bytes[at] == ESCAPE) {
+                bytes[at + zeros--] = ESCAPED_ZERO;
+            }
+            bytes[at + zeros] = bytes[at];
+        }
     }
 
     /**

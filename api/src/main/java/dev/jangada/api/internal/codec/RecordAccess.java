@@ -17,7 +17,7 @@ import java.util.Objects;
  */
 interface RecordAccess {
     /** The class data of one copy of {@link RecordHandles}. */
-    record Handles(MethodHandle encode, MethodHandle decode, MethodHandle read) {}
+    record Handles(MethodHandle encode, MethodHandle decode, MethodHandle read, MethodHandle construct) {}
 
     /** Appends the encoding of a record. */
     void encode(Object record, ByteSink out);
@@ -28,6 +28,9 @@ interface RecordAccess {
     /** Parses a record from the columns of a line. */
     Object read(ColumnReader line);
 
+    /** Calls the constructor. The values must have the classes of the components. */
+    Object construct(Object[] values);
+
     /** Generates the code for a record class with the given fields and canonical constructor. */
     static RecordAccess of(List<RecordField> fields, MethodHandle constructor) {
         MethodHandles.Lookup lookup = MethodHandles.lookup();
@@ -35,7 +38,8 @@ interface RecordAccess {
             Handles handles = new Handles(
                     encode(lookup, fields),
                     make(lookup, fields, checked(lookup, fields, constructor), "decode", FieldReader.class),
-                    make(lookup, fields, constructor, "read", ColumnReader.class));
+                    make(lookup, fields, constructor, "read", ColumnReader.class),
+                    spread(constructor));
             Class<?> copy = lookup.defineHiddenClassWithClassData(code.readAllBytes(), handles, true)
                     .lookupClass();
             return (RecordAccess) copy.getDeclaredConstructor().newInstance();
@@ -44,6 +48,13 @@ interface RecordAccess {
         } catch (ReflectiveOperationException e) {
             throw new IllegalStateException("cannot generate the code for a record class", e);
         }
+    }
+
+    /** Returns a handle that takes the arguments of a constructor as an array. */
+    static MethodHandle spread(MethodHandle constructor) {
+        return constructor
+                .asSpreader(Object[].class, constructor.type().parameterCount())
+                .asType(MethodType.methodType(Object.class, Object[].class));
     }
 
     /** Returns a handle that encodes the components in order. */

@@ -41,9 +41,7 @@ public final class RecordCodec implements FieldCodec {
         this.fields = List.copyOf(fields);
         this.constructor = constructor;
         this.boxedTypes = constructor.type().wrap();
-        this.spread = constructor
-                .asSpreader(Object[].class, fields.size())
-                .asType(MethodType.methodType(Object.class, Object[].class));
+        this.spread = RecordAccess.spread(constructor);
         this.columns =
                 fields.stream().mapToInt(field -> field.codec().columns()).sum();
     }
@@ -180,7 +178,8 @@ public final class RecordCodec implements FieldCodec {
                                         : "a " + values[i].getClass().getTypeName()));
             }
         }
-        return construct(values);
+        RecordAccess fast = access();
+        return fast == null ? construct(values) : fast.construct(values);
     }
 
     private Object construct(Object[] values) {

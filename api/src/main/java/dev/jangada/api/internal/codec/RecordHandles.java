@@ -13,6 +13,7 @@ final class RecordHandles implements RecordAccess {
     private static final MethodHandle ENCODE = HANDLES.encode();
     private static final MethodHandle DECODE = HANDLES.decode();
     private static final MethodHandle READ = HANDLES.read();
+    private static final MethodHandle CONSTRUCT = HANDLES.construct();
 
     private static Handles handles() {
         try {
@@ -44,6 +45,15 @@ final class RecordHandles implements RecordAccess {
     public Object read(ColumnReader line) {
         try {
             return (Object) READ.invokeExact(line);
+        } catch (Throwable e) {
+            throw unchecked(e);
+        }
+    }
+
+    @Override
+    public Object construct(Object[] values) {
+        try {
+            return (Object) CONSTRUCT.invokeExact(values);
         } catch (Throwable e) {
             throw unchecked(e);
         }

@@ -125,6 +125,12 @@ public final class Combiners {
             Type.Decoder<Object> keys = TypedValues.copyingDecoder(spec.keyType());
             while (groups.nextGroup()) {
                 cancellation.check();
+                if (function instanceof ShuffleSpec.ImpliedCombiner
+                        && groups.record().isLastOfKey()) {
+                    out.append(groups.record());
+                    output.records++;
+                    continue;
+                }
                 try {
                     function.combine(keys.decode(groups.key(), 0, groups.keyLength()), values.ofGroup(), output);
                 } catch (Throwable e) {

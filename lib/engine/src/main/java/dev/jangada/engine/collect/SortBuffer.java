@@ -239,6 +239,11 @@ final class SortBuffer implements SortKeys {
         }
 
         @Override
+        public boolean isLastOfKey() {
+            return next == end || compare(order.id(next - 1), order.id(next)) != 0;
+        }
+
+        @Override
         public boolean advance() {
             if (next == end) {
                 return false;

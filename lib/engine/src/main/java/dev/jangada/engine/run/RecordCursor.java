@@ -30,6 +30,11 @@ public abstract class RecordCursor {
     /** Moves to the next record. Returns false at the end, after which the cursor must not be used. */
     public abstract boolean advance() throws IOException, TaskException;
 
+    /** Returns true if no later record has the current key. False means unknown. */
+    public boolean isLastOfKey() {
+        return false;
+    }
+
     /** Returns the array that holds the current record. */
     public final byte[] bytes() {
         return bytes;

@@ -111,19 +111,19 @@ final class BroadcastHashTable {
         Type<Object> keyType = types.keyType().orElseThrow();
         Type.Decoder<Object> values = TypedValues.copyingDecoder(types.valueType());
         ByteSink encoded = new ByteSink(64);
-        return key -> {
+        return (key, limit) -> {
             encoded.clear();
             keyType.encode(key, encoded);
             long hash = KeyBytes.hash(encoded.bytes(), 0, encoded.length());
             int position = slots[slot(hash, encoded.bytes(), 0, encoded.length())] & positionMask;
-            return position == 0 ? List.of() : values(position, values);
+            return position == 0 ? List.of() : values(position, limit, values);
         };
     }
 
-    private List<Object> values(int last, Type.Decoder<Object> decoder) {
+    private List<Object> values(int last, int limit, Type.Decoder<Object> decoder) {
         byte[] bytes = pairs.bytes();
         List<Object> found = new ArrayList<>(1);
-        for (int position = last; position != 0; position = previous(bytes, position - 1)) {
+        for (int position = last; position != 0 && found.size() < limit; position = previous(bytes, position - 1)) {
             found.add(decoder.decode(bytes, valueOffset(bytes, position - 1), valueLength(bytes, position - 1)));
         }
         Collections.reverse(found);

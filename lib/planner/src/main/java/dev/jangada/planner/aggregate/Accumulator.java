@@ -1,6 +1,7 @@
 package dev.jangada.planner.aggregate;
 
 import dev.jangada.api.internal.Encoding;
+import dev.jangada.api.internal.KeyBytes;
 import dev.jangada.api.internal.codec.ExactAccumulator;
 import dev.jangada.api.text.ByteSink;
 import dev.jangada.api.type.Type;
@@ -188,6 +189,62 @@ abstract class Accumulator {
         void read(ByteBuffer in) {
             terms = new double[(int) readVarint(in)];
             Arrays.setAll(terms, i -> in.getDouble());
+        }
+    }
+
+    /**
+     * Keeps the smallest or the largest value of a type whose encoding is one word, without allocating. It writes the same
+     * bytes as {@link Extreme}.
+     */
+    static final class WordExtreme extends Accumulator {
+        private final Type<Object> type;
+        private final int direction;
+        private final ByteSink scratch;
+        private long word;
+
+        WordExtreme(Type<Object> type, int direction, ByteSink scratch) {
+            this.type = type;
+            this.direction = direction;
+            this.scratch = scratch;
+        }
+
+        @Override
+        void add(Object candidate) {
+            scratch.clear();
+            type.encode(candidate, scratch);
+            offer(KeyBytes.fullWord(scratch.bytes(), 0));
+        }
+
+        @Override
+        void merge(Accumulator other) {
+            if (other.count > 0) {
+                offer(((WordExtreme) other).word);
+            }
+        }
+
+        private void offer(long other) {
+            if (count == 0 || direction * Long.compareUnsigned(other, word) > 0) {
+                word = other;
+            }
+        }
+
+        Object value() {
+            scratch.clear();
+            scratch.writeLong(word);
+            return type.decoder().decode(scratch.bytes(), 0, Long.BYTES);
+        }
+
+        @Override
+        void write(ByteSink out) {
+            writeVarint(count == 0 ? 0 : Long.BYTES, out);
+            if (count > 0) {
+                out.writeLong(word);
+            }
+        }
+
+        @Override
+        void read(ByteBuffer in) {
+            word = readVarint(in) == 0 ? 0 : in.getLong();
         }
     }
 

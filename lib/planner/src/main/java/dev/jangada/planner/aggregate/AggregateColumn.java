@@ -9,6 +9,7 @@ import dev.jangada.api.type.Schema;
 import dev.jangada.api.type.Type;
 import java.math.BigDecimal;
 import java.math.MathContext;
+import java.time.LocalDate;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
@@ -27,6 +28,9 @@ public record AggregateColumn(
 
     private static final Set<Class<?>> WHOLE = Set.of(Long.class, Integer.class, Short.class, Byte.class);
     private static final Set<Class<?>> FLOATING = Set.of(Double.class, Float.class);
+
+    /** Common classes that are encoded in eight bytes, both as keys and as values. */
+    private static final Set<Class<?>> ONE_WORD = Set.of(Long.class, Integer.class, Double.class, LocalDate.class);
 
     /** The aggregate functions. */
     public enum Kind {
@@ -81,8 +85,12 @@ public record AggregateColumn(
         return switch (kind) {
             case COUNT -> Accumulator.Count::new;
             case SUM, AVERAGE -> isFloating() ? Accumulator.FloatingSum::new : Accumulator.DecimalSum::new;
-            case MIN -> () -> new Accumulator.Extreme(type, -1, scratch);
-            case MAX -> () -> new Accumulator.Extreme(type, 1, scratch);
+            case MIN, MAX -> {
+                int direction = kind == Kind.MAX ? 1 : -1;
+                yield ONE_WORD.contains(classOf(type))
+                        ? () -> new Accumulator.WordExtreme(type, direction, scratch)
+                        : () -> new Accumulator.Extreme(type, direction, scratch);
+            }
         };
     }
 
@@ -118,6 +126,8 @@ public record AggregateColumn(
         } else if (all.count == 0 && kind != Kind.SUM) {
             return Optional.empty();
         } else if (all instanceof Accumulator.Extreme extreme) {
+            return Optional.of(extreme.value());
+        } else if (all instanceof Accumulator.WordExtreme extreme) {
             return Optional.of(extreme.value());
         } else if (all instanceof Accumulator.FloatingSum sum) {
             double number = kind == Kind.SUM

@@ -9,7 +9,7 @@ import dev.jangada.api.type.RecordType;
 import dev.jangada.api.type.Schema;
 import dev.jangada.api.type.Type;
 import dev.jangada.planner.transform.Erasure;
-import dev.jangada.planner.transform.FunctionResults;
+import dev.jangada.planner.transform.StageClasses;
 import java.lang.invoke.MethodType;
 import java.lang.reflect.ParameterizedType;
 import java.lang.reflect.RecordComponent;
@@ -158,10 +158,6 @@ public final class Aggregation implements Type<Object> {
         }
     }
 
-    int size() {
-        return columns.size();
-    }
-
     /** Returns the partial result of no records. */
     public Object empty() {
         Accumulator[] all = new Accumulator[factories.size()];
@@ -171,17 +167,12 @@ public final class Aggregation implements Type<Object> {
         return all;
     }
 
-    /** Adds a record to a partial result. */
-    void add(Object partial, Object record) throws Exception {
-        Accumulator[] all = (Accumulator[]) partial;
-        for (int i = 0; i < all.length; i++) {
-            AggregateColumn column = columns.get(i);
-            if (column.condition().test(record)) {
-                all[i].add(FunctionResults.requireNonNull(
-                        "aggregate", column.value().map(record)));
-                all[i].count++;
-            }
-        }
+    /** Returns what adds a record to each accumulator of a partial result. */
+    AccumulatorInput[] inputs() {
+        return columns.stream()
+                .map(column -> StageClasses.<AccumulatorInput>create(
+                        AccumulateStage.class, column.condition(), column.value()))
+                .toArray(AccumulatorInput[]::new);
     }
 
     private static Accumulator[] merged(Values<Object> partials) {

@@ -21,6 +21,7 @@ public final class PartialAggregator implements Operator<Object, Object> {
     private static final int MAX_KEY_BYTES = 4 << 20;
 
     private final Aggregation aggregation;
+    private final AccumulatorInput[] inputs;
     private final Type<Object> keyType;
     private final Operator<Object, Object> next;
     private final ByteSink key = new ByteSink(64);
@@ -34,6 +35,7 @@ public final class PartialAggregator implements Operator<Object, Object> {
 
     public PartialAggregator(Aggregation aggregation, Type<Object> keyType, Operator<Object, Object> next) {
         this.aggregation = aggregation;
+        this.inputs = aggregation.inputs();
         this.keyType = keyType;
         this.next = next;
     }
@@ -43,7 +45,7 @@ public final class PartialAggregator implements Operator<Object, Object> {
         Pair pair = (Pair) element;
         if (isBypassed) {
             Object partial = aggregation.empty();
-            aggregation.add(partial, pair.value());
+            add(partial, pair.value());
             next.accept(new Pair(pair.key(), partial));
             return;
         }
@@ -52,18 +54,25 @@ public final class PartialAggregator implements Operator<Object, Object> {
         Utf8 encoded = Utf8.wrap(key.bytes(), 0, key.length());
         Object partial = groups.get(encoded);
         if (partial != null) {
-            aggregation.add(partial, pair.value());
+            add(partial, pair.value());
             records++;
             return;
         }
         partial = aggregation.empty();
-        aggregation.add(partial, pair.value());
+        add(partial, pair.value());
         groups.put(encoded.copy(), partial);
         records++;
         keyBytes += key.length();
-        if (groups.size() * aggregation.size() >= MAX_ACCUMULATORS || keyBytes >= MAX_KEY_BYTES) {
+        if (groups.size() * inputs.length >= MAX_ACCUMULATORS || keyBytes >= MAX_KEY_BYTES) {
             isBypassed = records < 2L * groups.size();
             finish();
+        }
+    }
+
+    private void add(Object partial, Object record) throws Exception {
+        Accumulator[] accumulators = (Accumulator[]) partial;
+        for (int i = 0; i < inputs.length; i++) {
+            inputs[i].add(record, accumulators[i]);
         }
     }
 

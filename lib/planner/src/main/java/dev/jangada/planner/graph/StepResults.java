@@ -49,7 +49,7 @@ public interface StepResults {
 
     /** The build side of a broadcast join, held in memory. */
     interface BuildTable {
-        /** Returns the values of a key in the order in which they were read. */
-        List<Object> lookup(Object key);
+        /** Returns the last {@code limit} values of a key, in the order in which they were read. */
+        List<Object> lookup(Object key, int limit);
     }
 }

@@ -15,12 +15,14 @@ import org.jspecify.annotations.Nullable;
 final class BroadcastJoin implements Operator<Object, Object> {
     private final JoinMatcher matcher;
     private final JoinSide buildSide;
+    private final int neededValues;
     private final Supplier<StepResults.BuildTable> loader;
     private StepResults.@Nullable BuildTable table;
 
-    BroadcastJoin(JoinMatcher matcher, JoinSide buildSide, Supplier<StepResults.BuildTable> loader) {
+    BroadcastJoin(JoinMatcher matcher, JoinSide buildSide, int neededValues, Supplier<StepResults.BuildTable> loader) {
         this.matcher = matcher;
         this.buildSide = buildSide;
+        this.neededValues = neededValues;
         this.loader = loader;
     }
 
@@ -30,7 +32,7 @@ final class BroadcastJoin implements Operator<Object, Object> {
             table = loader.get();
         }
         Pair pair = (Pair) record;
-        List<Object> build = table.lookup(pair.key());
+        List<Object> build = table.lookup(pair.key(), neededValues);
         if (buildSide == JoinSide.RIGHT) {
             matcher.match(pair.key(), pair.value(), build);
         } else {

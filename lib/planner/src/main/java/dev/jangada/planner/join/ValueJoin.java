@@ -59,8 +59,10 @@ public record ValueJoin(Kind kind, BiMapFunction<Object, Object, Object> functio
 
     /** Returns the map-side transform of a broadcast join. */
     public Transform broadcast(JoinSide buildSide, Supplier<StepResults.BuildTable> table) {
+        int neededValues = kind == Kind.SEMI || kind == Kind.ANTI ? 1 : Integer.MAX_VALUE;
         return new Transform.Stateful(
-                "broadcast-join", next -> StageClasses.create(BroadcastJoin.class, stage(next), buildSide, table));
+                "broadcast-join",
+                next -> StageClasses.create(BroadcastJoin.class, stage(next), buildSide, neededValues, table));
     }
 
     /** Returns a matcher that is compiled together with the operator that receives its pairs. */

@@ -22,6 +22,7 @@ public record ShuffleSpec(
 
     /**
      * Marks a combiner that an operator such as {@code reduce(merge)} adds itself. Messages do not call it a combiner.
+     * It has nothing to combine for a key with one value, so the engine may copy that value without decoding it.
      */
     public record ImpliedCombiner(CombineFunction<Object, Object> function) implements CombineFunction<Object, Object> {
         @Override

@@ -6,6 +6,7 @@ import de.siegmar.fastcsv.reader.CsvCallbackHandler;
 import de.siegmar.fastcsv.reader.CsvReader;
 import de.siegmar.fastcsv.reader.FieldMismatchStrategy;
 import de.siegmar.fastcsv.reader.RecordType;
+import dev.jangada.api.internal.text.ByteScan;
 import dev.jangada.api.text.ByteSink;
 import dev.jangada.api.text.Utf8;
 import java.io.Reader;
@@ -67,15 +68,21 @@ final class FieldSplitter {
         byte separator = (byte) dialect.separator();
         int end = record.offset() + record.length();
         int count = 0;
-        for (int start = record.offset(); start <= end; count++) {
-            int at = start;
-            while (at < end && bytes[at] != separator) {
-                at++;
+        int start = record.offset();
+        for (int block = start; block <= end; block += Long.SIZE) {
+            int left = end - block;
+            long ends = left == 0 ? 0 : ByteScan.positions(bytes, block, Math.min(left, Long.SIZE), separator);
+            if (left < Long.SIZE) {
+                ends |= 1L << left; // The last field ends with the record.
             }
-            if (fields.wants(count)) {
-                fields.accept(count, Utf8.wrap(bytes, start, at - start), false);
+            for (; ends != 0; ends &= ends - 1) {
+                int at = block + Long.numberOfTrailingZeros(ends);
+                if (fields.wants(count)) {
+                    fields.accept(count, Utf8.wrap(bytes, start, at - start), false);
+                }
+                count++;
+                start = at + 1;
             }
-            start = at + 1;
         }
         return count;
     }

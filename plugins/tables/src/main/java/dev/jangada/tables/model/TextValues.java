@@ -67,7 +67,7 @@ public final class TextValues {
 
     /** Also accepts a number such as 1.0, which pandas writes in a column of whole numbers that has missing values. */
     private static Object whole(Primitive kind, Utf8 text) {
-        if (text.length() < 2 || text.byteAt(text.length() - 1) != '0' || text.byteAt(text.length() - 2) != '.') {
+        if (text.length() < 2 || text.byteAt(text.length() - 2) != '.' || text.byteAt(text.length() - 1) != '0') {
             try {
                 return kind.parseValue(text);
             } catch (IllegalArgumentException e) {

@@ -1,0 +1,72 @@
+package dev.jangada.api.internal.text;
+
+import java.lang.invoke.MethodHandles;
+import java.lang.invoke.VarHandle;
+import java.nio.ByteOrder;
+
+/**
+ * Finds and counts one byte value, eight positions at a time (Warren, Hacker's Delight, section 6-1). Thread-safe.
+ *
+ * <p>The methods may read bytes of the array after the given range, but ignore them. A short range therefore needs no
+ * loop over single bytes, whose end the processor cannot predict.
+ */
+public final class ByteScan {
+    private static final VarHandle LONG = MethodHandles.byteArrayViewVarHandle(long[].class, ByteOrder.LITTLE_ENDIAN);
+    private static final long EACH = 0x0101010101010101L;
+    private static final long LOW_BITS = 0x7f7f7f7f7f7f7f7fL;
+
+    /** Multiplying by this number moves the high bits of all eight bytes into the top byte. */
+    private static final long GATHER = 0x0002040810204081L;
+
+    private ByteScan() {}
+
+    /** Returns the index of the first occurrence of a byte in {@code bytes[from..to)}, or {@code to}. */
+    public static int find(byte[] bytes, int from, int to, byte target) {
+        for (int at = from; at < to; at += Long.BYTES) {
+            long found = matches(word(bytes, at), target);
+            if (found != 0) {
+                return Math.min(to, at + (Long.numberOfTrailingZeros(found) >>> 3));
+            }
+        }
+        return to;
+    }
+
+    /** Returns a mask whose bit {@code i} tells whether {@code bytes[from + i]} is the target. It covers 1 to 64 bytes. */
+    public static long positions(byte[] bytes, int from, int length, byte target) {
+        long mask = 0;
+        for (int done = 0; done < length; done += Long.BYTES) {
+            mask |= ((matches(word(bytes, from + done), target) * GATHER) >>> (Long.SIZE - Byte.SIZE)) << done;
+        }
+        return mask & (-1L >>> (Long.SIZE - length));
+    }
+
+    /** Returns how often a byte occurs in {@code bytes[from..to)}. */
+    public static int count(byte[] bytes, int from, int to, byte target) {
+        int count = 0;
+        int at = from;
+        // HotSpot unrolls and vectorizes only counted loops. "at + 8 <= to" could overflow, so it would not be one.
+        for (int end = to - (Long.BYTES - 1); at < end; at += Long.BYTES) {
+            count += Long.bitCount(matches((long) LONG.get(bytes, at), target));
+        }
+        return count + Long.bitCount(matches(word(bytes, at), target) & ~(-1L << (Byte.SIZE * (to - at))));
+    }
+
+    /** Tests eight bytes, and sets the high bit of each one that equals the target. */
+    private static long matches(long word, byte target) {
+        long difference = word ^ ((target & 0xff) * EACH);
+        return ~(((difference & LOW_BITS) + LOW_BITS) | difference | LOW_BITS);
+    }
+
+    /** Returns eight bytes, with the first one lowest. Bytes after the end of the array count as zeros. */
+    static long word(byte[] bytes, int at) {
+        return at <= bytes.length - Long.BYTES ? (long) LONG.get(bytes, at) : lastBytes(bytes, at);
+    }
+
+    private static long lastBytes(byte[] bytes, int from) {
+        long word = 0;
+        for (int at = bytes.length - 1; at >= from; at--) {
+            word = (word << Byte.SIZE) | (bytes[at] & 0xff);
+        }
+        return word;
+    }
+}
