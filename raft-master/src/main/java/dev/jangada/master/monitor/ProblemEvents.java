@@ -64,13 +64,17 @@ final class ProblemEvents {
         Map<Change, String> changes = new LinkedHashMap<>();
         ENDS.forEach((kind, end) -> {
             Set<String> open = open(journal, kind);
-            for (Problem problem : problems) {
-                if (problem.getKind().equals(kind.name()) && !open.remove(problem.getSubject())) {
-                    changes.put(new Change(kind, problem.getSubject(), false), problem.getSentence());
+            Set<String> ended = new TreeSet<>(open);
+            for (Problem problem : problems) { // A subject can have several problems of one kind.
+                if (problem.getKind().equals(kind.name())) {
+                    ended.remove(problem.getSubject());
+                    if (!open.contains(problem.getSubject())) {
+                        changes.put(new Change(kind, problem.getSubject(), false), problem.getSentence());
+                    }
                 }
             }
             if (!end.isEmpty()) {
-                open.forEach(subject -> changes.put(
+                ended.forEach(subject -> changes.put(
                         new Change(kind, subject, true), end.formatted(subject.substring(subject.indexOf('/') + 1))));
             }
         });

@@ -56,6 +56,15 @@ class ProblemEventsTest {
     }
 
     @Test
+    void severalProblemsOfOneSubjectAreRecordedOnce() {
+        Problem link = problem(EventKind.LINK_DOWN, "worker/w1");
+
+        assertThat(look(9, link, link)).hasSize(1);
+        assertThat(look(5, link)).isEmpty();
+        assertThat(look(5)).hasSize(1);
+    }
+
+    @Test
     void hotKeyHasNoEndEventAndCoreEventsAreNotDuplicated() {
         assertThat(look(5, problem(EventKind.JOB_SKEWED, "job/job-1"), problem(EventKind.WORKER_LOST, "worker/w1")))
                 .hasSize(1);

@@ -1,5 +1,6 @@
 package dev.jangada.worker.session;
 
+import dev.jangada.data.DataSetAddress;
 import dev.jangada.protocol.v1.InputPath;
 import dev.jangada.protocol.v1.JobRequest;
 import dev.jangada.protocol.v1.UnreachableStorage;
@@ -91,6 +92,9 @@ final class StorageProber {
     /** Returns the servers of a job's remote paths, and the parent directories of its local paths. */
     static Stream<String> locationsOf(JobRequest job) {
         return Stream.concat(job.getInputsList().stream().map(InputPath::getPath), Stream.of(job.getOutput()))
+                .map(path -> DataSetAddress.parse(path)
+                        .map(address -> address.warehouse() + "/" + address.name())
+                        .orElse(path))
                 .flatMap(path -> {
                     Matcher server = SERVER.matcher(path);
                     Matcher directory = DIRECTORY.matcher(path);

@@ -44,6 +44,12 @@ class StorageProberTest {
     }
 
     @Test
+    void dataSetIsProbedAtItsWarehouse() {
+        assertThat(StorageProber.locationsOf(job("data://a?home=s3://bucket/sets", "data://b?append&home=/mnt/sets")))
+                .containsExactly("s3://bucket", "/mnt/sets");
+    }
+
+    @Test
     void shortJobCausesNoProbe() {
         prober.watch(List.of(JOB));
         poll(0);
