@@ -23,6 +23,9 @@ import org.jspecify.annotations.Nullable;
  */
 record CallFailure(Kind kind, String text, Optional<HostPort> hint, Optional<JangadaException> refusal) {
 
+    /** The text for a master that did not respond in time. */
+    static final String SILENT = "no answer in time";
+
     /** How the search continues. */
     enum Kind {
         /** This master is unreachable or not the leader. Try another one. */
@@ -42,7 +45,7 @@ record CallFailure(Kind kind, String text, Optional<HostPort> hint, Optional<Jan
 
     /** Returns the failure for a master that did not respond in time. */
     static CallFailure silent() {
-        return new CallFailure(Kind.ELSEWHERE, "no answer in time", Optional.empty(), Optional.empty());
+        return new CallFailure(Kind.ELSEWHERE, SILENT, Optional.empty(), Optional.empty());
     }
 
     /** Returns the failure for a stream that ended early, for example because the leader stepped down. */
@@ -86,7 +89,7 @@ record CallFailure(Kind kind, String text, Optional<HostPort> hint, Optional<Jan
 
     private static String describe(Status status) {
         if (status.getCode() == Status.Code.DEADLINE_EXCEEDED) {
-            return "no answer in time";
+            return SILENT;
         }
         if (status.getCode() == Status.Code.UNIMPLEMENTED) {
             return "this is not a Jangada master of this version: " + status.getDescription();

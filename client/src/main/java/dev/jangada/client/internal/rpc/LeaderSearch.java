@@ -92,8 +92,13 @@ final class LeaderSearch {
         target = choose(failure.hint());
     }
 
+    /**
+     * A master that did not answer in time is asked again if another master still follows it. The delay was then
+     * probably in this process, and connecting to the remaining masters could use up the timeout.
+     */
     private HostPort choose(Optional<HostPort> hint) {
-        if (hint.isPresent() && !askedThisRound.contains(hint.get())) {
+        if (hint.isPresent()
+                && (!askedThisRound.contains(hint.get()) || CallFailure.SILENT.equals(responses.get(hint.get())))) {
             return hint.get();
         }
         Optional<HostPort> unasked = firstUnasked();
