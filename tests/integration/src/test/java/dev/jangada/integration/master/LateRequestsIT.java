@@ -123,7 +123,9 @@ class LateRequestsIT {
             makeLead(old, next);
             cluster.heal();
             assertThat(jobOf(late).orElse(job)).isEqualTo(job);
-            assertThat(stub(toOld).submitJob(LATE).get().getJob()).isEqualTo(job);
+            // The channel may be in backoff, after a handshake that the proxy has held until it timed out.
+            assertThat(stub(toOld).withWaitForReady().submitJob(LATE).get().getJob())
+                    .isEqualTo(job);
             assertThat(cluster.client().job(job).watch(status -> {}).state()).isEqualTo(JobState.SUCCEEDED);
             assertThat(cluster.client().jobs(0).stream()
                             .filter(status -> status.name().equals("late")))

@@ -14,6 +14,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -48,6 +49,7 @@ class HdfsFaultsIT extends StorageFaults {
      * publishes.
      */
     @Test
+    @Timeout(900) // HDFS starts three times.
     void jobOutlastsRestartsOfTheNameNode() throws IOException {
         List<Hook> moments = List.of(
                 Hook.pause("dev.jangada.worker.task.MapAttempt#run", Hook.Position.ENTRY),
