@@ -11,6 +11,7 @@ import dev.jangada.client.Jangada;
 import dev.jangada.client.Job;
 import dev.jangada.client.JobState;
 import dev.jangada.client.JobStatus;
+import dev.jangada.client.WaitTimedOutException;
 import dev.jangada.integration.support.RawWorker;
 import dev.jangada.integration.support.ServerGroup;
 import dev.jangada.protocol.Errors;
@@ -260,7 +261,12 @@ class MalformedNumbersIT {
         }
 
         JobStatus end(Jangada jangada) {
-            return jangada.job(job).watch(status -> {});
+            try {
+                return jangada.job(job).watch(status -> {}, TIMEOUT);
+            } catch (WaitTimedOutException e) {
+                // This worker does not reconnect, so the job waits forever if the master has ended the session.
+                throw new AssertionError(job + " did not end. The master's log:\n" + group.log("m1"), e);
+            }
         }
 
         @Override
