@@ -137,7 +137,8 @@ final class ReplicaWatchdog {
         }
         if (ticks++ % TICKS_BETWEEN_DISK_CHECKS == 0) {
             long free = directory.toFile().getUsableSpace();
-            if (free < freeSpaceMin) {
+            // A missing directory reports 0 bytes. An embedded cluster deletes it just before the JVM exits.
+            if (free < freeSpaceMin && directory.toFile().exists()) {
                 LOG.error(
                         "disk is nearly full, free some space: master={} directory={} freeBytes={} wantedBytes={}",
                         master,

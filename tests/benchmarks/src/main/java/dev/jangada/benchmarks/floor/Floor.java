@@ -26,17 +26,18 @@ public final class Floor {
     /**
      * Runs one program.
      *
-     * @param args the program's name, the input directory, the output file and the number of iterations
+     * @param args the program's name, the input directory, the output file, and the number of iterations or of the query
      */
     public static void main(String[] args) throws IOException {
         Path input = Path.of(args[1]);
-        int rounds = Integer.parseInt(args[3]);
+        int number = Integer.parseInt(args[3]);
         Stream<String> lines = switch (args[0]) {
             case "wordcount" -> wordCount(input);
             case "sort" -> sort(input);
             case "visits" -> visits(input);
-            case "pagerank" -> PlainPageRank.run(input, rounds);
-            case "kmeans" -> PlainKMeans.run(input, rounds);
+            case "pagerank" -> PlainPageRank.run(input, number);
+            case "kmeans" -> PlainKMeans.run(input, number);
+            case "tpch" -> PlainTpch.run(input, number);
             default -> throw new IllegalArgumentException("no such program: " + args[0]);
         };
         TextFiles.write(Path.of(args[2]), lines);

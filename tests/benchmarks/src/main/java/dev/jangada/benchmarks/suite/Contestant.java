@@ -18,4 +18,9 @@ interface Contestant extends AutoCloseable {
     /** Stops what {@link #open} has started. */
     @Override
     default void close() throws Exception {}
+
+    /** Returns whether a run may speed up the next one, so that the first run must not be measured. */
+    default boolean needsWarmUp() {
+        return true;
+    }
 }

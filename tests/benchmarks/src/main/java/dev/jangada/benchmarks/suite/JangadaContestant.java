@@ -10,46 +10,89 @@ import java.util.stream.Stream;
  * Runs workloads with {@code jangada run}, on a running cluster or, without masters, embedded. The command lines must
  * also work with older builds; see {@link OtherBuild}.
  */
-final class JangadaContestant implements Contestant {
-    private final String name;
-    private final Programs programs;
-    private final Optional<String> masters;
+record JangadaContestant(String name, Programs programs, Optional<String> masters, Submission submission)
+        implements Contestant {
+    /** How an example is submitted. That decides whether it runs in JVMs that earlier jobs have warmed up. */
+    enum Submission {
+        /** By its name. Built-in jobs always share executors. */
+        BUILT_IN,
+        /** In a jar, like a user's job. It gets new executors. */
+        JAR,
+        /** In a jar, with {@code --reuse-executors}. */
+        JAR_WITH_REUSE
+    }
 
     JangadaContestant(String name, Programs programs, Optional<String> masters) {
-        this.name = name;
-        this.programs = programs;
-        this.masters = masters;
+        this(name, programs, masters, Submission.BUILT_IN);
+    }
+
+    /** Returns all ways to run this build, on a cluster and embedded. */
+    static List<JangadaContestant> all(Programs programs, String masters) {
+        Optional<String> cluster = Optional.of(masters);
+        return List.of(
+                new JangadaContestant(Suite.CLUSTER, programs, cluster),
+                new JangadaContestant("Jangada, own jar", programs, cluster, Submission.JAR),
+                new JangadaContestant("Jangada, reuse", programs, cluster, Submission.JAR_WITH_REUSE),
+                new JangadaContestant(Suite.EMBEDDED, programs, Optional.empty()));
     }
 
     @Override
-    public String name() {
-        return name;
+    public boolean needsWarmUp() {
+        return masters.isPresent();
     }
 
     @Override
     public Optional<List<String>> command(Workload workload, Path input, Path output) {
+        String rounds = "rounds=" + Inputs.ROUNDS;
+        List<String> job = switch (workload) {
+            case WORD_COUNT_STRINGS -> own("StringWordCount");
+            case WORD_COUNT_VIEWS -> example("wordcount", "WordCount");
+            case SORT -> example("sort", "Sort", "record=100", "key=10");
+            case GREP -> example("grep", "Grep", "pattern=" + Inputs.rareWord());
+            case INDEX -> own("DocumentIndex");
+            case VISITS -> example("visits-by-country", "VisitsByCountry");
+            case PAGE_RANK -> example("pagerank", "PageRank", rounds, "tolerance=0");
+            case K_MEANS -> example("kmeans", "KMeans", rounds);
+            case TF_IDF -> example("tf-idf", "TfIdf");
+        };
+        List<String> inputs = switch (workload) {
+            case VISITS -> named(input, "visits", "users");
+            case K_MEANS -> named(input, "points", "centres");
+            default -> List.of(input.toString());
+        };
+        return Optional.of(run(job, inputs, output));
+    }
+
+    /** Returns the command for a TPC-H query. */
+    List<String> tpch(int query, Path tables, Path output) {
+        return run(example("tpch", "tpch.Tpch", "query=" + query), List.of(tables.toString()), output);
+    }
+
+    private List<String> run(List<String> job, List<String> inputs, Path output) {
         List<String> command = new ArrayList<>(List.of(programs.launcher(), "run"));
-        command.addAll(
-                switch (workload) {
-                    case WORD_COUNT_STRINGS -> own("StringWordCount");
-                    case WORD_COUNT_VIEWS -> List.of("wordcount");
-                    case SORT -> List.of("sort", "--arg", "record=100", "--arg", "key=10");
-                    case GREP -> List.of("grep", "--arg", "pattern=" + Inputs.rareWord());
-                    case INDEX -> own("DocumentIndex");
-                    case VISITS -> List.of("visits-by-country");
-                    case PAGE_RANK -> List.of("pagerank", "--arg", "rounds=" + Inputs.ROUNDS, "--arg", "tolerance=0");
-                    case K_MEANS -> List.of("kmeans", "--arg", "rounds=" + Inputs.ROUNDS);
-                    case TF_IDF -> List.of("tf-idf");
-                });
-        command.addAll(
-                switch (workload) {
-                    case VISITS -> named(input, "visits", "users");
-                    case K_MEANS -> named(input, "points", "centres");
-                    default -> List.of(input.toString());
-                });
+        command.addAll(job);
+        command.addAll(inputs);
         command.addAll(List.of("--output", output.toString()));
         masters.ifPresent(addresses -> command.addAll(List.of("--masters", addresses)));
-        return Optional.of(command);
+        if (submission == Submission.JAR_WITH_REUSE) {
+            command.add("--reuse-executors");
+        }
+        return command;
+    }
+
+    private List<String> example(String builtIn, String className, String... arguments) {
+        List<String> job = new ArrayList<>(
+                submission == Submission.BUILT_IN
+                        ? List.of(builtIn)
+                        : List.of(
+                                "--jar",
+                                programs.examplesJar().toString(),
+                                "--class",
+                                "dev.jangada.examples." + className));
+        for (String argument : arguments) {
+            job.addAll(List.of("--arg", argument));
+        }
+        return job;
     }
 
     private static List<String> named(Path input, String... names) {

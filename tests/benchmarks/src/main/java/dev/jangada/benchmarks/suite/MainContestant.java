@@ -17,7 +17,7 @@ import java.util.Set;
 record MainContestant(String name, String java, Class<?> main, Set<Workload> workloads) implements Contestant {
 
     /** Returns the plain Java programs, which run without an engine. */
-    static Contestant floor(String java) {
+    static MainContestant floor(String java) {
         return new MainContestant("plain Java", java, Floor.class, common());
     }
 
@@ -48,6 +48,11 @@ record MainContestant(String name, String java, Class<?> main, Set<Workload> wor
             case TF_IDF -> "tf-idf";
         };
         return Optional.of(command(job, input.toString(), output.toString(), String.valueOf(Inputs.ROUNDS)));
+    }
+
+    @Override
+    public boolean needsWarmUp() {
+        return false;
     }
 
     /** Returns the command that calls the main class with some arguments. */

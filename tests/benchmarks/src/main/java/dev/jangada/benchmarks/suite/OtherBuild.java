@@ -22,7 +22,7 @@ final class OtherBuild implements AutoCloseable {
                 : Optional.empty();
     }
 
-    List<Contestant> contestants() {
+    List<JangadaContestant> contestants() {
         return programs.isEmpty()
                 ? List.of()
                 : List.of(

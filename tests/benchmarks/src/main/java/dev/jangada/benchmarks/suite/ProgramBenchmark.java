@@ -1,5 +1,6 @@
 package dev.jangada.benchmarks.suite;
 
+import dev.jangada.benchmarks.floor.PlainTpch;
 import dev.jangada.benchmarks.support.BenchmarkCluster;
 import dev.jangada.storage.fs.FileTrees;
 import java.io.IOException;
@@ -33,6 +34,9 @@ public final class ProgramBenchmark {
      */
     public record Tpch(List<String> scales, List<String> formats, List<Integer> queries) {}
 
+    /** The selected ways to run Jangada, and the JVM on which DuckDB and the plain programs run. */
+    private record Systems(List<JangadaContestant> jangada, String java) {}
+
     /** Creates a benchmark that works in {@code directory}, where it keeps its inputs for the next run. */
     public ProgramBenchmark(Path directory, PrintWriter out, Suite.Setup setup) {
         this.directory = directory;
@@ -51,12 +55,19 @@ public final class ProgramBenchmark {
         Suite suite = new Suite(directory, out, setup);
         isSame = suite.run();
         Results summary = suite.results();
-        try (BenchmarkCluster cluster =
-                BenchmarkCluster.start(directory.resolve("tpch-cluster"), Suite.slotOptions())) {
+        try (BenchmarkCluster cluster = BenchmarkCluster.start(directory.resolve("tpch-cluster"), Suite.slotOptions());
+                OtherBuild other = new OtherBuild(
+                        setup.otherBuild(), directory.resolve("tpch-other-build"), Suite.slotOptions())) {
+            List<JangadaContestant> builds =
+                    new ArrayList<>(JangadaContestant.all(setup.programs(), cluster.masters()));
+            builds.addAll(other.contestants());
+            builds.removeIf(build -> !setup.isWanted(build.name()));
+            Systems systems =
+                    new Systems(builds, cluster.process("w1").info().command().orElseGet(Programs::java));
             for (String scale : tpch.scales()) {
                 for (String format : tpch.formats()) {
                     String title = "TPC-H " + scale + ", " + format;
-                    Results results = queries(title, tpch.queries(), data(scale, format), format, cluster);
+                    Results results = queries(title, tpch.queries(), data(scale, format), format, systems);
                     out.println("\n" + title + "\n\n" + results.medians());
                     results.geometricMeans().forEach((system, mean) -> summary.add(title, system, mean));
                 }
@@ -86,19 +97,20 @@ public final class ProgramBenchmark {
         return command;
     }
 
-    private Results queries(String title, List<Integer> queries, Path data, String format, BenchmarkCluster cluster)
+    private Results queries(String title, List<Integer> queries, Path data, String format, Systems systems)
             throws IOException, InterruptedException {
         Results results = new Results(Suite.CLUSTER);
         Path output = directory.resolve("output");
-        for (List<String> warmUp :
-                commands(queries.get(0), data, format, cluster, output).values()) {
-            timer.time(warmUp, data);
-            FileTrees.delete(output);
+        for (JangadaContestant build : systems.jangada()) {
+            if (build.needsWarmUp()) {
+                timer.time(build.tpch(queries.get(0), data, output), data);
+                FileTrees.delete(output);
+            }
         }
         for (int query : queries) {
             Optional<QueryAnswer> expected = Optional.empty();
             for (int round = 0; round < setup.rounds(); round++) {
-                for (var system : commands(query, data, format, cluster, output).entrySet()) {
+                for (var system : commands(query, data, format, systems, output).entrySet()) {
                     double seconds = timer.time(system.getValue(), data);
                     results.add("Q" + query, system.getKey(), seconds);
                     QueryAnswer answer = QueryAnswer.read(output);
@@ -118,17 +130,16 @@ public final class ProgramBenchmark {
     }
 
     /** Returns the command of each selected system for a query. */
-    private Map<String, List<String>> commands(
-            int query, Path data, String format, BenchmarkCluster cluster, Path output) throws IOException {
+    private Map<String, List<String>> commands(int query, Path data, String format, Systems systems, Path output)
+            throws IOException {
         Map<String, List<String>> commands = new LinkedHashMap<>();
-        List<String> embedded = jangada("tpch", data.toString(), "--arg", "query=" + query, "--output", "" + output);
-        List<String> onCluster = new ArrayList<>(embedded);
-        onCluster.addAll(List.of("--masters", cluster.masters()));
-        commands.put(Suite.CLUSTER, onCluster);
-        commands.put(Suite.EMBEDDED, embedded);
-
-        MainContestant duck =
-                MainContestant.duckDb(cluster.process("w1").info().command().orElseGet(Programs::java));
+        systems.jangada().forEach(build -> commands.put(build.name(), build.tpch(query, data, output)));
+        if (format.equals("csv") && PlainTpch.QUERIES.contains(query)) {
+            MainContestant floor = MainContestant.floor(systems.java());
+            commands.put(
+                    floor.name(), floor.command("tpch", data.toString(), output.toString(), String.valueOf(query)));
+        }
+        MainContestant duck = MainContestant.duckDb(systems.java());
         Path forDuck = Files.writeString(directory.resolve("duckdb.sql"), TpchSql.forDuckDb(query, data, format));
         commands.put(duck.name(), duck.command("script", forDuck.toString(), output.toString()));
         if (setup.withPeers()) {

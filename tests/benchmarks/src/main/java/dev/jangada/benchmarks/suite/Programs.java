@@ -16,6 +16,12 @@ public record Programs(String launcher, Path jobsJar, Path peers) {
         return Path.of(System.getProperty("java.home"), "bin", "java").toString();
     }
 
+    Path examplesJar() {
+        return Path.of(launcher)
+                .resolveSibling("../examples/target/jangada-examples-0.1.0-SNAPSHOT.jar")
+                .normalize();
+    }
+
     String peersClassPath() {
         return peers.resolve("lib") + File.separator + "*" + File.pathSeparator
                 + peers.resolve("jangada-peers-0.1.0-SNAPSHOT.jar");

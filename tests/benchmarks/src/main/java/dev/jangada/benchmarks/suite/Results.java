@@ -24,10 +24,11 @@ final class Results {
                 .add(time);
     }
 
-    /** Returns the geometric mean of each system's medians over all workloads. */
+    /** Returns the geometric mean of the medians, for each system that has run all workloads. */
     Map<String, Double> geometricMeans() {
         return seconds.values().stream()
                 .flatMap(byName -> byName.entrySet().stream())
+                .filter(times -> seconds.values().stream().allMatch(byName -> byName.containsKey(times.getKey())))
                 .collect(Collectors.groupingBy(
                         Map.Entry::getKey,
                         LinkedHashMap::new,
@@ -39,7 +40,10 @@ final class Results {
 
     /** Returns the medians as a Markdown table with one column for each system. */
     String medians() {
-        List<String> systems = List.copyOf(geometricMeans().keySet());
+        List<String> systems = seconds.values().stream()
+                .flatMap(byName -> byName.keySet().stream())
+                .distinct()
+                .toList();
         StringBuilder table = new StringBuilder("| Job | " + String.join(" | ", systems) + " |\n");
         table.append("|---|").append("--:|".repeat(systems.size())).append('\n');
         seconds.forEach((workload, byName) -> {

@@ -47,6 +47,11 @@ final class SparkContestant implements Contestant {
     }
 
     @Override
+    public boolean needsWarmUp() {
+        return false;
+    }
+
+    @Override
     public Optional<List<String>> command(Workload workload, Path input, Path output) {
         List<String> command = jvm(programs, "SparkJobs");
         command.add(

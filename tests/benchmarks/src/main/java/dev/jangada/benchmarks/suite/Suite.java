@@ -95,13 +95,11 @@ public final class Suite {
                 WorkerMemory memory = new WorkerMemory(List.of(cluster.process("w1"), cluster.process("w2")));
                 // Sampling memory slows a process, so sample the other build too.
                 WorkerMemory otherMemory = new WorkerMemory(other.workers())) {
-            List<Contestant> contestants = new ArrayList<>();
-            contestants.add(new JangadaContestant(CLUSTER, setup.programs(), Optional.of(cluster.masters())));
+            List<Contestant> contestants = new ArrayList<>(JangadaContestant.all(setup.programs(), cluster.masters()));
             if (singleMaster != null) {
                 contestants.add(
                         new JangadaContestant(ONE_MASTER, setup.programs(), Optional.of(singleMaster.masters())));
             }
-            contestants.add(new JangadaContestant(EMBEDDED, setup.programs(), Optional.empty()));
             contestants.addAll(other.contestants());
             if (setup.withPeers()) {
                 contestants.add(new SparkContestant(setup.programs()));
@@ -114,6 +112,7 @@ public final class Suite {
                 contestants.add(MainContestant.duckDb(java));
                 contestants.add(MainContestant.floor(java));
             }
+            contestants.removeIf(contestant -> !setup.isWanted(contestant.name()));
             for (Workload workload : Workload.values()) {
                 if (setup.workloads().isEmpty() || setup.workloads().contains(workload.name())) {
                     measure(workload, inputs.path(workload.input()), contestants);
@@ -154,7 +153,7 @@ public final class Suite {
             for (Contestant contestant : rotated(contestants, round)) {
                 Path output = directory.resolve("output");
                 Optional<List<String>> command = contestant.command(workload, input, output);
-                if (command.isPresent() && setup.isWanted(contestant.name())) {
+                if (command.isPresent() && (round > 0 || contestant.needsWarmUp())) {
                     double seconds = timer.time(command.get(), input);
                     check(workload, contestant, output);
                     print(
