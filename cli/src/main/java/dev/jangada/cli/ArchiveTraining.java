@@ -16,7 +16,7 @@ import java.util.stream.Stream;
  * the loaded classes when it exits.
  *
  * <p>To load the classes that servers and commands need, it starts two masters and a worker with certificates in this
- * process, runs common commands against them, and runs an embedded job. See decision 12.
+ * process, runs common commands against them, and runs embedded jobs. See decision 12.
  */
 final class ArchiveTraining {
     private final Path directory;
@@ -56,7 +56,8 @@ final class ArchiveTraining {
         return commands.runCommands(text, directory.resolve("there"), masters)
                 && (client.isEmpty()
                         || succeeds(client, text, directory.resolve("apart").toString(), masters))
-                && commands.succeeds("run", "wordcount", text, "--output=" + directory.resolve("here"));
+                && commands.succeeds("run", "wordcount", text, "--output=" + directory.resolve("here"))
+                && commands.runsQuery(directory.resolve("here-query"));
     }
 
     private static boolean succeeds(List<String> program, String... words) throws IOException, InterruptedException {

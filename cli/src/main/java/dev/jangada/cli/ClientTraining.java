@@ -3,12 +3,15 @@ package dev.jangada.cli;
 import dev.jangada.cli.logging.LogProfile;
 import dev.jangada.cli.terminal.ExitCode;
 import dev.jangada.cli.terminal.Terminal;
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Map;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 
 /**
  * The training run for the class data sharing archive of client commands. It runs common commands against the cluster
@@ -47,11 +50,32 @@ final class ClientTraining {
         }
     }
 
-    /** Runs a job and two list commands on the cluster. Returns true if all succeeded. */
-    boolean runCommands(String text, Path output, String masters) {
+    /** Runs two jobs and two list commands on the cluster. Returns true if all succeeded. */
+    boolean runCommands(String text, Path output, String masters) throws IOException {
         return succeeds("run", "wordcount", text, "--output=" + output, masters)
+                && runsQuery(output.resolveSibling(output.getFileName() + "-query"), masters)
                 && succeeds("jobs", "list", masters)
                 && succeeds("masters", "list", masters);
+    }
+
+    /** Runs a job of several steps that reads CSV files, joins, aggregates and sorts. */
+    boolean runsQuery(Path directory, String... options) throws IOException {
+        Path tables = Files.createDirectories(directory.resolve("tables"));
+        Files.writeString(tables.resolve("customer.csv"), "c_custkey,c_mktsegment\n1,BUILDING\n");
+        Files.writeString(
+                tables.resolve("orders.csv"), "o_orderkey,o_custkey,o_orderdate,o_shippriority\n1,1,1995-01-01,0\n");
+        // From a few thousand records on, the engine generates code for their class.
+        Files.writeString(
+                tables.resolve("lineitem.csv"),
+                "l_orderkey,l_shipdate,l_extendedprice,l_discount\n" + "1,1996-01-01,9.50,0.10\n".repeat(5_000));
+        Stream<String> words = Stream.of(
+                "run",
+                "tpch",
+                tables.toString(),
+                "--arg=query=3",
+                "--reducers=2",
+                "--output=" + directory.resolve("out"));
+        return succeeds(Stream.concat(words, Stream.of(options)).toArray(String[]::new));
     }
 
     boolean succeeds(String... words) {

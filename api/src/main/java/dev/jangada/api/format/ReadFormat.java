@@ -47,6 +47,16 @@ public interface ReadFormat<T> {
     boolean isSplittable();
 
     /**
+     * Returns whether readers drop records that do not satisfy a condition. The planner then expects fewer records when it
+     * decides which side of a join to measure first. The answer affects only the speed and the order of a join.
+     *
+     * @return true if the format filters its records; false by default
+     */
+    default boolean isFiltered() {
+        return false;
+    }
+
+    /**
      * Returns whether one particular file can be split. The framework calls this while it plans the job, only for a
      * {@linkplain #isSplittable() splittable} format, and only for an uncompressed file that it is about to split.
      *

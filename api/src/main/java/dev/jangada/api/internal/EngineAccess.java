@@ -17,6 +17,7 @@ import java.lang.invoke.MethodHandles;
 import java.lang.reflect.Method;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -101,15 +102,22 @@ public final class EngineAccess {
      *     looks as if it were empty
      */
     public static int renderColumns(RecordType<?> type, byte[] bytes, int offset, int length, ByteSink out) {
-        RecordCodec codec;
+        ColumnWriter line = new ColumnWriter(out);
+        codec(type).writeColumns(bytes, offset, offset + length, line);
+        return line.columns();
+    }
+
+    /** Returns a function like {@link RecordType#construct} that does not check its values. It does not keep the array. */
+    public static Function<Object[], Object> uncheckedConstructor(RecordType<?> type) {
+        return codec(type)::constructUnchecked;
+    }
+
+    private static RecordCodec codec(RecordType<?> type) {
         try {
-            codec = (RecordCodec) RECORD_CODEC.invokeExact(type);
+            return (RecordCodec) RECORD_CODEC.invokeExact(type);
         } catch (Throwable e) {
             throw unchecked(e);
         }
-        ColumnWriter line = new ColumnWriter(out);
-        codec.writeColumns(bytes, offset, offset + length, line);
-        return line.columns();
     }
 
     /**

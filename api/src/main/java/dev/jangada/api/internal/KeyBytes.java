@@ -3,6 +3,7 @@ package dev.jangada.api.internal;
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.VarHandle;
 import java.nio.ByteOrder;
+import java.util.Arrays;
 
 /**
  * Reads encoded keys as 8-byte words, and hashes them. A word holds its bytes in big-endian order, padded with zeros.
@@ -78,6 +79,13 @@ public final class KeyBytes {
             word |= (bytes[offset + i] & 0xffL) << (56 - 8 * i);
         }
         return word;
+    }
+
+    /** Returns whether two ranges of the same length are equal. For a short key, this is faster than the JDK's method. */
+    public static boolean areEqual(byte[] left, int leftOffset, byte[] right, int rightOffset, int length) {
+        return length <= Long.BYTES
+                ? word(left, leftOffset, length) == word(right, rightOffset, length)
+                : Arrays.equals(left, leftOffset, leftOffset + length, right, rightOffset, rightOffset + length);
     }
 
     /** Writes a word as 8 bytes. */

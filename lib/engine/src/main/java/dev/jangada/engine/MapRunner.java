@@ -28,6 +28,7 @@ import dev.jangada.engine.user.PairEmitter;
 import dev.jangada.engine.user.Pipeline;
 import dev.jangada.formats.TextFormat;
 import dev.jangada.planner.PhysicalStep;
+import dev.jangada.planner.join.InputTracker;
 import dev.jangada.planner.physical.MapBranch;
 import dev.jangada.planner.physical.StepSink;
 import dev.jangada.planner.shuffle.Shuffle;
@@ -40,12 +41,14 @@ import java.util.Optional;
 public final class MapRunner {
 
     private static final int CHECK_EVERY = 1 << 8;
+    private static final String FAILED = "the map function failed at";
 
     private final PhysicalStep plan;
     private final MapBranch branch;
     private final MapTask task;
     private final TaskEnvironment environment;
     private final CounterTally tally = new CounterTally();
+    private final InputTracker tracker = new InputTracker();
     private final FailureLatch latch;
 
     private MapRunner(PhysicalStep plan, MapTask task, TaskEnvironment environment, FailureLatch latch) {
@@ -165,19 +168,20 @@ public final class MapRunner {
         long skipped = 0;
         SkipMode skipMode = pipeline.restrict(environment.skipMode());
         boolean maySkip = skipMode.isOn();
+        if (!maySkip) { // To find a record that crashes the JVM, the listener must know the current one.
+            pipeline.enableBatches(tracker);
+        }
         while (reader.next()) {
             if (maySkip && skipMode.skipsRecord(records, reader)) {
                 skipped++;
                 records++;
                 continue;
             }
+            tracker.moveTo(records);
             try {
                 first.accept(reader.record());
             } catch (Throwable e) {
-                latch.check();
-                String location = LocatedTaskContext.describe(reader);
-                pipeline.checkOperators(location);
-                throw UserCodeException.atRecord("the map function failed at", records, location, e);
+                throw failure(e, records, reader, pipeline);
             }
             if (latch.isSet()) {
                 latch.check(); // User code caught the engine's exception.
@@ -187,9 +191,39 @@ public final class MapRunner {
                 environment.progress().progress(Math.min(1, (double) reader.bytesRead() / total));
             }
         }
+        try {
+            pipeline.drain();
+        } catch (Throwable e) {
+            throw failure(e, records, reader, pipeline);
+        }
         tally.add(Counter.RECORDS_SKIPPED, skipped);
         tally.add(Counter.MAP_INPUT_RECORDS, records + reader.filteredRecords());
         tally.add(Counter.MAP_INPUT_BYTES, reader.bytesRead());
         tally.add(Counter.DATA_FETCHED_BYTES, reader.fetchedBytes());
+    }
+
+    /** Attributes an exception to the current record, or to the earlier one for which a batch has failed. */
+    private UserCodeException failure(Throwable thrown, long current, RecordReader reader, Pipeline pipeline)
+            throws IOException, TaskException {
+        latch.check();
+        Optional<InputTracker.Failure> earlier = tracker.failure();
+        if (earlier.isPresent()) {
+            long record = earlier.get().record();
+            return UserCodeException.atRecord(
+                    FAILED, record, describe(record), earlier.get().cause());
+        }
+        String location = LocatedTaskContext.describe(reader);
+        pipeline.checkOperators(location);
+        return UserCodeException.atRecord(FAILED, current, location, thrown);
+    }
+
+    /** Reads the split again to describe an earlier record. Remembering each location would slow down every task. */
+    private String describe(long record) throws IOException, TaskException {
+        try (RecordReader again = open()) {
+            for (long read = 0; read <= record && again.next(); read++) {
+                environment.cancellation().check();
+            }
+            return LocatedTaskContext.describe(again);
+        }
     }
 }

@@ -92,6 +92,15 @@ class JoinStrategyTest {
     }
 
     @Test
+    void largerInputIsMeasuredFirstIfOnlyItIsFiltered() throws Exception {
+        Run run = run(job -> job.readTsv(Product.class, "products")
+                .join(sales(job).filter(sale -> sale.id() < 100), Product::id, Sale::product)
+                .map((product, sale) -> product.name())
+                .writeText());
+        assertThat(run.joins()).singleElement().asString().contains("broadcast join; the right side has");
+    }
+
+    @Test
     void resultsOfJoinsAndGroupingsAreBroadcast() throws Exception {
         Run run = run(job -> {
             DataSet<Long> rare =

@@ -1,6 +1,7 @@
 package dev.jangada.tables;
 
 import dev.jangada.api.error.JobDefinitionException;
+import dev.jangada.api.internal.EngineAccess;
 import dev.jangada.api.type.RecordType;
 import dev.jangada.api.type.Schema;
 import dev.jangada.api.type.Schema.Primitive;
@@ -61,7 +62,7 @@ final class RecordShapes {
         return new Shape.Struct(
                 record.getSimpleName(),
                 List.copyOf(fields),
-                type::construct,
+                EngineAccess.uncheckedConstructor(type),
                 (row, index) -> type.component(record.cast(row), index));
     }
 

@@ -132,6 +132,11 @@ public abstract sealed class TableFormat<R extends Record, F extends TableFormat
     }
 
     @Override
+    public final boolean isFiltered() {
+        return !source.options().filters().isEmpty();
+    }
+
+    @Override
     public final boolean canSplit(InputRange file) throws IOException {
         return source.format().canSplit(file);
     }

@@ -5,28 +5,39 @@ import dev.jangada.engine.shuffle.ReduceInput;
 import dev.jangada.engine.task.StepResultParts;
 import dev.jangada.planner.PhysicalStep;
 import dev.jangada.planner.graph.SourceKind;
+import dev.jangada.planner.physical.MapBranch;
 import dev.jangada.planner.physical.PlanCursor;
 import dev.jangada.planner.physical.ProbeSide;
 import dev.jangada.planner.shuffle.Partitioning;
 import dev.jangada.planner.shuffle.Shuffle;
+import dev.jangada.planner.shuffle.SortOrder;
+import dev.jangada.planner.transform.Pair;
+import dev.jangada.planner.transform.Transform;
 import dev.jangada.protocol.v1.JobRequest;
 import dev.jangada.protocol.v1.SizingPlan;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.ToLongFunction;
 
 /** Decides how many partitions a step writes, and what the masters may do with them. */
 final class AdaptivePlan {
 
+    /** A sort of this size would get one reduce task even if its functions made each record a little larger. */
+    private static final long MAX_UNSAMPLED_BYTES = 1 << 20;
+
     private AdaptivePlan() {}
 
-    /** Returns the number of partitions of a step's shuffle, or 0 for a map-only step. */
-    static int partitions(PhysicalStep plan, PlanCursor position, StepResultParts results) {
+    /**
+     * Returns the number of partitions of a step's shuffle, or 0 for a map-only step.
+     *
+     * @param resultBytes returns the size of the materialized result of a step
+     */
+    static int partitions(
+            PhysicalStep plan, PlanCursor position, StepResultParts results, ToLongFunction<String> resultBytes) {
         boolean needsSample = plan.shuffleSpec()
                 .filter(spec -> spec.partitioning() instanceof Partitioning.ByRange)
                 .isPresent();
-        if (needsSample
-                && position.partitions() == 1
-                && plan.branches().stream().allMatch(branch -> isSmall(branch.source(), results))) {
+        if (needsSample && (hasSmallInput(plan, position, results) || readsSmallResults(plan, position, resultBytes))) {
             return 1; // Sampling key ranges would make a small sort slower.
         }
         int stored = storedParts(plan, results);
@@ -41,6 +52,32 @@ final class AdaptivePlan {
         return plan.storedSide()
                 .map(side -> results.count(side.result().step()))
                 .orElse(0);
+    }
+
+    private static boolean hasSmallInput(PhysicalStep plan, PlanCursor position, StepResultParts results) {
+        return position.partitions() == 1
+                && plan.branches().stream().allMatch(branch -> isSmall(branch.source(), results));
+    }
+
+    /** Returns whether a step sorts few records from earlier steps, as most reports do at their end. */
+    private static boolean readsSmallResults(
+            PhysicalStep plan, PlanCursor position, ToLongFunction<String> resultBytes) {
+        return position.isAdaptive()
+                && plan.branches().stream()
+                        .allMatch(
+                                branch -> branch.source() instanceof SourceKind.StepResult && !mayExpand(plan, branch))
+                && plan.branches().stream()
+                                .flatMap(branch -> branch.source().steps().stream())
+                                .mapToLong(resultBytes)
+                                .sum()
+                        <= MAX_UNSAMPLED_BYTES;
+    }
+
+    /** Returns whether a branch may emit several pairs for one record. The function of {@code orderBy} emits one. */
+    private static boolean mayExpand(PhysicalStep plan, MapBranch branch) {
+        boolean isOrderBy = (Object) plan.shuffleSpec().orElseThrow().keyType() instanceof SortOrder.KeyType;
+        return !(isOrderBy || branch.function().orElseThrow() == Pair.EMIT)
+                || !branch.transforms().stream().allMatch(Transform::emitsAtMostOne);
     }
 
     /** Returns whether nothing suggests that a source is larger than the job's input. */

@@ -110,7 +110,7 @@ final class PlanAttempt {
         }
         StepOperators operators = graph.operators(position);
         view = view.map(seen -> seen.withGraph(graph, job.request()).withStep(operators, plan.branches()));
-        Plan.Builder planned = divide(plan, position, inputs, environment);
+        Plan.Builder planned = divide(plan, position, inputs, environment, shared);
         if (!graph.isOneStep()) {
             planned.setLabel(label(graph, plan, before, position));
             if (wholeInput != null) { // Masters report the numbers of the first step as those of the job.
@@ -122,9 +122,14 @@ final class PlanAttempt {
     }
 
     /** Divides a step into splits and partitions, and sends the splits. */
-    private Plan.Builder divide(PhysicalStep plan, PlanCursor position, JobInputs inputs, TaskEnvironment environment)
+    private Plan.Builder divide(
+            PhysicalStep plan,
+            PlanCursor position,
+            JobInputs inputs,
+            TaskEnvironment environment,
+            BroadcastReader shared)
             throws TaskException, IOException {
-        int reduces = AdaptivePlan.partitions(plan, position, environment.steps());
+        int reduces = AdaptivePlan.partitions(plan, position, environment.steps(), shared::storedBytes);
         // The measured size depends on the splits, so they must be the same after a rollback.
         int plannedSlots = position.isAdaptive() ? position.slots() : slots;
         SplitPlan result = SplitPlanner.plan(

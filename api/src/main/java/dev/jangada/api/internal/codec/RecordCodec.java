@@ -178,6 +178,11 @@ public final class RecordCodec implements FieldCodec {
                                         : "a " + values[i].getClass().getTypeName()));
             }
         }
+        return constructUnchecked(values);
+    }
+
+    /** Calls the constructor with values that are known to have the classes of the components. */
+    public Object constructUnchecked(Object[] values) {
         RecordAccess fast = access();
         return fast == null ? construct(values) : fast.construct(values);
     }

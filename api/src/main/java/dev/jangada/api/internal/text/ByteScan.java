@@ -31,13 +31,33 @@ public final class ByteScan {
         return to;
     }
 
-    /** Returns a mask whose bit {@code i} tells whether {@code bytes[from + i]} is the target. It covers 1 to 64 bytes. */
-    public static long positions(byte[] bytes, int from, int length, byte target) {
+    /**
+     * Returns a mask whose bit {@code i} tells whether {@code bytes[from + i]} is one of two ASCII characters, or is a
+     * control character up to the carriage return. It covers 1 to 64 bytes.
+     */
+    public static long delimiters(byte[] bytes, int from, int length, byte first, byte second) {
+        long firsts = first * EACH;
+        long seconds = second * EACH;
         long mask = 0;
-        for (int done = 0; done < length; done += Long.BYTES) {
-            mask |= ((matches(word(bytes, from + done), target) * GATHER) >>> (Long.SIZE - Byte.SIZE)) << done;
+        if (from <= bytes.length - Long.SIZE) {
+            for (int done = 0;
+                    done < Long.SIZE;
+                    done += Long.BYTES) { // The compiler unrolls a loop of constant length.
+                mask |= delimiters((long) LONG.get(bytes, from + done), firsts, seconds) << done;
+            }
+        } else {
+            for (int done = 0; done < length; done += Long.BYTES) {
+                mask |= delimiters(word(bytes, from + done), firsts, seconds) << done;
+            }
         }
         return mask & (-1L >>> (Long.SIZE - length));
+    }
+
+    /** Returns one bit for each byte. Each addition sets the high bit of the bytes that fail one test. */
+    private static long delimiters(long word, long firsts, long seconds) {
+        long low = word & LOW_BITS;
+        long others = ((low ^ firsts) + LOW_BITS) & ((low ^ seconds) + LOW_BITS) & (low + (0x7f - '\r') * EACH);
+        return (~(others | word | LOW_BITS) * GATHER) >>> (Long.SIZE - Byte.SIZE);
     }
 
     /** Returns how often a byte occurs in {@code bytes[from..to)}. */

@@ -4,17 +4,28 @@ import java.math.BigDecimal;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Parses unsigned numbers of up to eight characters as one word. A loop over the digits would end at a different point for
+ * Parses unsigned numbers of up to 16 characters as one or two words. A loop over the digits would end at a different point for
  * each number, and the mispredicted branch would cost more than the arithmetic. Callers parse all other text themselves.
  * Thread-safe.
  */
 public final class ShortNumbers {
     private static final long EACH = 0x0101010101010101L;
 
+    private static final long EIGHT_DIGITS = 100_000_000;
+
     private ShortNumbers() {}
 
-    /** Returns the value of one to eight digits, or -1 for any other text. */
+    /** Returns the value of 1 to 16 digits, or -1 for any other text. */
     public static long whole(byte[] bytes, int offset, int length) {
+        if (length <= Long.BYTES) {
+            return wholeWord(bytes, offset, length);
+        }
+        long high = wholeWord(bytes, offset, length - Long.BYTES);
+        long low = wholeWord(bytes, offset + length - Long.BYTES, Long.BYTES);
+        return (high | low) < 0 ? -1 : high * EIGHT_DIGITS + low;
+    }
+
+    private static long wholeWord(byte[] bytes, int offset, int length) {
         if (length < 1 || length > Long.BYTES) {
             return -1;
         }
@@ -22,12 +33,17 @@ public final class ShortNumbers {
         return otherCharacters(digits) == 0 ? value(digits) : -1;
     }
 
-    /** Returns the value of up to eight characters that are digits and at most one point, or null for any other text. */
+    /**
+     * Returns the value of up to 16 characters that are digits and at most one point, or null for any other text. The point
+     * must be among the last eight characters.
+     */
     public static @Nullable BigDecimal decimal(byte[] bytes, int offset, int length) {
-        if (length < 1 || length > Long.BYTES) {
+        int head = Math.max(0, length - Long.BYTES);
+        long high = head == 0 ? 0 : wholeWord(bytes, offset, head);
+        if (length < 1 || high < 0) {
             return null;
         }
-        long digits = digits(bytes, offset, length);
+        long digits = digits(bytes, offset + head, length - head);
         long others = otherCharacters(digits);
         int scale = 0;
         if (others != 0) {
@@ -38,7 +54,7 @@ public final class ShortNumbers {
             long fraction = (1L << (Byte.SIZE * scale)) - 1;
             digits = ((digits >>> Byte.SIZE) & ~fraction) | (digits & fraction);
         }
-        return BigDecimal.valueOf(value(digits), scale);
+        return BigDecimal.valueOf(high * (others == 0 ? EIGHT_DIGITS : EIGHT_DIGITS / 10) + value(digits), scale);
     }
 
     /** Returns one byte for each character, with the last one lowest. Only a digit gives a byte from 0 to 9. */

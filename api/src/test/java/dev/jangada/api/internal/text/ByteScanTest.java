@@ -8,7 +8,9 @@ import org.junit.jupiter.api.Test;
 
 class ByteScanTest {
     /** Neighbouring values and high bits provoke carries between the bytes of a word. */
-    private static final byte[] ALPHABET = {0, 1, ',', '-', 0x7f, (byte) 0x80, (byte) 0xac, (byte) 0xff};
+    private static final byte[] ALPHABET = {
+        0, 1, '\r', '\r' + 1, '"', (byte) 0x8d, ',', '-', 0x7f, (byte) 0x80, (byte) 0xac, (byte) 0xff
+    };
 
     @Test
     void everyRangeGivesWhatALoopGives() {
@@ -33,8 +35,9 @@ class ByteScanTest {
         assertThat(ByteScan.find(bytes, from, to, target)).isEqualTo(found.length == 0 ? to : found[0]);
         assertThat(ByteScan.count(bytes, from, to, target)).isEqualTo(found.length);
         if (to > from && to - from <= Long.SIZE) {
-            assertThat(ByteScan.positions(bytes, from, to - from, target))
-                    .isEqualTo(IntStream.of(found)
+            assertThat(ByteScan.delimiters(bytes, from, to - from, (byte) ',', (byte) '"'))
+                    .isEqualTo(IntStream.range(from, to)
+                            .filter(at -> bytes[at] == ',' || bytes[at] == '"' || (bytes[at] & 0xff) <= '\r')
                             .mapToLong(at -> 1L << (at - from))
                             .sum());
         }

@@ -9,19 +9,19 @@ import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 
 class ShortNumbersTest {
-    private static final Pattern WHOLE = Pattern.compile("[0-9]{1,8}");
-    private static final Pattern DECIMAL = Pattern.compile("[0-9]+\\.?[0-9]*|\\.[0-9]+");
+    private static final Pattern WHOLE = Pattern.compile("[0-9]{1,16}");
+    private static final Pattern DECIMAL = Pattern.compile("[0-9]+\\.?[0-9]{0,7}|\\.[0-9]{1,7}");
 
     @Test
     void acceptsExactlyTheShortNumbersAndAgreesWithTheJdk() {
         Random random = new Random(1);
         for (int round = 0; round < 100_000; round++) {
-            byte[] bytes = new byte[12];
+            byte[] bytes = new byte[20];
             for (int i = 0; i < bytes.length; i++) {
                 int kind = random.nextInt(10);
                 bytes[i] = (byte) (kind == 0 ? random.nextInt(256) : kind == 1 ? '.' : '0' + random.nextInt(10));
             }
-            int length = random.nextInt(10);
+            int length = random.nextInt(18);
             int offset = random.nextInt(bytes.length - length + 1);
             String text = new String(bytes, offset, length, ISO_8859_1);
 
@@ -30,7 +30,7 @@ class ShortNumbersTest {
                     .isEqualTo(WHOLE.matcher(text).matches() ? Long.parseLong(text) : -1);
             assertThat(ShortNumbers.decimal(bytes, offset, length))
                     .as("%s", text)
-                    .isEqualTo(length <= 8 && DECIMAL.matcher(text).matches() ? new BigDecimal(text) : null);
+                    .isEqualTo(length <= 16 && DECIMAL.matcher(text).matches() ? new BigDecimal(text) : null);
         }
     }
 }

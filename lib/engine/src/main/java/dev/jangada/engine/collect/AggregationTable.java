@@ -491,10 +491,9 @@ final class AggregationTable implements SortKeys {
     void moveTogether() {
         int to = 0;
         for (int from = 0; from < entries.length; from += entryLength) {
-            if (entries[from + 1] != 0) {
-                copy(entries, from, to);
-                to += entryLength;
-            }
+            long second = entries[from + 1];
+            copy(entries, from, to); // Copying free entries too is cheaper than an unpredictable branch.
+            to += entryLength & (int) ((second | -second) >> (Long.SIZE - 1));
         }
     }
 

@@ -70,7 +70,8 @@ final class PartitionOrder {
     long touch(long[] entries, int entryLength, int from, int to) {
         long sum = 0;
         for (int i = from; i < to; i++) {
-            sum += entries[ids[i] * entryLength];
+            int entry = ids[i] * entryLength;
+            sum += entries[entry] + entries[entry + entryLength - 1]; // An entry may span two cache lines.
         }
         return sum;
     }

@@ -1,9 +1,9 @@
 package dev.jangada.engine.run;
 
+import dev.jangada.api.internal.KeyBytes;
 import dev.jangada.engine.task.TaskException;
 import dev.jangada.planner.shuffle.OrderedKeyType;
 import java.io.IOException;
-import java.util.Arrays;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
@@ -99,13 +99,12 @@ public final class GroupCursor {
             return true;
         }
         if (secondarySort != null) {
-            int end = records.keyOffset + prefixLength;
             return records.keyLength >= prefixLength
-                    && Arrays.equals(records.bytes, records.keyOffset, end, key, 0, prefixLength);
+                    && KeyBytes.areEqual(records.bytes, records.keyOffset, key, 0, prefixLength);
         }
         return records.word == keyWord
                 && records.keyLength == keyLength
-                && Arrays.equals(records.bytes, records.keyOffset, records.keyOffset + keyLength, key, 0, keyLength);
+                && (keyLength <= Long.BYTES || KeyBytes.areEqual(records.bytes, records.keyOffset, key, 0, keyLength));
     }
 
     /** Returns the record with the current value. It is valid until the next call that looks for a value or a group. */

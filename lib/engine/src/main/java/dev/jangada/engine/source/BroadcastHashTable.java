@@ -8,7 +8,6 @@ import dev.jangada.engine.run.Varint;
 import dev.jangada.engine.user.TypedValues;
 import dev.jangada.planner.graph.StepResults;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
 
@@ -56,7 +55,8 @@ final class BroadcastHashTable {
         positionMask = -1 >>> Integer.numberOfLeadingZeros(pairs.length() + 1);
         for (int pair = 0; pair < pairs.length(); pair = valueOffset(bytes, pair) + valueLength(bytes, pair)) {
             long hash = KeyBytes.hash(bytes, keyOffset(bytes, pair), keyLength(bytes, pair));
-            int slot = slot(hash, bytes, keyOffset(bytes, pair), keyLength(bytes, pair));
+            int slot =
+                    slot(candidate(homeSlot(hash), hash), hash, bytes, keyOffset(bytes, pair), keyLength(bytes, pair));
             for (int b = 0; b < LINK_BYTES; b++) {
                 bytes[pair + b] = (byte) ((slots[slot] & positionMask) >>> (Byte.SIZE * (LINK_BYTES - 1 - b)));
             }
@@ -70,17 +70,32 @@ final class BroadcastHashTable {
         return (int) (hash >>> Byte.SIZE);
     }
 
-    /** Returns the slot that holds a key, or the free slot where it belongs. */
-    private int slot(long hash, byte[] key, int offset, int length) {
+    private int homeSlot(long hash) {
+        return (int) ((Integer.toUnsignedLong((int) hash) * slots.length) >>> Integer.SIZE);
+    }
+
+    /** Returns the first slot from {@code from} on that is free or has the tag of a hash. It reads no pair. */
+    private int candidate(int from, long hash) {
+        int slot = from;
+        while (slots[slot] != 0 && ((slots[slot] ^ tag(hash)) & ~positionMask) != 0) {
+            slot = next(slot);
+        }
+        return slot;
+    }
+
+    private int next(int slot) {
+        return slot + 1 == slots.length ? 0 : slot + 1;
+    }
+
+    /** Returns the slot that holds a key, or the free slot where it belongs. The search starts at a candidate. */
+    private int slot(int candidate, long hash, byte[] key, int offset, int length) {
         byte[] bytes = pairs.bytes();
-        int slot = (int) ((Integer.toUnsignedLong((int) hash) * slots.length) >>> Integer.SIZE);
-        for (; slots[slot] != 0; slot = slot + 1 == slots.length ? 0 : slot + 1) {
-            if (((slots[slot] ^ tag(hash)) & ~positionMask) == 0) {
-                int pair = (slots[slot] & positionMask) - 1;
-                int at = keyOffset(bytes, pair);
-                if (Arrays.equals(bytes, at, at + keyLength(bytes, pair), key, offset, offset + length)) {
-                    break;
-                }
+        int slot = candidate;
+        for (; slots[slot] != 0; slot = candidate(next(slot), hash)) {
+            int pair = (slots[slot] & positionMask) - 1;
+            int at = keyOffset(bytes, pair);
+            if (keyLength(bytes, pair) == length && KeyBytes.areEqual(bytes, at, key, offset, length)) {
+                break;
             }
         }
         return slot;
@@ -108,25 +123,97 @@ final class BroadcastHashTable {
 
     /** Returns a view for one thread, which encodes keys and decodes values with the given types. */
     StepResults.BuildTable view(ElementTypes types) {
-        Type<Object> keyType = types.keyType().orElseThrow();
-        Type.Decoder<Object> values = TypedValues.copyingDecoder(types.valueType());
-        ByteSink encoded = new ByteSink(64);
-        return (key, limit) -> {
-            encoded.clear();
-            keyType.encode(key, encoded);
-            long hash = KeyBytes.hash(encoded.bytes(), 0, encoded.length());
-            int position = slots[slot(hash, encoded.bytes(), 0, encoded.length())] & positionMask;
-            return position == 0 ? List.of() : values(position, limit, values);
-        };
+        return new View(types);
     }
 
-    private List<Object> values(int last, int limit, Type.Decoder<Object> decoder) {
-        byte[] bytes = pairs.bytes();
-        List<Object> found = new ArrayList<>(1);
-        for (int position = last; position != 0 && found.size() < limit; position = previous(bytes, position - 1)) {
-            found.add(decoder.decode(bytes, valueOffset(bytes, position - 1), valueLength(bytes, position - 1)));
+    /**
+     * Takes a batch through each stage of a lookup before the next stage. The two stages that miss the cache have short
+     * loops of independent loads, so that the processor overlaps them.
+     */
+    private final class View implements StepResults.BuildTable {
+        /** A pair often extends into a second cache line. */
+        private static final int USUAL_PAIR_BYTES = 32;
+
+        private final Type<Object> keyType;
+        private final Type.Decoder<Object> decoder;
+        private final ByteSink keys = new ByteSink(MAX_KEYS * Long.BYTES);
+        private final int[] starts = new int[MAX_KEYS + 1];
+        private final long[] hashes = new long[MAX_KEYS];
+        private final int[] found = new int[MAX_KEYS];
+
+        /** Assigned so that the JIT compiler does not remove the prefetching loads. */
+        @SuppressWarnings("UnusedVariable")
+        private int touched;
+
+        View(ElementTypes types) {
+            this.keyType = types.keyType().orElseThrow();
+            this.decoder = TypedValues.copyingDecoder(types.valueType());
         }
-        Collections.reverse(found);
-        return found;
+
+        @Override
+        public void setKey(int index, Object key) {
+            if (index == 0) {
+                keys.clear();
+            }
+            keyType.encode(key, keys);
+            starts[index + 1] = keys.length();
+        }
+
+        @Override
+        public void lookUp(int count) {
+            for (int i = 0; i < count; i++) {
+                hashes[i] = KeyBytes.hash(keys.bytes(), starts[i], starts[i + 1] - starts[i]);
+                found[i] = homeSlot(hashes[i]);
+            }
+            touchSlots(count);
+            for (int i = 0; i < count; i++) {
+                found[i] = candidate(found[i], hashes[i]);
+            }
+            touchPairs(count);
+            for (int i = 0; i < count; i++) {
+                found[i] = slot(found[i], hashes[i], keys.bytes(), starts[i], starts[i + 1] - starts[i]);
+            }
+        }
+
+        private void touchSlots(int count) {
+            int sum = 0;
+            for (int i = 0; i < count; i++) {
+                sum += slots[found[i]];
+            }
+            touched = sum;
+        }
+
+        private void touchPairs(int count) {
+            byte[] bytes = pairs.bytes();
+            int sum = 0;
+            for (int i = 0; i < count; i++) {
+                int position = slots[found[i]] & positionMask;
+                sum += bytes[position] + bytes[Math.min(position + USUAL_PAIR_BYTES, bytes.length - 1)];
+            }
+            touched = sum;
+        }
+
+        @Override
+        public List<Object> values(int index, int limit) {
+            int last = slots[found[index]] & positionMask;
+            if (last == 0) {
+                return List.of();
+            }
+            return limit == 1 || previous(pairs.bytes(), last - 1) == 0 ? List.of(decode(last)) : all(last, limit);
+        }
+
+        private List<Object> all(int last, int limit) {
+            List<Object> values = new ArrayList<>();
+            for (int at = last; at != 0 && values.size() < limit; at = previous(pairs.bytes(), at - 1)) {
+                values.add(decode(at));
+            }
+            Collections.reverse(values);
+            return values;
+        }
+
+        private Object decode(int position) {
+            byte[] bytes = pairs.bytes();
+            return decoder.decode(bytes, valueOffset(bytes, position - 1), valueLength(bytes, position - 1));
+        }
     }
 }

@@ -8,10 +8,14 @@ import dev.jangada.engine.task.RecordLocation;
 import dev.jangada.engine.task.SkipMode;
 import dev.jangada.engine.task.TaskException;
 import dev.jangada.engine.task.UserCodeException;
+import dev.jangada.planner.join.BatchingOperator;
+import dev.jangada.planner.join.InputTracker;
 import dev.jangada.planner.transform.TaskOperators;
 import dev.jangada.planner.transform.Throwables;
 import dev.jangada.planner.transform.Transform;
 import java.io.IOException;
+import java.util.ArrayDeque;
+import java.util.Deque;
 import java.util.List;
 import java.util.Optional;
 
@@ -26,6 +30,9 @@ public final class Pipeline implements AutoCloseable {
     private final List<Transform> transforms;
     private final FailureLatch latch;
     private final TaskOperators operators = new TaskOperators();
+
+    /** In the order in which records flow. */
+    private final Deque<BatchingOperator> batching = new ArrayDeque<>();
 
     /** Creates a pipeline without running user code. */
     public Pipeline(List<Transform> transforms, FailureLatch latch) {
@@ -59,10 +66,30 @@ public final class Pipeline implements AutoCloseable {
             } catch (Throwable e) {
                 throw failure(e);
             }
+            if (operator instanceof BatchingOperator able) {
+                batching.addFirst(able);
+            }
             next = operator;
         }
         latch.check();
         return next;
+    }
+
+    /**
+     * Lets the open operators hold back records until {@link #drain} is called. It has no effect if there is a user-defined
+     * operator, which may emit records that belong to no input record.
+     */
+    public void enableBatches(InputTracker tracker) {
+        if (!Transform.anyUserDefined(transforms)) {
+            batching.forEach(operator -> operator.enableBatches(tracker));
+        }
+    }
+
+    /** Processes the records that operators hold back. */
+    public void drain() throws Exception {
+        for (BatchingOperator operator : batching) {
+            operator.drain();
+        }
     }
 
     /** Returns a collector for user code that passes records to an operator. */

@@ -1,7 +1,10 @@
 package dev.jangada.planner.aggregate;
 
-/** Feeds one aggregate. */
+/** Feeds the aggregates of a group. */
 interface AccumulatorInput {
-    /** Adds the value of a record to an accumulator, if the aggregate includes that record. */
-    void add(Object record, Accumulator accumulator) throws Exception;
+    /** Feeds no aggregate. */
+    AccumulatorInput NONE = (record, accumulators) -> {};
+
+    /** Adds the values of a record to the accumulators of the aggregates that include that record. */
+    void add(Object record, Accumulator[] accumulators) throws Exception;
 }

@@ -168,11 +168,18 @@ public final class Aggregation implements Type<Object> {
     }
 
     /** Returns what adds a record to each accumulator of a partial result. */
-    AccumulatorInput[] inputs() {
-        return columns.stream()
-                .map(column -> StageClasses.<AccumulatorInput>create(
-                        AccumulateStage.class, column.condition(), column.value()))
-                .toArray(AccumulatorInput[]::new);
+    AccumulatorInput input() {
+        AccumulatorInput chain = AccumulatorInput.NONE;
+        for (int i = columns.size() - 1; i >= 0; i--) {
+            AggregateColumn column = columns.get(i);
+            chain = StageClasses.create(AccumulateStage.class, column.condition(), column.value(), i, chain);
+        }
+        return chain;
+    }
+
+    /** Returns the number of aggregates. */
+    int size() {
+        return columns.size();
     }
 
     private static Accumulator[] merged(Values<Object> partials) {

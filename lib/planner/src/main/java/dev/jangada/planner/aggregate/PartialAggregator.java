@@ -21,7 +21,7 @@ public final class PartialAggregator implements Operator<Object, Object> {
     private static final int MAX_KEY_BYTES = 4 << 20;
 
     private final Aggregation aggregation;
-    private final AccumulatorInput[] inputs;
+    private final AccumulatorInput input;
     private final Type<Object> keyType;
     private final Operator<Object, Object> next;
     private final ByteSink key = new ByteSink(64);
@@ -35,7 +35,7 @@ public final class PartialAggregator implements Operator<Object, Object> {
 
     public PartialAggregator(Aggregation aggregation, Type<Object> keyType, Operator<Object, Object> next) {
         this.aggregation = aggregation;
-        this.inputs = aggregation.inputs();
+        this.input = aggregation.input();
         this.keyType = keyType;
         this.next = next;
     }
@@ -63,17 +63,14 @@ public final class PartialAggregator implements Operator<Object, Object> {
         groups.put(encoded.copy(), partial);
         records++;
         keyBytes += key.length();
-        if (groups.size() * inputs.length >= MAX_ACCUMULATORS || keyBytes >= MAX_KEY_BYTES) {
+        if (groups.size() * aggregation.size() >= MAX_ACCUMULATORS || keyBytes >= MAX_KEY_BYTES) {
             isBypassed = records < 2L * groups.size();
             finish();
         }
     }
 
     private void add(Object partial, Object record) throws Exception {
-        Accumulator[] accumulators = (Accumulator[]) partial;
-        for (int i = 0; i < inputs.length; i++) {
-            inputs[i].add(record, accumulators[i]);
-        }
+        input.add(record, (Accumulator[]) partial);
     }
 
     /** Emits all groups and empties the table. */

@@ -47,9 +47,18 @@ public interface StepResults {
         return key -> true;
     }
 
-    /** The build side of a broadcast join, held in memory. */
+    /** The build side of a broadcast join, held in memory. It looks up a batch of keys at once. Owned by one thread. */
     interface BuildTable {
-        /** Returns the last {@code limit} values of a key, in the order in which they were read. */
-        List<Object> lookup(Object key, int limit);
+        /** The maximum size of a batch. */
+        int MAX_KEYS = 64;
+
+        /** Sets a key of the next batch. The indexes must count up from 0. */
+        void setKey(int index, Object key);
+
+        /** Looks up the keys that were set. */
+        void lookUp(int count);
+
+        /** Returns the last {@code limit} values of a key of the batch, in the order in which they were read. */
+        List<Object> values(int index, int limit);
     }
 }

@@ -3,6 +3,7 @@ package dev.jangada.planner.join;
 import dev.jangada.api.function.BiMapFunction;
 import dev.jangada.api.function.Operator;
 import dev.jangada.api.function.Values;
+import dev.jangada.api.internal.ElementTypes;
 import dev.jangada.planner.graph.StepResults;
 import dev.jangada.planner.transform.Pair;
 import dev.jangada.planner.transform.StageClasses;
@@ -22,6 +23,9 @@ import java.util.function.Supplier;
  */
 public record ValueJoin(Kind kind, BiMapFunction<Object, Object, Object> function, boolean isFlat, boolean isSorted)
         implements Join.GroupMatcher {
+
+    /** The id of the transform of a broadcast join. */
+    public static final String BROADCAST_ID = "broadcast-join";
 
     /** The kinds of join. */
     public enum Kind {
@@ -58,11 +62,12 @@ public record ValueJoin(Kind kind, BiMapFunction<Object, Object, Object> functio
     }
 
     /** Returns the map-side transform of a broadcast join. */
-    public Transform broadcast(JoinSide buildSide, Supplier<StepResults.BuildTable> table) {
+    public Transform broadcast(JoinSide buildSide, ElementTypes probe, Supplier<StepResults.BuildTable> table) {
         int neededValues = kind == Kind.SEMI || kind == Kind.ANTI ? 1 : Integer.MAX_VALUE;
         return new Transform.Stateful(
-                "broadcast-join",
-                next -> StageClasses.create(BroadcastJoin.class, stage(next), buildSide, neededValues, table));
+                BROADCAST_ID,
+                next -> StageClasses.create(
+                        BroadcastJoin.class, stage(next), buildSide, neededValues, table, TextLength.ofPairs(probe)));
     }
 
     /** Returns a matcher that is compiled together with the operator that receives its pairs. */

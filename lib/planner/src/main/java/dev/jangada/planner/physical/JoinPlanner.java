@@ -32,6 +32,12 @@ public final class JoinPlanner {
     /** A right side whose input is this many times below the limit goes first, because it costs almost nothing. */
     private static final int TINY_DIVISOR = 32;
 
+    /**
+     * A filter is assumed to keep a tenth of its records, as in System R (Selinger et al., "Access path selection in a
+     * relational database management system", 1979).
+     */
+    private static final int FILTER_DIVISOR = 10;
+
     /** Each group of this many slots reads the source of a Bloom filter, so the filtered side must be larger. */
     private static final int SLOTS_PER_FILTER = 16;
 
@@ -160,22 +166,30 @@ public final class JoinPlanner {
             return left ? Optional.of(JoinSide.LEFT) : Optional.empty();
         }
         long rightBytes = estimate(state, JoinSide.RIGHT.of(join).pairs());
-        boolean isLeftFarSmaller =
-                left && 2 * estimate(state, JoinSide.LEFT.of(join).pairs()) < rightBytes;
+        // A wrong guess about filters must not prevent a broadcast that is certain.
+        int divisor = rightBytes > maxBroadcastBytes ? FILTER_DIVISOR : 1;
+        boolean isLeftFarSmaller = left
+                && 2 * estimate(state, JoinSide.LEFT.of(join).pairs(), divisor)
+                        < estimate(state, JoinSide.RIGHT.of(join).pairs(), divisor);
         return Optional.of(
                 isLeftFarSmaller && rightBytes > maxBroadcastBytes / TINY_DIVISOR ? JoinSide.LEFT : JoinSide.RIGHT);
     }
 
     /** Returns the size of the input from which the given pairs still have to be computed. */
     private long estimate(JoinState state, Node pairs) {
+        return estimate(state, pairs, 1);
+    }
+
+    /** Does the same, but divides the size of each input that is filtered. */
+    private long estimate(JoinState state, Node pairs, int divisor) {
         long bytes = 0;
         for (MapBranch branch : new StepCompiler(nodes, plan, state.cursor(), () -> results).branches(pairs)) {
-            bytes += inputs.bytes(branch);
+            bytes += inputs.bytes(branch) / (branch.isFiltered() ? divisor : 1);
         }
         for (Compute feeder : state.pendingFeeders(pairs)) {
             for (Node input : feeder.node().inputs()) {
                 // The size of a step that a feeder merges is not measured, because no choice would depend on it.
-                bytes += state.feederSteps(input).isEmpty() ? estimate(state, input) : UNKNOWN_BYTES;
+                bytes += state.feederSteps(input).isEmpty() ? estimate(state, input, divisor) : UNKNOWN_BYTES;
             }
         }
         return Math.min(bytes, UNKNOWN_BYTES);

@@ -5,6 +5,7 @@ import dev.jangada.api.function.TextSearch;
 import dev.jangada.api.internal.EngineAccess;
 import dev.jangada.formats.TextFormat;
 import dev.jangada.planner.graph.SourceKind;
+import dev.jangada.planner.join.ValueJoin;
 import dev.jangada.planner.transform.Transform;
 import java.util.List;
 import java.util.Optional;
@@ -32,6 +33,14 @@ public record MapBranch(
     /** Returns whether this branch reads the input with the given name. An empty name stands for the unnamed inputs. */
     public boolean reads(String input) {
         return source.isInput() && (inputNames.isEmpty() ? input.isEmpty() : inputNames.contains(input));
+    }
+
+    /** Returns whether the source, a filter or a join may drop records. */
+    boolean isFiltered() {
+        return (source instanceof SourceKind.Files files && files.format().isFiltered())
+                || transforms.stream()
+                        .anyMatch(each ->
+                                each instanceof Transform.Filter || each.id().equals(ValueJoin.BROADCAST_ID));
     }
 
     /**

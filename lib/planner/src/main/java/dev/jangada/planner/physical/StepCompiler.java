@@ -280,12 +280,13 @@ public final class StepCompiler {
         JoinChoice choice = joins.choice(join).orElseThrow();
         SortedSide build = joins.sorted(join, choice.side());
         joinUses.add(new JoinUse(join, nodes.callSite(join), Optional.of(choice), build.steps()));
+        Node probe = choice.side().other().of(join).pairs();
         List<Transform> longer = new ArrayList<>();
         longer.add(Join.valueJoin(join)
                 .orElseThrow()
-                .broadcast(choice.side(), () -> results.get().buildTable(build, choice.bytes())));
+                .broadcast(
+                        choice.side(), nodes.types(probe), () -> results.get().buildTable(build, choice.bytes())));
         longer.addAll(transforms);
-        Node probe = choice.side().other().of(join).pairs();
         add(probe, longer, function);
         for (String step : joins.feederSteps(probe)) {
             addBranch(branch(new SourceKind.StepResult(step, nodes.types(probe)), List.of(), longer, function));

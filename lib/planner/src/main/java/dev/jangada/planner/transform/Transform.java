@@ -38,6 +38,11 @@ public sealed interface Transform {
         return true;
     }
 
+    /** Returns whether this transform is certain to emit at most one record for each input record. */
+    default boolean emitsAtMostOne() {
+        return this instanceof Filter || this instanceof Map || this instanceof MapValues || this instanceof KeyBy;
+    }
+
     /** Returns whether a chain contains a user-defined operator, which may buffer records and have side effects. */
     static boolean anyUserDefined(List<Transform> transforms) {
         return transforms.stream().anyMatch(UserDefined.class::isInstance);

@@ -5,7 +5,6 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import dev.jangada.api.format.FormatException;
 import dev.jangada.api.format.InputRange;
 import dev.jangada.api.text.Utf8;
-import dev.jangada.api.type.Schema;
 import dev.jangada.tables.model.ColumnNames;
 import dev.jangada.tables.model.RowReader;
 import dev.jangada.tables.model.Scan;
@@ -16,50 +15,57 @@ import java.nio.charset.Charset;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
-import java.util.function.Function;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Reads the rows of a CSV file that start in a range. Each task reads the header too. Owned by one thread. */
+/**
+ * Reads the rows of a CSV file that start in a range. Each task reads the header too. Owned by one thread.
+ *
+ * <p>Most rows are converted in {@linkplain RowBatch batches}, one column after the other. Unusual and bad rows are split and
+ * converted one at a time.
+ */
 final class CsvRowReader extends RowReader implements FieldSplitter.Fields {
 
     private final RecordScanner scanner;
     private final FieldSplitter splitter;
-    private final Utf8[] nulls;
     private final Charset charset;
     private final long end;
 
-    /** How to read each column of the file; null for a column that the record does not have. */
-    private final @Nullable Target[] targets;
+    /** The converter of each column of the file; null for a column that the record does not have. */
+    private final @Nullable ColumnConverter[] targets;
+
+    private final ColumnConverter[] converters;
+    private final RowBatch batch;
+    private final boolean isUtf8;
+
+    /** The next row of the batch. */
+    private int batchRow;
 
     private Object[] values = {};
     private long bytesRead;
-
-    private record Target(int index, Shape.Field field, boolean isText, Function<Utf8, Object> parser) {}
 
     CsvRowReader(CsvDialect dialect, Scan scan) throws IOException {
         InputRange range = scan.range();
         this.scanner = new RecordScanner(dialect, range);
         this.splitter = new FieldSplitter(dialect);
-        this.nulls = dialect.nulls().stream().map(Utf8::of).toArray(Utf8[]::new);
+        this.isUtf8 = dialect.charset().equals(UTF_8);
         this.charset = dialect.charset();
         // A file in UTF-16 is not split, and may be longer in UTF-8 than the range.
         this.end = range.start() == 0 && range.end() >= range.fileLength() ? Long.MAX_VALUE : range.end();
         List<String> columns = columnNames(dialect, scanner, splitter);
-        this.targets = new Target[columns.size()];
+        this.targets = new ColumnConverter[columns.size()];
+        this.batch = new RowBatch(dialect, columns.size());
         int[] found = columns.isEmpty() ? new int[0] : match(dialect, scan, columns);
         for (int i = 0; i < found.length; i++) {
             Shape.Field field = scan.shape().fields().get(i);
             if (found[i] != ColumnNames.MISSING) {
-                if (!(field.shape().content() instanceof Shape.Scalar scalar)) {
+                if (!(field.shape().content() instanceof Shape.Scalar)) {
                     throw scan.mismatch(field.column(), "text", field.shape().content());
                 }
-                targets[found[i]] = new Target(
-                        i,
-                        field,
-                        scalar.isText(),
-                        TextValues.parser(scalar, scan.options().zone()));
+                targets[found[i]] = new ColumnConverter(dialect, scan, found[i], i, batch.capacity());
             }
         }
+        this.converters = Stream.of(targets).filter(Objects::nonNull).toArray(ColumnConverter[]::new);
         scanner.seek(range.start());
     }
 
@@ -108,15 +114,46 @@ final class CsvRowReader extends RowReader implements FieldSplitter.Fields {
 
     @Override
     public boolean next(Object[] row) throws IOException {
-        values = row;
+        if (batchRow == batch.rows() && !nextBatch()) {
+            return nextSingleRow(row);
+        }
+        int index = batchRow++;
+        scanner.moveTo(batch.length(index));
+        bytesRead += scanner.length();
+        for (ColumnConverter converter : converters) {
+            Object value = converter.value(index);
+            if (value == INVALID) {
+                return split(row);
+            }
+            row[converter.component()] = value;
+        }
+        return true;
+    }
+
+    private boolean nextBatch() {
+        batchRow = 0;
+        if (!isUtf8 || scanner.fill(batch, end) == 0) {
+            return false;
+        }
+        for (ColumnConverter converter : converters) {
+            converter.parse(batch);
+        }
+        return true;
+    }
+
+    private boolean nextSingleRow(Object[] row) throws IOException {
         do {
             if (!scanner.next(end)) {
                 return false;
             }
             bytesRead += scanner.length();
-        } while (targets.length != 1
-                && scanner.length() <= 2
-                && scanner.record().isEmpty());
+        } while (targets.length != 1 && scanner.record().isEmpty());
+        return split(row);
+    }
+
+    /** Converts the scanner's current record, or records its problem. Returns true. */
+    private boolean split(Object[] row) {
+        values = row;
         String error = scanner.syntaxError();
         if (error != null) {
             reject(error + ": " + TextValues.quote(scanner.record()));
@@ -138,38 +175,19 @@ final class CsvRowReader extends RowReader implements FieldSplitter.Fields {
 
     @Override
     public void accept(int index, Utf8 text, boolean isQuoted) {
-        Target target = Objects.requireNonNull(targets[index]);
-        Shape.Field field = target.field();
+        ColumnConverter converter = Objects.requireNonNull(targets[index]);
+        Shape.Field field = converter.field();
         try {
-            Object value =
-                    isNull(target, text, isQuoted) ? null : target.parser().apply(text);
-            values[target.index()] = store(field.shape(), field.column(), value);
+            values[converter.component()] = store(field.shape(), field.column(), converter.parse(text, isQuoted));
         } catch (IllegalArgumentException e) {
-            boolean isString =
-                    target.isText() && ((Shape.Scalar) field.shape().content()).kind() == Schema.Primitive.STRING;
             reject(
                     field.column(),
                     text,
-                    isString
+                    converter.isString()
                             ? new IllegalArgumentException(
                                     "is not " + charset + " (name the encoding with charset(...))")
                             : e);
         }
-    }
-
-    /** Quotes make a field text, if it can be. An empty field is the empty text only where it cannot be null. */
-    private boolean isNull(Target target, Utf8 text, boolean isQuoted) {
-        if (isQuoted && target.isText()) {
-            return false;
-        } else if (text.isEmpty()) {
-            return !target.isText() || target.field().shape().isOptional();
-        }
-        for (Utf8 marker : nulls) {
-            if (marker.equals(text)) {
-                return true;
-            }
-        }
-        return false;
     }
 
     @Override

@@ -6,7 +6,6 @@ import de.siegmar.fastcsv.reader.CsvCallbackHandler;
 import de.siegmar.fastcsv.reader.CsvReader;
 import de.siegmar.fastcsv.reader.FieldMismatchStrategy;
 import de.siegmar.fastcsv.reader.RecordType;
-import dev.jangada.api.internal.text.ByteScan;
 import dev.jangada.api.text.ByteSink;
 import dev.jangada.api.text.Utf8;
 import java.io.Reader;
@@ -53,38 +52,16 @@ final class FieldSplitter {
     /** Passes the fields of the scanner's current record to {@code fields}, and returns their number. */
     int split(RecordScanner scanner, Fields fields) {
         Utf8 record = scanner.record();
-        if (record.isEmpty() || (!scanner.hasQuotes() && isUtf8)) {
-            return splitAtSeparators(record, fields);
+        if (record.isEmpty()) {
+            if (fields.wants(0)) {
+                fields.accept(0, record, false);
+            }
+            return 1;
         }
-        source.set(dialect.hasBackslashEscapes() && scanner.hasQuotes() ? withDoubledQuotes(record) : record);
+        source.set(dialect.hasBackslashEscapes() ? withDoubledQuotes(record) : record);
         handler.fields = fields;
         records.next();
         return handler.count;
-    }
-
-    /** Splits a record without quotes in place. Most records are like this, and copying them took half of a scan. */
-    private int splitAtSeparators(Utf8 record, Fields fields) {
-        byte[] bytes = record.bytes();
-        byte separator = (byte) dialect.separator();
-        int end = record.offset() + record.length();
-        int count = 0;
-        int start = record.offset();
-        for (int block = start; block <= end; block += Long.SIZE) {
-            int left = end - block;
-            long ends = left == 0 ? 0 : ByteScan.positions(bytes, block, Math.min(left, Long.SIZE), separator);
-            if (left < Long.SIZE) {
-                ends |= 1L << left; // The last field ends with the record.
-            }
-            for (; ends != 0; ends &= ends - 1) {
-                int at = block + Long.numberOfTrailingZeros(ends);
-                if (fields.wants(count)) {
-                    fields.accept(count, Utf8.wrap(bytes, start, at - start), false);
-                }
-                count++;
-                start = at + 1;
-            }
-        }
-        return count;
     }
 
     /** Rewrites backslash escapes in quoted fields to the standard form, which is the only one that FastCSV knows. */

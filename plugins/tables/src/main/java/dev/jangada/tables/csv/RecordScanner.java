@@ -41,7 +41,6 @@ final class RecordScanner {
     private int length;
 
     private @Nullable String syntaxError;
-    private boolean hasQuotes;
 
     /** Where a scan is, before it reads a byte. */
     private enum State {
@@ -78,6 +77,19 @@ final class RecordScanner {
         }
         length = found;
         return true;
+    }
+
+    /** Fills a batch with the buffered rows that follow the current record and start before {@code end}. */
+    int fill(RowBatch batch, long end) {
+        long startLimit = window.start() + Math.min(end - window.position(), window.length());
+        return batch.scan(window.bytes(), window.start() + length, window.limit(), startLimit);
+    }
+
+    /** Moves to the next record, which a batch has found to be well-formed and to have the given length. */
+    void moveTo(int nextLength) {
+        window.drop(length);
+        length = nextLength;
+        syntaxError = null;
     }
 
     private FormatException failure(int problem) {
@@ -143,7 +155,6 @@ final class RecordScanner {
     /** Returns the distance from the start of the window to the end of a record, or {@link #TOO_LONG} or {@link #UNCLOSED}. */
     private int scan(State initial) throws IOException {
         syntaxError = null;
-        hasQuotes = false;
         State state = initial;
         int done = 0;
         while (done < window.length() || window.readMore()) {
@@ -179,10 +190,8 @@ final class RecordScanner {
     /** Returns the state after a byte that does not end the record. */
     private State after(State state, byte next) {
         return switch (state) {
-            case FIELD_START, UNQUOTED -> {
-                hasQuotes |= next == '"';
-                yield next == '\r' ? State.RETURN : state == State.FIELD_START ? State.QUOTED : State.UNQUOTED;
-            }
+            case FIELD_START, UNQUOTED ->
+                next == '\r' ? State.RETURN : state == State.FIELD_START ? State.QUOTED : State.UNQUOTED;
             case QUOTED -> next == '"' ? State.QUOTE : State.ESCAPE;
             case ESCAPE -> State.QUOTED;
             case QUOTE -> {
@@ -243,10 +252,6 @@ final class RecordScanner {
     /** Returns the length of the current record with its line break. */
     int length() {
         return length;
-    }
-
-    boolean hasQuotes() {
-        return hasQuotes;
     }
 
     @Nullable

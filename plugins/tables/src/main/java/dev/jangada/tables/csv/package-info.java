@@ -1,6 +1,6 @@
 /**
- * Reads and writes CSV (RFC 4180). FastCSV splits records into fields and writes them. Finding the records is ours, because
- * a task must find the first record after an arbitrary byte, even inside a quoted field.
+ * Reads and writes CSV (RFC 4180). FastCSV writes records, and splits those that need unescaping. Finding the records is ours,
+ * because a task must find the first record after an arbitrary byte, even inside a quoted field.
  */
 @NullMarked
 package dev.jangada.tables.csv;

@@ -1,0 +1,169 @@
+package dev.jangada.tables.csv;
+
+import dev.jangada.api.internal.text.ShortNumbers;
+import dev.jangada.api.text.Utf8;
+import dev.jangada.api.type.Schema.Primitive;
+import dev.jangada.tables.model.RowReader;
+import dev.jangada.tables.model.Scan;
+import dev.jangada.tables.model.Shape;
+import dev.jangada.tables.model.TextValues;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+
+/** Converts the fields of one column to the values of one record component. Owned by one thread. */
+final class ColumnConverter {
+    /** The limits on the cached values of one column, and of all columns of a record. They take up to 3 MB. */
+    private static final int MAX_CACHED = 4_096;
+
+    private static final int MAX_CACHED_FOR_RECORD = 16_384;
+
+    /** Records must not share values of these kinds, because a job may change them. */
+    private static final Set<Primitive> MUTABLE = Set.of(Primitive.TEXT, Primitive.BYTES, Primitive.EXACT_SUM);
+
+    private final int column;
+    private final int component;
+    private final Shape.Field field;
+    private final Shape.Scalar scalar;
+    private final boolean isOptional;
+    private final Utf8[] nulls;
+    private final Function<Utf8, Object> parser;
+
+    /** Whether a field of digits is certain to be a value. It is not if a text such as 9999 stands for null. */
+    private final boolean trustsDigits;
+
+    private final Object[] values;
+
+    /** Null if the values are mutable or rarely repeat. */
+    private @Nullable ValueCache cache;
+
+    /**
+     * Creates a converter.
+     *
+     * @param column the index of the column in the file
+     * @param component the index of a scalar field of the scan's shape
+     * @param capacity the maximum number of rows of a batch
+     */
+    ColumnConverter(CsvDialect dialect, Scan scan, int column, int component, int capacity) {
+        this.column = column;
+        this.component = component;
+        this.field = scan.shape().fields().get(component);
+        this.scalar = (Shape.Scalar) field.shape().content();
+        this.isOptional = field.shape().isOptional();
+        this.nulls = dialect.nulls().stream().map(Utf8::of).toArray(Utf8[]::new);
+        this.parser = TextValues.parser(scalar, scan.options().zone());
+        this.trustsDigits = dialect.nulls().stream().noneMatch(text -> text.matches("[0-9.]+"));
+        this.values = new Object[capacity];
+        int share = MAX_CACHED_FOR_RECORD / scan.shape().fields().size();
+        this.cache = MUTABLE.contains(scalar.kind()) ? null : new ValueCache(Math.min(MAX_CACHED, share));
+    }
+
+    int component() {
+        return component;
+    }
+
+    Shape.Field field() {
+        return field;
+    }
+
+    /** Returns whether the component is a {@code String}, which can fail only because of its encoding. */
+    boolean isString() {
+        return scalar.isText() && scalar.kind() == Primitive.STRING;
+    }
+
+    /**
+     * Returns the value of a field without its quotes, or null if the field stands for a missing value.
+     *
+     * @throws IllegalArgumentException if the text is invalid
+     */
+    @Nullable
+    Object parse(Utf8 text, boolean isQuoted) {
+        return isNull(text, isQuoted) ? null : parser.apply(text);
+    }
+
+    /** Quotes make a field text, if it can be. An empty field is the empty text only where it cannot be null. */
+    private boolean isNull(Utf8 text, boolean isQuoted) {
+        if (isQuoted && scalar.isText()) {
+            return false;
+        } else if (text.isEmpty()) {
+            return !scalar.isText() || isOptional;
+        }
+        for (Utf8 marker : nulls) {
+            if (marker.equals(text)) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    /** Converts this column in all rows of a batch. */
+    void parse(RowBatch batch) {
+        ValueCache known = cache;
+        if (known == null) {
+            parseEach(batch);
+            return;
+        }
+        int misses = lookUpEach(batch, known);
+        if (known.isFull() && misses > batch.rows() / 2) {
+            cache = null;
+        }
+    }
+
+    private void parseEach(RowBatch batch) {
+        for (int row = 0; row < batch.rows(); row++) {
+            values[row] = convert(batch.bytes(), batch.start(row, column), batch.end(row, column));
+        }
+    }
+
+    /** Returns the number of fields that were not in the cache. */
+    private int lookUpEach(RowBatch batch, ValueCache known) {
+        byte[] bytes = batch.bytes();
+        int misses = 0;
+        for (int row = 0; row < batch.rows(); row++) {
+            int start = batch.start(row, column);
+            int length = batch.end(row, column) - start;
+            boolean isShort = length <= ValueCache.MAX_TEXT_BYTES;
+            Object value = isShort ? known.get(bytes, start, length) : null;
+            if (value == null) {
+                misses++;
+                value = convert(bytes, start, start + length);
+                if (isShort) {
+                    known.put(bytes, start, length, value);
+                }
+            }
+            values[row] = value;
+        }
+        return misses;
+    }
+
+    /** Returns the component for a row of the last batch, or {@link RowReader#INVALID} if the field is bad. */
+    Object value(int row) {
+        return values[row];
+    }
+
+    private Object convert(byte[] bytes, int start, int end) {
+        Object value = trustsDigits ? plainNumber(bytes, start, end - start) : null;
+        if (value == null) {
+            int quote = start < end && bytes[start] == '"' ? 1 : 0;
+            try {
+                value = parse(Utf8.wrap(bytes, start + quote, end - start - 2 * quote), quote > 0);
+            } catch (IllegalArgumentException e) {
+                return RowReader.INVALID; // The reader parses the row again, and reports the problem.
+            }
+        }
+        if (isOptional) {
+            return Optional.ofNullable(value);
+        }
+        return value == null ? RowReader.INVALID : value;
+    }
+
+    /** Parses the most common fields that do not repeat, without the general parser's indirect calls. */
+    private @Nullable Object plainNumber(byte[] bytes, int offset, int length) {
+        if (scalar.kind() == Primitive.LONG) {
+            long number = ShortNumbers.whole(bytes, offset, length);
+            return number < 0 ? null : number;
+        }
+        return scalar.kind() == Primitive.DECIMAL ? ShortNumbers.decimal(bytes, offset, length) : null;
+    }
+}
