@@ -68,7 +68,7 @@ public final class DoubleParser {
             int digit = bytes[at] - '0';
             if (digit >= 0 && digit <= 9) {
                 digits = 10 * digits + digit;
-                count += digits == 0 ? 0 : 1;
+                count += count == 0 && digit == 0 ? 0 : 1; // Skips leading zeros. The sum may overflow to 0.
             } else if (bytes[at] == '.' && point < 0) {
                 point = at;
             } else {

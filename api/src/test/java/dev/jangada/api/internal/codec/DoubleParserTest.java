@@ -6,6 +6,8 @@ import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException
 
 import dev.jangada.api.text.Utf8;
 import dev.jangada.api.type.Schema;
+import java.math.BigDecimal;
+import java.math.BigInteger;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -100,6 +102,21 @@ class DoubleParserTest {
 
     private static double column(String text) {
         return (Double) Schema.Primitive.DOUBLE.parseValue(Utf8.of(text));
+    }
+
+    @Test
+    void digitsThatOverflowALongAreNeverTruncated() {
+        for (int bits = 60; bits <= 130; bits++) {
+            for (int offset = -1; offset <= 1; offset++) {
+                BigInteger digits = BigInteger.ONE.shiftLeft(bits).add(BigInteger.valueOf(offset));
+                for (int scale = 0; scale <= 25; scale++) {
+                    String text = new BigDecimal(digits, scale).toPlainString();
+                    assertThat(column(text)).as(text).isEqualTo(Double.parseDouble(text));
+                    assertThat(Schema.Primitive.DECIMAL.parseValue(Utf8.of(text)))
+                            .isEqualTo(new BigDecimal(text));
+                }
+            }
+        }
     }
 
     @ParameterizedTest
