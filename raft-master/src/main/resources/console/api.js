@@ -3,13 +3,21 @@ import { useEffect, useRef, useState } from './preact.js';
 
 const SILENCE_MILLIS = 12000;
 const CALL_MILLIS = 15000;
+const NARROW_PIXELS = 900;
 const listeners = new Set();
 
+/** The contents of a report file, or null in the live console. A report answers calls from the responses that it contains. */
+export const report = JSON.parse(document.getElementById('report')?.textContent ?? 'null');
+
 /** `base` is the origin of the current master, or empty for the one that served the page. */
-export const live = { base: '', status: null, isLost: false, refusal: null, heardAt: 0, changes: 0 };
+export const live = { base: '', status: null, caller: null, isLost: false, refusal: null, heardAt: 0, changes: 0 };
+
+/** Returns whether the user may make a call such as CancelJob, and owns the job if one is given. The masters check that too. */
+export const may = (call, job) =>
+  Boolean(live.caller?.calls.includes(call)) && (!job || live.caller.role === 'operate' || live.caller.name === job.submitter);
 
 /** Returns the time on the masters' clock, because the browser's clock may be wrong. */
-export const now = () => (live.status ? live.status.nowMillis + Date.now() - live.heardAt : Date.now());
+export const now = () => report?.atMillis ?? (live.status ? live.status.nowMillis + Date.now() - live.heardAt : Date.now());
 export const pause = (millis) => new Promise((done) => setTimeout(done, millis));
 
 function update(change) {
@@ -29,8 +37,28 @@ async function send(path, options) {
   return response;
 }
 
+function fromReport(key) {
+  const response = report.responses[key] ?? { refusal: 'this report does not contain that' };
+  if (response.refusal) throw Object.assign(new Error(response.refusal), { status: 404 });
+  return response;
+}
+
 export async function get(path, parameters = {}) {
+  if (report) return fromReport(path + query({ page: parameters.page, entry: parameters.entry }));
   return (await send(path + query(parameters), { signal: AbortSignal.timeout(CALL_MILLIS) })).json();
+}
+
+/** Returns the graph of a job as SVG text, laid out for `width` pixels. */
+export async function getGraph(job, width) {
+  if (report) return fromReport(`jobs/${job}/graph.svg${width < NARROW_PIXELS ? '?narrow' : ''}`);
+  return (await send(`jobs/${job}/graph.svg${query({ width })}`, { signal: AbortSignal.timeout(CALL_MILLIS) })).text();
+}
+
+/** Saves a response as a file. A plain link would not carry the login. */
+export async function download(path, name) {
+  const href = URL.createObjectURL(await (await send(path, {})).blob());
+  Object.assign(document.createElement('a'), { href, download: name }).click();
+  setTimeout(() => URL.revokeObjectURL(href), CALL_MILLIS);
 }
 
 export async function post(path, parameters = {}) {
@@ -44,7 +72,9 @@ const heard = (status) => update({ status, isLost: false, refusal: null, heardAt
 /** Reads the stream until the tab is hidden, because all tabs share a limit of six connections per host. */
 async function listen() {
   const abort = new AbortController();
-  heard(await get('status'));
+  const [first, caller] = await Promise.all([get('status'), get('caller')]);
+  live.caller = caller;
+  heard(first);
   const watchdog = setInterval(() => Date.now() - live.heardAt > SILENCE_MILLIS && abort.abort(), 1000);
   try {
     const reader = (await send('stream', { signal: abort.signal })).body.pipeThrough(new TextDecoderStream()).getReader();
@@ -70,13 +100,17 @@ function nextMaster() {
 
 /** Takes the login token from the URL fragment, which is never sent to a server, and removes it so that the URL is safe to share. */
 function takeLogin() {
-  const token = /^#login=([\w.-]+)$/.exec(location.hash)?.[1];
+  const [, token, page = '/'] = /^#login=([\w.-]+)(\/[\w/-]*)?$/.exec(location.hash) ?? [];
   if (!token) return;
   localStorage.login = token;
-  location.replace('#/');
+  location.replace(`#${page}`);
 }
 
 export async function connect() {
+  if (report) {
+    if (!location.hash) location.replace(`#/${report.start}`);
+    return heard({ header: { index: 0 }, warnings: [], problems: [], liveJobs: 0 });
+  }
   takeLogin();
   addEventListener('hashchange', takeLogin);
   addEventListener('storage', (event) => event.key === 'login' && !event.newValue && location.reload()); // logged out in another tab
@@ -86,7 +120,7 @@ export async function connect() {
       for (let waited = 0; document.hidden && waited < 30; waited++) await pause(500);
     } catch (error) {
       if (error.status === 401) {
-        update({ status: null, isLost: false, refusal: error });
+        update({ status: null, caller: null, isLost: false, refusal: error });
         for (const refused = localStorage.login; localStorage.login === refused; ) await pause(300);
         continue;
       }

@@ -1,10 +1,11 @@
 // The console's layout and routing. All pages load up front, because the master that serves them may fail.
 import { html, render, useEffect, useState } from './preact.js';
 import { here, to } from './address.js';
-import { connect, live, useLive } from './api.js';
-import { duration, time, words, zone } from './format.js';
+import { connect, live, may, report, useLive } from './api.js';
+import { clock, day, duration, time, words, zone } from './format.js';
 import { Pending, Verdict } from './parts.js';
 import { Cluster } from './pages/cluster.js';
+import { Data } from './pages/data.js';
 import { Events } from './pages/events.js';
 import { Job } from './pages/job.js';
 import { Jobs } from './pages/jobs.js';
@@ -13,14 +14,14 @@ import { Masters } from './pages/masters.js';
 import { Usage } from './pages/usage.js';
 import { Workers } from './pages/workers.js';
 
-const PAGES = new Map([['', Cluster], ['jobs', Jobs], ['events', Events], ['workers', Workers], ['masters', Masters], ['usage', Usage]]);
+const PAGES = new Map([['', Cluster], ['jobs', Jobs], ['data', Data], ['events', Events], ['workers', Workers], ['masters', Masters], ['usage', Usage]]);
 
 function Page({ path, filters }) {
-  const [, job, logs] = /^jobs\/([\w-]+)(\/logs)?$/.exec(path) ?? [];
-  const page = job ? (logs ? Logs : Job) : PAGES.get(path);
+  const [, job, view = ''] = /^jobs\/([\w-]+)(?:\/(logs|profile|threads|output|steps\/\d+))?$/.exec(path) ?? [];
+  const page = job ? (view === 'logs' ? Logs : Job) : !report && PAGES.get(path);
   return page
-    ? html`<${page} key=${path} job=${job} filters=${filters} />`
-    : html`<${Verdict} of=${{ severity: 'DEGRADED', sentence: 'There is no such page.' }} />`;
+    ? html`<${page} key=${job ?? path} job=${job} view=${view} filters=${filters} />`
+    : html`<${Verdict} of=${{ severity: 'DEGRADED', sentence: report ? `This report contains only the pages of ${report.job}.` : 'There is no such page.' }} />`;
 }
 
 /** Shows a notice whenever the page does not display current data from the leader. */
@@ -46,12 +47,14 @@ function logOut() {
 function switchTheme() {
   const root = document.documentElement.dataset;
   const isDark = root.theme ? root.theme === 'dark' : matchMedia('(prefers-color-scheme: dark)').matches;
-  root.theme = localStorage.theme = isDark ? 'light' : 'dark';
+  root.theme = isDark ? 'light' : 'dark';
+  if (!report) localStorage.theme = root.theme;
+  dispatchEvent(new Event('themechange'));
 }
 
 let keyBefore = '';
 function onKey(event) {
-  if (event.ctrlKey || event.metaKey || event.altKey || event.target.matches('input, select')) return;
+  if (event.ctrlKey || event.metaKey || event.altKey || report || event.target.matches('input, select')) return;
   const page = [...PAGES].find(([, component]) => component.name[0].toLowerCase() === event.key);
   if (keyBefore === 'g' && page) location.assign(to(page[0]));
   if (event.key === '/') {
@@ -63,18 +66,19 @@ function onKey(event) {
 }
 
 function App() {
-  const { status, isLost, refusal } = useLive();
+  const { status, caller, isLost, refusal } = useLive();
   const [, moved] = useState({});
   const { path, filters } = here();
-  const health = isLost ? 'NO_ANSWER' : (status?.verdict.severity ?? (refusal ? 'LOGGED_OUT' : 'LOADING'));
+  const health = isLost ? 'NO_ANSWER' : (status?.verdict?.severity ?? (refusal ? 'LOGGED_OUT' : 'LOADING'));
   const healthLabel = health === 'WELL' ? 'healthy' : words(health);
   useEffect(() => {
     addEventListener('hashchange', () => moved({}));
-    matchMedia('(prefers-color-scheme: dark)').addEventListener('change', () => moved({})); // redraws the timeline
+    matchMedia('(prefers-color-scheme: dark)').addEventListener('change', () => moved({})); // redraws the canvases
+    addEventListener('themechange', () => moved({}));
     moved({});
   }, []);
   useEffect(() => {
-    document.title = `${healthLabel} · ${path || 'cluster'} · Jangada`;
+    document.title = report ? `${report.job} · Jangada report` : `${healthLabel} · ${path || 'cluster'} · Jangada`;
   }, [health, path]);
   useEffect(() => {
     document.querySelector('main').focus();
@@ -83,23 +87,28 @@ function App() {
   return html`
     <header>
       <strong>Jangada</strong>
-      <nav>${[...PAGES].map(([at, page]) => html`<a href=${to(at)} aria-current=${at === path.split('/')[0] ? 'page' : null}>${page.name}</a>`)}</nav>
-      <a class="pulse tone ${isLost ? 'DOWN' : health}" href=${to('')} aria-live="polite">${healthLabel}</a>
+      ${report ? html`<a class="pulse" href=${to(`jobs/${report.job}`)}>Report of ${report.job}</a>` : html`
+        <nav aria-label="pages">
+          ${[...PAGES].filter(([, page]) => page !== Data || may('ListDataSets')).map(([at, page]) => html`<a href=${to(at)} aria-current=${at === path.split('/')[0] ? 'page' : null}>${page.name}</a>`)}
+        </nav>
+        <a class="pulse tone ${isLost ? 'DOWN' : health}" href=${to('')} aria-live="polite">${healthLabel}</a>
+        ${caller?.name && html`<span id="caller">${caller.name} <span class="quiet">(${caller.role})</span></span>`}`}
       <button onClick=${switchTheme}>Theme</button>
     </header>
     <main tabindex="-1">
       <${Freshness} />
-      <div class="stack warnings">${status?.warnings.map((warning) => html`<p class="tone DOWN">${warning}</p>`)}</div>
+      <div class="stack warnings">${!status?.header.clusterId?.startsWith('embedded-') && status?.warnings.map((warning) => html`<p class="tone DOWN">${warning}</p>`)}</div>
       ${status ? html`<${Page} path=${path} filters=${filters} />` : html`<${Pending} error=${refusal} />`}
     </main>
     <footer>
-      <p>${status && `Cluster ${status.header.clusterId}. `}Times are in ${zone}. <a href="${live.base || '.'}/v1/openapi.json">API</a></p>
-      ${localStorage.login && html`<p><button onClick=${logOut}>Log out</button></p>`}
-      <p class="wide">Keys: <kbd>g</kbd> and the first letter of a page; <kbd>/</kbd> searches.</p>
+      ${report ? html`<p>Written ${day(report.atMillis)} ${clock(report.atMillis)}. Times are in ${zone}.</p>` : html`
+        <p>${status && `Cluster ${status.header.clusterId}. `}Times are in ${zone}. <a href="${live.base || '.'}/v1/openapi.json">API</a></p>
+        ${localStorage.login && html`<p><button onClick=${logOut}>Log out</button></p>`}
+        <p class="wide">Keys: <kbd>g</kbd> and the first letter of a page; <kbd>/</kbd> searches.</p>`}
     </footer>`;
 }
 
-if (localStorage.theme) document.documentElement.dataset.theme = localStorage.theme;
+if (!report && localStorage.theme) document.documentElement.dataset.theme = localStorage.theme;
 addEventListener('keydown', onKey);
 render(html`<${App} />`, document.getElementById('app'));
 connect();

@@ -1,5 +1,4 @@
 // Formats numbers and times in the same way as the command line.
-const two = (value) => String(value).padStart(2, '0');
 const NUMBER = new Intl.NumberFormat('en-US');
 
 export const number = (value) => NUMBER.format(value);
@@ -21,9 +20,21 @@ export function bytes(value) {
   return `${scaled.toFixed(power && scaled < 10 ? 1 : 0)} ${['bytes', 'kB', 'MB', 'GB', 'TB', 'PB'][power]}`;
 }
 
-/** Formats a time in the browser's time zone, with its UTC offset. */
-export function time(millis) {
-  const east = -new Date(millis).getTimezoneOffset();
-  const local = new Date(millis + east * 60000).toISOString().slice(0, 19).replace('T', ' ');
-  return `${local} ${east < 0 ? '-' : '+'}${two(Math.floor(Math.abs(east) / 60))}:${two(Math.abs(east) % 60)}`;
+/** Formats a number in a few characters, such as 1.2 M. */
+export function compact(value) {
+  const power = Math.min(4, Math.floor(Math.log10(Math.max(1, Math.abs(value))) / 3));
+  return `${Number((value / 1000 ** power).toPrecision(3))}${['', ' k', ' M', ' G', ' T'][power]}`;
 }
+
+export const share = (part, all) => `${Math.floor((100 * part) / Math.max(1, all))} %`;
+
+/** Formats the value of a counter in the unit that its name ends with. */
+export const measure = (name, value, otherwise = number) => (value >= 0 && /\.bytes$/.test(name) ? bytes : value >= 0 && /\.millis$/.test(name) ? duration : otherwise)(value);
+
+/** Times are in the browser's time zone, which the footer names. */
+const local = (millis) => new Date(millis - new Date(millis).getTimezoneOffset() * 60000).toISOString();
+export const day = (millis) => local(millis).slice(0, 10);
+export const clock = (millis) => local(millis).slice(11, 19);
+
+/** Formats a time, with its date unless that is today. */
+export const time = (millis) => (day(millis) === day(Date.now()) ? clock(millis) : `${day(millis)} ${clock(millis)}`);

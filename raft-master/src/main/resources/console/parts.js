@@ -1,13 +1,13 @@
 // Shared components. Preact updates only the nodes that changed, which preserves selection, focus and scroll position.
 import { html, useEffect, useRef, useState } from './preact.js';
 import { filter, here, to, toLog, toSubject, withFilters } from './address.js';
-import { live, now, useGet } from './api.js';
-import { bytes, time, words } from './format.js';
+import { live, now, report, useGet } from './api.js';
+import { bytes, clock, day, measure, time, words } from './format.js';
 
 const TONES = {
-  WELL: ['SUCCEEDED', 'COMMITTED', 'ACTIVE', 'LEADER'],
+  WELL: ['SUCCEEDED', 'COMMITTED', 'FINISHED', 'ACTIVE', 'LEADER'],
   NOTICE: ['PLANNING', 'RUNNING', 'RESUMING', 'PUBLISHING'],
-  DEGRADED: ['PAUSED', 'CANCELLING', 'CANCELLED', 'DRAINING', 'DRAINED', 'CANDIDATE', 'OUTPUT_LOST', 'VOIDED'],
+  DEGRADED: ['PAUSED', 'CANCELLING', 'CANCELLED', 'DRAINING', 'DRAINED', 'CANDIDATE', 'OUTPUT_LOST', 'VOIDED', 'UNDONE'],
   DOWN: ['FAILING', 'FAILED', 'HELD', 'LOST', 'FENCED', 'UNREACHABLE'],
 };
 const SPANS = { '1h': 'last hour', '12h': '12 hours', '24h': '24 hours', '7d': '7 days', '30d': '30 days' };
@@ -15,10 +15,36 @@ export const HOUR = 3600000;
 
 const toneOf = (problem) => ({ JOB_FAILED: 'DOWN', JOB_WAITING: 'DEGRADED', JOB_SKEWED: 'DEGRADED' })[problem.severity === 'NOTICE' && problem.kind] ?? problem.severity;
 export const State = ({ of }) => html`<span class="tone ${Object.keys(TONES).find((tone) => TONES[tone].includes(of)) ?? ''}">${words(of)}</span>`;
-export const Card = ({ title, children }) => html`<section><h2>${title}</h2>${children}</section>`;
+export const Card = ({ title, aside, children }) => html`<section>${aside ? html`<div class="heading"><h2>${title}</h2>${aside}</div>` : html`<h2>${title}</h2>`}${children}</section>`;
 export const Gaps = ({ of }) => of.map((gap) => html`<p class="quiet">${gap}</p>`);
 export const disk = (use) => (use?.diskBytes ? `${bytes(use.diskFreeBytes)} of ${bytes(use.diskBytes)}` : null);
 export const heap = (use) => (use?.heapBytes ? `${bytes(use.heapUsedBytes)} of ${bytes(use.heapBytes)}` : null);
+
+/** The options of `useGet` for data that changes every few `seconds` until the job ends. */
+export const whileLive = (job, seconds) => ({ version: job.finishedAtMillis, seconds: job.finishedAtMillis || report ? 0 : seconds });
+
+/** Returns a reference for an element, and the element's width in pixels, which is 0 at first. */
+export function useWidth() {
+  const element = useRef();
+  const [width, setWidth] = useState(0);
+  useEffect(() => {
+    const observer = new ResizeObserver(([entry]) => requestAnimationFrame(() => setWidth(Math.floor(entry.contentRect.width))));
+    observer.observe(element.current);
+    return () => observer.disconnect();
+  }, []);
+  return [element, width];
+}
+
+/** Returns a value that changes with the theme. A canvas must then be drawn again. */
+export const useTheme = () => `${document.documentElement.dataset.theme} ${matchMedia('(prefers-color-scheme: dark)').matches}`;
+
+/** Returns the color of the class hue-N in the current theme, for a canvas. */
+export function hueColor(near, hue) {
+  const probe = near.parentNode.appendChild(Object.assign(document.createElement('span'), { className: `hue-${hue}` }));
+  const { color } = getComputedStyle(probe);
+  probe.remove();
+  return color;
+}
 
 /** Renders text with job and attempt ids as links. */
 export const Linked = ({ text }) =>
@@ -39,8 +65,8 @@ export function Command({ text }) {
 function Fix({ of }) {
   const id = /^(worker|master)\/(.*)/.exec(of.subject)?.[2];
   return html`
-    ${of.remedy && html`<p>${of.remedy}</p>`}
-    ${of.command && html`<${Command} text=${of.command} />`}
+    ${of.remedy && html`<p>${report ? of.remedy.replace(/[^.]*:$/, '') : of.remedy}</p>`}
+    ${of.command && !report && html`<${Command} text=${of.command} />`}
     ${id && here().filters.id !== id && html`<p><a href=${toSubject(of.subject)}>Details of ${id}</a></p>`}`;
 }
 
@@ -74,6 +100,9 @@ export const Pending = ({ error, children }) => error
   ? html`<${Verdict} of=${{ severity: 'DEGRADED', sentence: `This page cannot be shown: ${error.message}.`, remedy: error.remedy }}>${children}<//>`
   : html`<p class="quiet" aria-busy="true">Loading…</p>`;
 
+/** The placeholder for a part of a page that is loading or failed to load. */
+export const Waiting = ({ error }) => html`<p class="quiet" aria-busy=${!error}>${error ? `This cannot be shown: ${error.message}.` : 'Loading…'}</p>`;
+
 /** `columns` are [heading, cell, classes]: `long` text wraps, `plain` needs no heading on a phone. A `note` appears below its row. */
 export const Table = ({ rows, columns, id = (row) => row.id, note = () => null, none = 'None.' }) => !rows?.length
   ? html`<p class="quiet" aria-busy=${!rows}>${rows ? none : 'Loading…'}</p>`
@@ -91,17 +120,20 @@ export const Table = ({ rows, columns, id = (row) => row.id, note = () => null, 
 export const Facts = ({ of }) => html`
   <dl>${of.filter(([, value]) => value).flatMap(([name, value]) => [html`<dt key=${name}>${name}</dt>`, html`<dd key="${name}:">${value}</dd>`])}</dl>`;
 
-/** A button that asks for confirmation, runs an action, and shows any error. */
+export const Counters = ({ of }) => html`<${Card} title="Counters"><${Facts} of=${Object.entries(of).map(([name, value]) => [name, html`<span title=${value}>${measure(name, value)}</span>`])} /><//>`;
+
+/** A button that asks for confirmation if it has a `question`, runs an action, and shows any error. */
 export function Action({ label, question, act }) {
   const [said, say] = useState('');
-  const click = () => confirm(question) && act(say).then(() => say(''), (error) => say(`Failed: ${error.message}.`));
-  return html`<span><button onClick=${click}>${label}</button> <span role="status">${said}</span></span>`;
+  const click = () => (!question || confirm(question)) && act(say).then(() => say(''), (error) => say(`Failed: ${error.message}.`));
+  return html`<span><button onClick=${click}>${label}</button>${said && ' '}<span role="status">${said}</span></span>`;
 }
 
+/** `options` maps values to their texts. It is an object, or a list of pairs if the order matters. */
 export const Choice = ({ label, name, options }) => html`
   <label>${label}
     <select name=${name} onChange=${(event) => filter({ [name]: event.target.value, before: '' })}>
-      ${Object.entries(options).map(([value, text]) => html`<option value=${value} selected=${value === (here().filters[name] ?? '')}>${text}</option>`)}
+      ${(Array.isArray(options) ? options : Object.entries(options)).map(([value, text]) => html`<option value=${value} selected=${value === (here().filters[name] ?? '')}>${text}</option>`)}
     </select>
   </label>`;
 
@@ -124,7 +156,7 @@ export function period(filters, usual) {
 
 export function Period({ of, children }) {
   const field = (label, name, millis) => html`
-    <${Field} label=${label} type="datetime-local" value=${millis ? time(millis).slice(0, 16).replace(' ', 'T') : ''}
+    <${Field} label=${label} type="datetime-local" value=${millis ? `${day(millis)}T${clock(millis).slice(0, 5)}` : ''}
       change=${(text) => filter({ [name]: text && new Date(text).toISOString(), before: '' })} />`;
   const fixed = { from: new Date(of.fromMillis).toISOString(), to: new Date(of.toMillis || now()).toISOString(), last: '' };
   return html`

@@ -1,29 +1,38 @@
 // The attempts of a job. To handle 100,000 of them, it loads in pages, then fetches only changes, and renders only visible rows.
 import { html, useMemo, useState } from '../preact.js';
 import { filter, to, toLog } from '../address.js';
-import { get, now, useGet, useLoaded } from '../api.js';
+import { get, may, now, report, useGet, useLoaded } from '../api.js';
 import { duration, number, time } from '../format.js';
 import { Card, Choice, Field, State } from '../parts.js';
 import { Timeline } from './timeline.js';
 
 const ROW_PIXELS = 32;
 const ROWS_IN_PAGE = 30;
-const MAX_ROWS = 250000;
+const MAX_ROWS = report ? 20000 : 250000;
 const NONE = [];
 
 const length = (attempt) => (attempt.startedAtMillis ? (attempt.endedAtMillis || now()) - attempt.startedAtMillis : 0);
+const stepOf = (attempt) => attempt.id.split('/', 1)[0];
+const total = (rows) => rows.reduce((sum, row) => sum + row.count, 0);
 const isUnsuccessful = (attempt) => attempt.endedAtMillis > 0 && attempt.state !== 'COMMITTED';
 const SHOWN = new Map([['troubles', isUnsuccessful], ['live', (attempt) => !attempt.endedAtMillis], ['committed', (attempt) => attempt.state === 'COMMITTED']]);
 const ORDERS = new Map([['longest', length], ['records', (attempt) => attempt.records]]);
 
 async function load(job, before) {
   const byId = before?.byId ?? new Map();
+  const byStep = new Map();
+  before?.rows.forEach((row) => (byStep.get(stepOf(row)) ?? byStep.set(stepOf(row), []).get(stepOf(row))).push(row.id));
   const unconfirmed = new Set(before?.rows.filter((row) => !row.endedAtMillis).map((row) => row.id));
+  const replaced = new Set();
   let atMillis;
   let page = '';
   do {
     const answer = await get(`jobs/${job}/attempts`, { page, sinceMillis: before?.atMillis });
     for (const row of answer.attempts) {
+      if (row.summarized && !replaced.has(stepOf(row))) {
+        replaced.add(stepOf(row));
+        byStep.get(stepOf(row))?.forEach((id) => byId.delete(id));
+      }
       byId.set(row.id, row);
       unconfirmed.delete(row.id);
     }
@@ -54,9 +63,12 @@ function List({ rows, job }) {
         <div style=${{ height: rows.length * ROW_PIXELS, paddingTop: first * ROW_PIXELS }}>
           ${rows.slice(first, first + ROWS_IN_PAGE).map((row) => html`
             <div class="attempt" key=${row.id}>
-              <a href=${toLog(row.id)}>${row.id.replace(`${job}/`, '')}</a>
-              <${State} of=${row.state} />
-              <a class="wide" href=${to('workers', { id: row.worker })}>${row.worker}</a>
+              <a href=${toLog(row.id)}>${row.id.replace(`${job.id}/`, '')}${row.count > 1 && ` and ${number(row.count - 1)} more`}</a>
+              <span>
+                <${State} of=${row.state} />${' '}
+                ${row.state === 'RUNNING' && may('GetThreadDump', job) && html`<a class="wide" href=${to(`jobs/${job.id}/threads`, { attempt: row.id })}>threads</a>`}
+              </span>
+              <a class="wide" href=${to('workers', { id: row.worker })}>${row.worker || 'several'}</a>
               <span class="wide">${row.startedAtMillis > 0 && time(row.startedAtMillis)}</span>
               <span class="number">${row.startedAtMillis > 0 && duration(length(row))}</span>
               <span class="wide number">${row.records > 0 && number(row.records)}</span>
@@ -66,22 +78,23 @@ function List({ rows, job }) {
     </div>`;
 }
 
-export function Attempts({ explained, filters }) {
+export function Attempts({ explained, filters, children }) {
   const { job, header } = explained;
   const { data } = useLoaded(job.id, (before) => load(job.id, before), { version: job.finishedAtMillis || header.index });
   const workers = useGet('workers', {}, { version: job.finishedAtMillis || job.attemptsStarted }).data?.workers ?? NONE;
   const rows = data?.rows ?? NONE;
   const chosen = useMemo(() => choose(rows, filters), [rows, filters.show, filters.order, filters.search]);
-  const isCut = data && (job.steps || job.finishedAtMillis || rows.length >= MAX_ROWS) && rows.length < job.attemptsStarted;
+  const isCut = data && (job.steps || job.finishedAtMillis || rows.length >= MAX_ROWS) && total(rows) < job.attemptsStarted;
   return html`
     <${Card} title="Timeline"><${Timeline} rows=${rows} workers=${workers} explained=${explained} zoom=${filters.zoom} /><//>
-    <${Card} title="Attempts: ${number(chosen.length)}">
+    ${children}
+    <${Card} title="Attempts: ${number(total(chosen))}">
       <div class="row" aria-busy=${!data}>
         <${Field} label="Task or worker" type="search" value=${filters.search} change=${(search) => filter({ search })} />
         <${Choice} label="Show" name="show" options=${{ '': 'all', troubles: 'unsuccessful', live: 'live', committed: 'committed' }} />
         <${Choice} label="Sort" name="order" options=${{ '': 'unsuccessful first', longest: 'longest first', records: 'most records first' }} />
       </div>
-      <${List} rows=${chosen} job=${job.id} />
-      ${isCut ? html`<p class="quiet">${`The job had ${number(job.attemptsStarted)} attempts. The masters drop those of finished steps and keep 16 per task; this page shows at most ${number(MAX_ROWS)}. Their logs are under All logs.`}</p>` : null}
+      <${List} rows=${chosen} job=${job} />
+      ${isCut ? html`<p class="quiet">${`The job had ${number(job.attemptsStarted)} attempts. This list omits those that never got a slot in a finished step, all but the last 16 of a task, and those of the shortest steps of a very long job. It has at most ${number(MAX_ROWS)} rows.`}</p>` : null}
     <//>`;
 }

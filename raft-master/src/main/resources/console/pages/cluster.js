@@ -2,6 +2,7 @@
 import { html } from '../preact.js';
 import { to } from '../address.js';
 import { live, useGet } from '../api.js';
+import { History } from '../charts.js';
 import { count } from '../format.js';
 import { Card, LatestEvents, Problems, Table, Verdict } from '../parts.js';
 import { JobTable } from './jobs.js';
@@ -9,11 +10,13 @@ import { masterColumns } from './masters.js';
 import { Slots, workerColumns } from './workers.js';
 
 const WORKERS_SHOWN = 8;
+const JOBS_SHOWN = 5;
 
-export function Cluster() {
+export function Cluster({ filters }) {
   const { status } = live;
   const workers = useGet('workers').data?.workers.filter((worker) => worker.state !== 'GONE' || worker.resumable);
   const running = useGet('jobs', { state: 'LIVE', limit: 20 }, { seconds: status.liveJobs ? 1 : 0 }).data;
+  const ended = useGet('jobs', { limit: JOBS_SHOWN }).data?.jobs.filter((job) => job.finishedAtMillis && !running?.jobs.some((other) => other.id === job.id)) ?? [];
   const waiting = status.readyTasks ? `, ${count(status.readyTasks, 'task')} waiting` : '';
   return html`
     <${Verdict} of=${status.verdict} />
@@ -30,9 +33,10 @@ export function Cluster() {
         <p>${status.margins[1]}</p>
       <//>
     </div>
-    <${Card} title="Live jobs: ${status.liveJobs}">
-      <${JobTable} jobs=${running?.jobs} none="No jobs are running." />
+    <${Card} title="Jobs: ${status.liveJobs} live">
+      <${JobTable} jobs=${running && [...running.jobs, ...ended]} none="No jobs have been submitted." />
       <p><a href=${to('jobs')}>All jobs</a></p>
     <//>
+    <${History} title="Metrics" filters=${filters} />
     <${LatestEvents} title="Recent problems" troubles=${true} limit=${5} />`;
 }

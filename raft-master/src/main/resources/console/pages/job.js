@@ -1,13 +1,19 @@
-// One job: the findings of `jangada jobs explain`, and the data behind them.
+// One job: its state and actions, its overview, and the frame around its other views.
 import { html, useRef } from '../preact.js';
-import { to, toLog } from '../address.js';
-import { now, post, useGet } from '../api.js';
-import { bytes, count, duration, number, time, words, zone } from '../format.js';
-import { Action, Card, Facts, Linked, Pending, State, Table, Verdict } from '../parts.js';
+import { to } from '../address.js';
+import { download, may, post, report, useGet } from '../api.js';
+import { MetricCharts } from '../charts.js';
+import { bytes, count, duration, number, share, time, words, zone } from '../format.js';
+import { Action, Card, Counters, Facts, Linked, Pending, State, Table, Verdict, whileLive } from '../parts.js';
 import { Attempts } from './attempts.js';
-import { Labels, Progress, took } from './jobs.js';
+import { Output } from './data.js';
+import { Labels, Progress, position, remaining, took } from './jobs.js';
+import { Profile, Threads, withoutPackage } from './profile.js';
+import { Graph, Rounds, Step, StepTable, WorkerShares } from './steps.js';
 
 const INPUTS_SHOWN = 20;
+const MIN_SLOW_MILLIS = 2000;
+const MIN_SLOW_SHARE = 0.2;
 const lines = (texts) => texts.length > 0 && texts.map((text) => html`<div>${text}</div>`);
 
 const Stages = ({ job }) => html`
@@ -20,34 +26,6 @@ const Stages = ({ job }) => html`
       ['waiting', (stage) => stage.ready + stage.blocked || null, 'number'],
     ]} />
   <//>`;
-
-const Spreads = ({ of, hasSteps }) => html`
-  <${Card} title="Task skew">
-    ${!of.length && html`<p class="quiet">No stage has two finished tasks to compare.</p>`}
-    ${hasSteps && html`<p class="quiet">Covers only the steps whose attempts are still kept.</p>`}
-    ${of.map((spread) => html`
-      <div class="stack problem ${spread.skewed ? 'DEGRADED' : 'WELL'}" key=${spread.step + spread.stage}>
-        <p>${spread.sentence} ${spread.skewed && html`<a href=${toLog(spread.attempt)}>View log</a>`}</p>
-        <p class="quiet">${`Median ${duration(spread.medianMillis)} and ${count(spread.medianRecords, 'record')}; maximum ${duration(spread.longestMillis)} and ${count(spread.mostRecords, 'record')}.`}</p>
-      </div>`)}
-  <//>`;
-
-function Steps({ of, job }) {
-  const length = (step) => (step.endedAtMillis || now()) - step.beganAtMillis;
-  const longest = Math.max(1, ...of.map(length));
-  return html`
-    <${Card} title="Steps and rounds">
-      <div class="scroller" tabindex="0" role="region" aria-label="steps">
-        <${Table} rows=${of} columns=${[
-          ['step', (step) => html`<a href=${to(`jobs/${job}/logs`, { attempt: step.id })}>${step.id}</a>`, 'plain'],
-          ['operator', (step) => step.call || null, 'plain long'],
-          ['round', (step) => step.round || null, 'number'],
-          ['started', (step) => time(step.beganAtMillis)],
-          ['duration', (step) => html`<progress value=${length(step) / longest} aria-label="share of the longest step" />${duration(length(step))}`],
-        ]} />
-      </div>
-    <//>`;
-}
 
 const Definition = ({ job }) => html`
   <${Card} title="Definition">
@@ -70,37 +48,114 @@ const Definition = ({ job }) => html`
     ]} />
   <//>`;
 
-export function Job({ job: id, filters }) {
-  const hasEnded = useRef(false);
-  const { data, error } = useGet(`jobs/${id}/explain`, { zone }, { version: 0, seconds: hasEnded.current ? 0 : 1 });
-  if (!data) return html`<${Pending} error=${error}><p><a href=${to('events', { subject: id, last: '30d' })}>Events of this job</a></p><//>`;
-  const { job, findings, history } = data;
-  hasEnded.current = job.finishedAtMillis > 0;
+const WORKING = ['SUBMITTED', 'PLANNING', 'RUNNING'];
+const SUSPENDED = ['PAUSED', 'HELD'];
+
+/** crypto.randomUUID needs HTTPS. */
+const newToken = () => crypto.getRandomValues(new Uint32Array(4)).join('-');
+
+function Actions({ job }) {
+  const { id, state, output } = job;
+  const appends = /^data:\/\/[^?]+\?append&/.test(output ?? '');
+  const overwrite = state === 'SUCCEEDED' && Boolean(output);
+  const effect = appends ? ' It adds its records to the data set again.' : overwrite ? ` It will replace ${output}.` : '';
+  const rerun = async () => location.assign(to(`jobs/${(await post(`jobs/${id}/rerun`, { token: newToken(), overwrite })).job}`));
   return html`
-    <${Verdict} of=${data.verdict}>
-      <div class="row">
-        <${State} of=${job.state} /><span>${took(job)}</span><a href=${to(`jobs/${id}/logs`)}>All logs</a>
-        ${['SUBMITTED', 'PLANNING', 'RUNNING', 'PAUSED', 'HELD', 'RESUMING'].includes(job.state) && html`
-          <${Action} label="Cancel" question="Cancel ${id} (${job.name})? Its work will be lost." act=${() => post(`jobs/${id}/cancel`, { reason: 'in the console' })} />`}
+    <span class="row actions">
+      ${WORKING.includes(state) && may('PauseJob', job) && html`
+        <${Action} label="Pause" question="Pause ${id}? Its running attempts stop, and its finished work is kept." act=${() => post(`jobs/${id}/pause`)} />`}
+      ${SUSPENDED.includes(state) && may('ResumeJob', job) && html`
+        <${Action} label="Resume" question="Resume ${id} with the same code?" act=${() => post(`jobs/${id}/resume`, { 'changes.token': newToken() })} />`}
+      ${[...WORKING, ...SUSPENDED, 'RESUMING'].includes(state) && may('CancelJob', job) && html`
+        <${Action} label="Cancel" question="Cancel ${id} (${job.name})? Its work will be lost." act=${() => post(`jobs/${id}/cancel`, { reason: 'in the console' })} />`}
+      ${job.finishedAtMillis > 0 && !output?.includes('/_results/') && may('RerunJob', job) && html`<${Action} label="Run again" question="Run ${id} (${job.name}) again?${effect}" act=${rerun} />`}
+      ${!report && html`<${Action} label="Save report" act=${() => download(`jobs/${id}/report.html`, `${id}.html`)} />`}
+    </span>`;
+}
+
+function Views({ job, view }) {
+  const views = [
+    ['', 'Overview', true],
+    ['profile', 'Flame graph', report || may('GetProfile', job)],
+    ['threads', 'Threads', job.attemptsLive + (view === 'threads') + (job.state === 'RUNNING') > 0 && may('GetThreadDump', job)],
+    ['output', 'Output', job.state === 'SUCCEEDED' && job.output && !job.output.includes('/_results/') && (report || may('PreviewOutput', job))],
+    ['logs', 'All logs', report || may('GetJobLogs', job)],
+  ];
+  return html`
+    <nav class="tabs" aria-label="views of the job">
+      ${views.filter(([, , isOffered]) => isOffered).map(([at, text]) => html`<a key=${at} href=${to(`jobs/${job.id}${at && '/'}${at}`)} aria-current=${at === view ? 'page' : null}>${text}</a>`)}
+    </nav>`;
+}
+
+/** Names the slowest line of the job's code, if it has a large share of the task time. */
+function SlowestLine({ job }) {
+  const { data } = useGet(`jobs/${job.id}/profile`, {}, whileLive(job, 10));
+  const total = data?.profile.frames.reduce((sum, frame) => sum + (frame.depth ? 0 : frame.millis), 0);
+  const slowest = data?.functions[0];
+  return slowest?.millis >= Math.max(MIN_SLOW_MILLIS, MIN_SLOW_SHARE * total) && html`
+    <li>Tasks spent ${share(slowest.millis, total)} of their time in <a href=${to(`jobs/${job.id}/profile`)}><code>${withoutPackage(slowest.name)}</code></a>.</li>`;
+}
+
+/** Shows the frames of the job's own code in the exception that failed it. */
+function FailedAt({ job }) {
+  const frames = [...new Set([...(job.failureLogTail ?? '').matchAll(/\bat job\/\/(\S+)/g)].map((found) => found[1]))].slice(0, 3);
+  return frames.length > 0 && html`<pre>${frames.map((frame) => `at ${frame}`).join('\n')}</pre>`;
+}
+
+const Findings = ({ of: { job, insights, findings, history } }) => html`
+  <${Card} title="Findings">
+    <ul>
+      ${(job.failureLogTail ? [...findings, ...insights] : [...insights, ...findings]).map((text) => html`<li><${Linked} text=${text} /></li>`)}
+      ${(report || may('GetProfile', job)) && html`<${SlowestLine} job=${job} />`}
+    </ul>
+    ${insights.length + findings.length === 0 && html`<p class="quiet nothing">Nothing unusual happened.</p>`}
+    <details>
+      <summary>Full history</summary>
+      <${Table} rows=${history} id=${(entry) => entry.index + entry.text} columns=${[
+        ['time', (entry) => time(entry.atMillis), 'plain quiet'],
+        ['event', (entry) => html`<${Linked} text=${entry.text} />`, 'plain long'],
+      ]} />
+    </details>
+  <//>`;
+
+function Overview({ explained, filters }) {
+  const { job } = explained;
+  const graph = useGet(`jobs/${job.id}/graph`, {}, whileLive(job, 1)).data;
+  const summaries = useGet(`jobs/${job.id}/steps`, {}, whileLive(job, 2)).data;
+  const history = useGet('history', { fromMillis: job.submittedAtMillis, toMillis: job.finishedAtMillis }, whileLive(job, 2)).data;
+  return html`
+    <${Graph} job=${job} graph=${graph}>
+      <div class="stack"><${Findings} of=${explained} />${job.state !== 'SUCCEEDED' && job.stages.length > 0 && html`<${Stages} job=${job} />`}</div>
+    <//>
+    ${graph && summaries ? html`
+      <${StepTable} job=${job} graph=${graph} summaries=${summaries} />
+      ${graph.loops.map((loop) => html`<${Rounds} key=${loop.loop.id} of=${loop} graph=${graph} summaries=${summaries} />`)}
+      <${WorkerShares} of=${summaries.workers} />` : null}
+    <${Attempts} explained=${explained} filters=${filters}>
+      ${history?.series.length > 0 && history.times.length > 2 && html`<${Card} title="The cluster during this job"><${MetricCharts} history=${history} kind="job" /><//>`}
+    <//>
+    <div class="columns"><${Definition} job=${job} /><${Counters} of=${job.counters} /></div>`;
+}
+
+export function Job({ job: id, view, filters }) {
+  const hasEnded = useRef(false);
+  const { data, error } = useGet(`jobs/${id}/explain`, { zone }, { version: 0, seconds: hasEnded.current || report ? 0 : 1 });
+  if (!data) return html`<${Pending} error=${error}><p><a href=${to('events', { subject: id, last: '30d' })}>Events of this job</a></p><//>`;
+  const { job, verdict } = data;
+  hasEnded.current = job.finishedAtMillis > 0;
+  const isInterrupted = verdict.severity === 'WELL' && ['CANCELLING', 'CANCELLED', 'PAUSED'].includes(job.state);
+  const [name, entry] = view.split('/');
+  const page = { profile: Profile, threads: Threads, output: Output, steps: Step }[name] ?? Overview;
+  return html`
+    <${Verdict} of=${isInterrupted ? { ...verdict, severity: 'DEGRADED' } : verdict}>
+      <${FailedAt} job=${job} />
+      <div class="row status">
+        <${State} of=${job.state} /><span>${took(job)}</span>
+        ${!job.finishedAtMillis && html`<span id="progress" class="whole"><${Progress} of=${job.progress} />${[position(job), remaining(job)].filter(Boolean).map((text) => ` · ${text}`)}</span>`}
+        <${Actions} job=${job} />
       </div>
+      ${job.lastResume?.refused && SUSPENDED.includes(job.state) && html`<p class="tone DOWN">It was not resumed: ${job.lastResume.message}</p>`}
     <//>
-    <${Card} title="Findings">
-      ${findings.length
-        ? html`<ul>${findings.map((text) => html`<li><${Linked} text=${text} /></li>`)}</ul>`
-        : html`<p class="quiet">Nothing unusual happened.</p>`}
-      <details>
-        <summary>Full history</summary>
-        <${Table} rows=${history} id=${(entry) => entry.index + entry.text} columns=${[
-          ['time', (entry) => time(entry.atMillis), 'plain quiet'],
-          ['event', (entry) => html`<${Linked} text=${entry.text} />`, 'plain long'],
-        ]} />
-      </details>
-    <//>
-    <div class="columns"><${Stages} job=${job} /><${Spreads} of=${data.spreads} hasSteps=${data.steps.length > 0} /></div>
-    ${data.steps.length > 0 && html`<${Steps} of=${data.steps} job=${id} />`}
-    <${Attempts} explained=${data} filters=${filters} />
-    <div class="columns">
-      <${Definition} job=${job} />
-      <${Card} title="Counters"><${Facts} of=${Object.entries(job.counters).map(([name, value]) => [name, number(value)])} /><//>
-    </div>`;
+    <${Views} job=${job} view=${view} />
+    <${page} key=${view} job=${job} explained=${data} entry=${entry} filters=${filters} />`;
 }

@@ -7,6 +7,15 @@ import { Card, Choice, Field, Linked, Pending, State, Table, Verdict } from '../
 
 export const Progress = ({ of }) => html`<progress value=${of} aria-label="progress" />${Math.floor(of * 100)} %`;
 export const took = (job) => duration((job.finishedAtMillis || now()) - job.submittedAtMillis);
+
+/** Returns where a job with several steps is, such as "iteration 12 of at most 50". */
+export function position({ steps, mayEndEarly }) {
+  if (!steps || steps.all === 1) return '';
+  return steps.round ? `iteration ${steps.round} of ${mayEndEarly ? 'at most ' : ''}${steps.mostRounds}` : `step ${steps.number}${steps.all ? ` of ${steps.all}` : ''}`;
+}
+
+export const remaining = ({ remainingMillis, mayEndEarly }) =>
+  (remainingMillis === undefined ? '' : `${mayEndEarly ? 'up to' : 'about'} ${duration(1000 * Math.floor(remainingMillis / 1000 + 1)).replace('.0 s', ' s')} left`);
 export const Labels = ({ of }) => Object.entries(of).map(([key, value]) => html`<a class="slot" href=${to('jobs', { search: `${key}=${value}` })}>${key}=${value}</a>`);
 
 export const JobTable = ({ jobs, none }) => html`
@@ -14,7 +23,7 @@ export const JobTable = ({ jobs, none }) => html`
     ['job', (job) => html`<a href=${to(`jobs/${job.id}`)}>${job.id}</a>`, 'plain'],
     ['name', (job) => html`${job.name} <${Labels} of=${job.labels} />`, 'plain long'],
     ['state', (job) => html`<${State} of=${job.state} />`, 'plain'],
-    ['progress', (job) => !job.finishedAtMillis && html`<${Progress} of=${job.progress} />${job.steps && ` of step ${job.steps.number}`}`, 'plain'],
+    ['progress', (job) => !job.finishedAtMillis && html`<${Progress} of=${job.progress} />${[position(job), remaining(job)].filter(Boolean).map((text) => html`<div class="quiet">${text}</div>`)}`, 'plain'],
     ['submitter', (job) => job.submitter || null, 'long'],
     ['submitted', (job) => time(job.submittedAtMillis)],
     ['duration', took, 'number'],

@@ -1,7 +1,7 @@
 // The logs of a job's attempts.
 import { html, useRef } from '../preact.js';
 import { to, toLog } from '../address.js';
-import { live, useGet } from '../api.js';
+import { live, report, useGet } from '../api.js';
 import { count, words } from '../format.js';
 import { Card, Gaps, Pending, State, Verdict } from '../parts.js';
 
@@ -31,7 +31,8 @@ function verdict(job, attempt, { logs, gaps }) {
 
 export function Logs({ job, filters: { attempt } }) {
   const isLive = useGet(`jobs/${job}`, {}, { version: live.status.lastEvent }).data?.job.finishedAtMillis === 0;
-  const { data, error } = useGet(`jobs/${job}/logs`, { attempt }, { version: isLive, seconds: isLive && live.status.liveJobs ? 2 : 0 });
+  const { data: all, error } = useGet(`jobs/${job}/logs`, { attempt }, { version: isLive, seconds: isLive && live.status.liveJobs ? 2 : 0 });
+  const data = all && report && attempt ? { ...all, logs: all.logs.filter((log) => `${name(log)}/`.startsWith(`${attempt}/`)) } : all; // A report has one list of logs.
   if (!data) return html`<${Pending} error=${error} />`;
   return html`
     <${Verdict} of=${verdict(job, attempt, data)}>

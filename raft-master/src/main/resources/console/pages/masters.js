@@ -1,7 +1,8 @@
 // The masters, or with ?id= one of them.
 import { html, useState } from '../preact.js';
 import { to } from '../address.js';
-import { live, pause, post } from '../api.js';
+import { live, may, pause, post } from '../api.js';
+import { History } from '../charts.js';
 import { number, time } from '../format.js';
 import { Action, Card, Command, Field, LatestEvents, Pending, State, Table, VerdictOn, disk, heap } from '../parts.js';
 
@@ -54,7 +55,8 @@ function Replace({ old }) {
 
 const about = (master) => (master.alive ? `Version ${master.version}, log format ${master.agreedFormat}, started ${time(master.startedAtMillis)}, heap ${heap(master.resources) ?? 'unknown'}. ` : '');
 
-export function Masters({ filters: { id } }) {
+export function Masters({ filters }) {
+  const { id } = filters;
   const { masters, margins, header } = live.status;
   const shown = masters.filter((master) => !id || master.id === id);
   if (id && !shown.length) return html`<${Pending} error=${{ message: `there is no master ${id}` }} />`;
@@ -70,10 +72,11 @@ export function Masters({ filters: { id } }) {
         ['elections', known((master) => master.elections), 'number'],
         ['snapshot', known((master) => (master.snapshotIndex ? `at entry ${number(master.snapshotIndex)}` : 'none yet'))],
         ['disk free', (master) => disk(master.resources)],
-        ['action', (master) => master.role === 'FOLLOWER' && lead(master), 'plain long'],
+        ...(may('TransferLeadership') ? [['action', (master) => master.role === 'FOLLOWER' && lead(master), 'plain long']] : []),
       ]} />
-      <p>${margins[0]} ${!id && 'To replace a master, open its page.'}</p>
+      <p>${margins[0]} ${!id && may('ChangeMasters') && 'To replace a master, open its page.'}</p>
     <//>
+    <${History} title=${id ? 'Metrics' : 'Metrics by master'} subject=${subject} filters=${filters} />
     <${LatestEvents} title="Recent events" subject=${subject} />
-    ${id && html`<${Replace} key=${id} old=${id} />`}`;
+    ${id && may('ChangeMasters') && html`<${Replace} key=${id} old=${id} />`}`;
 }

@@ -3,10 +3,13 @@ import { html, useEffect, useMemo, useRef, useState } from '../preact.js';
 import { filter, toLog, withFilters } from '../address.js';
 import { now } from '../api.js';
 import { count, duration, words } from '../format.js';
+import { hueColor, useTheme, useWidth } from '../parts.js';
 
 const LEFT = 72;
 const AXIS = 22;
 const LEGEND = { 0: 'map', 1: 'reduce', 2: 'plan, publish', 5: 'stopped', 3: 'result lost', 4: 'failed, lost' };
+const TICKS = [1, 10, 20, 50, 100, 200, 500, ...[1, 2, 5, 10, 15, 30, 60, 120, 300, 600, 900, 1800, 3600, 7200, 21600, 43200].map((seconds) => seconds * 1000)];
+const tickText = (millis, spacing) => (!millis ? '0' : spacing < 1000 ? `${millis / 1000} s` : duration(millis).replace(/\.0 s$/, ' s').replace(/ 0 (s|min)$/, ''));
 const HUES = { FAILED: 4, LOST: 4, OUTPUT_LOST: 3, VOIDED: 3, STOPPED: 5 };
 const hue = (attempt) => HUES[attempt.state] ?? (attempt.id.includes('/map/') ? 0 : attempt.id.includes('/reduce/') ? 1 : 2);
 const start = (attempt) => attempt.startedAtMillis || attempt.endedAtMillis;
@@ -18,11 +21,16 @@ function pack(rows, workers) {
   for (const attempt of rows.filter(start).sort((one, other) => start(one) - start(other))) {
     if (!byWorker.has(attempt.worker)) byWorker.set(attempt.worker, []);
     const lanes = byWorker.get(attempt.worker);
-    let lane = lanes.find((each) => each.until <= start(attempt));
-    if (!lane && lanes.length < (slots.get(attempt.worker) || 1)) lanes.push((lane = { worker: attempt.worker, attempts: [], until: 0 }));
-    lane ??= lanes.reduce((best, each) => (each.until < best.until ? each : best));
-    lane.attempts.push(attempt);
-    lane.until = Math.max(lane.until, attempt.endedAtMillis || Infinity);
+    // A row for several attempts occupies as many lanes as it kept busy.
+    const parallel = attempt.count > 1 ? Math.ceil(attempt.runMillis / Math.max(1, attempt.endedAtMillis - start(attempt)) - 0.2) : 1;
+    const most = slots.get(attempt.worker) || 1;
+    for (let copy = 0; copy < Math.min(most, Math.max(1, parallel)); copy++) {
+      let lane = lanes.find((each) => each.until <= start(attempt));
+      if (!lane && lanes.length < most) lanes.push((lane = { worker: attempt.worker, attempts: [], until: 0 }));
+      lane ??= lanes.reduce((best, each) => (each.until < best.until ? each : best));
+      lane.attempts.push(attempt);
+      lane.until = Math.max(lane.until, attempt.endedAtMillis || Infinity);
+    }
   }
   return [...byWorker.keys()].sort().flatMap((worker) => byWorker.get(worker));
 }
@@ -68,16 +76,17 @@ function draw(canvas, lanes, view, { job, history, steps }) {
     drawLane(pen, lane, top, view);
     if (lane.worker === lanes[index - 1]?.worker || top < labelled + 13) return;
     pen.fillStyle = colours[5];
-    pen.fillText(lane.worker.length > 9 ? `…${lane.worker.slice(-8)}` : lane.worker, 0, (labelled = top) + 1, LEFT - 4);
+    pen.fillText(lane.worker.length > 9 ? `…${lane.worker.slice(-8)}` : lane.worker || 'several', 0, (labelled = top) + 1, LEFT - 4);
   });
   const mark = (millis, thickness) => millis > from && pen.fillRect(x(millis), 0, thickness, height - AXIS + 4);
   pen.fillStyle = colours[5];
-  steps.forEach((step) => mark(step.beganAtMillis, 0.5));
-  const ticks = Math.max(1, Math.floor((width - LEFT) / 130));
-  for (let tick = 0; tick <= ticks; tick++) {
-    const millis = from + ((to - from) * tick) / ticks;
-    pen.textAlign = tick === 0 ? 'left' : tick === ticks ? 'right' : 'center';
-    pen.fillText(duration(millis - job.submittedAtMillis), x(millis), height - AXIS + 8);
+  if (steps.filter((step) => step.beganAtMillis > from && step.beganAtMillis < to).length * 8 < width) steps.forEach((step) => mark(step.beganAtMillis, 0.5));
+  const spacing = TICKS.find((millis) => (millis / (to - from)) * (width - LEFT) >= 80) ?? TICKS.at(-1) * Math.ceil((to - from) / TICKS.at(-1) / 4);
+  for (let tick = Math.ceil((from - job.submittedAtMillis) / spacing) * spacing; job.submittedAtMillis + tick <= to; tick += spacing) {
+    const at = x(job.submittedAtMillis + tick);
+    pen.textAlign = at > width - 36 ? 'right' : 'center';
+    pen.fillRect(at, height - AXIS, 1, 4);
+    pen.fillText(tickText(tick, spacing), at, height - AXIS + 8);
   }
   pen.fillStyle = getComputedStyle(canvas).color;
   history.filter((entry) => entry.kind === 'FAILOVER').forEach((entry) => mark(entry.atMillis, 2));
@@ -86,13 +95,12 @@ function draw(canvas, lanes, view, { job, history, steps }) {
 /** `zoom` is FROM-TO, in ms after submission. */
 export function Timeline({ rows, workers, explained, zoom }) {
   const { job } = explained;
-  const canvas = useRef();
+  const [canvas, width] = useWidth();
   const pressed = useRef(0);
-  const [width, setWidth] = useState(0);
   const [pointed, point] = useState(null);
   const lanes = useMemo(() => pack(rows, workers), [rows, workers]);
   const known = useMemo(() => new Set(explained.steps.length ? rows.map((row) => row.id.split('/', 1)[0]) : []), [rows]);
-  const dropped = explained.steps.filter((step) => step.endedAtMillis && !known.has(step.id));
+  const dropped = explained.steps.filter((step) => step.endedAtMillis && step.rounds === 1 && !known.has(step.id));
   const [, first = 0, last] = /^(\d+)-(\d+)$/.exec(zoom) ?? [];
   const from = job.submittedAtMillis + Number(first);
   const end = useMemo(now, [explained]);
@@ -100,14 +108,9 @@ export function Timeline({ rows, workers, explained, zoom }) {
   const laneHeight = Math.min(18, Math.max(Math.floor(600 / lanes.length), Math.min(2, 4000 / lanes.length)));
   const height = lanes.length * laneHeight + AXIS;
   const x = (millis) => LEFT + ((millis - from) / (to - from)) * (width - LEFT);
-  const theme = `${document.documentElement.dataset.theme} ${matchMedia('(prefers-color-scheme: dark)').matches}`;
+  const theme = useTheme();
   useEffect(() => {
-    const observer = new ResizeObserver(([entry]) => requestAnimationFrame(() => setWidth(entry.contentRect.width)));
-    observer.observe(canvas.current);
-    return () => observer.disconnect();
-  }, []);
-  useEffect(() => {
-    const colours = Object.keys(LEGEND).map((index) => getComputedStyle(canvas.current.parentNode.querySelector(`.hue-${index}`)).color);
+    const colours = Object.keys(LEGEND).map((index) => hueColor(canvas.current, index));
     if (width) draw(canvas.current, lanes, { x, from, to, width, height, laneHeight, colours, dropped }, explained);
   }, [lanes, from, to, width, theme]);
 
@@ -131,7 +134,7 @@ export function Timeline({ rows, workers, explained, zoom }) {
     </div>
     <p class="hint quiet">
       ${pointed
-        ? `${pointed.id} on ${pointed.worker}: ${words(pointed.state)}, ${duration((pointed.endedAtMillis || end) - start(pointed))}`
+        ? `${pointed.id}${pointed.count > 1 ? ` and ${pointed.count - 1} more` : ''} on ${pointed.worker || 'several workers'}: ${words(pointed.state)}, ${duration((pointed.endedAtMillis || end) - start(pointed))}`
         : 'Each row is a slot. Drag to zoom in; click an attempt to open its log.'}
     </p>`;
 }

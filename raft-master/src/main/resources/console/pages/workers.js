@@ -1,7 +1,8 @@
 // The workers, or with ?id= one of them.
 import { html } from '../preact.js';
 import { to, toLog } from '../address.js';
-import { live, post, useGet } from '../api.js';
+import { live, may, post, useGet } from '../api.js';
+import { History } from '../charts.js';
 import { bytes, count, duration, number, time } from '../format.js';
 import { Action, Card, Facts, LatestEvents, Pending, State, Table, VerdictOn, disk, heap } from '../parts.js';
 
@@ -49,7 +50,8 @@ const Details = ({ of: { details, metrics, epoch, outputs } }) => html`
     ]} />
   <//>`;
 
-export function Workers({ filters: { id } }) {
+export function Workers({ filters }) {
+  const { id } = filters;
   const { data, error } = useGet('workers', {}, { seconds: 5 });
   if (!data) return html`<${Pending} error=${error} />`;
   const workers = data.workers.filter((worker) => !id || worker.id === id);
@@ -67,9 +69,10 @@ export function Workers({ filters: { id } }) {
         ['heap', ({ metrics }) => heap(metrics?.resources)],
         ['executor heap', ({ metrics }) => metrics?.executors > 0 && `${bytes(metrics.executorHeapUsedBytes)} of ${bytes(metrics.executorHeapBytes)}`],
         ['heartbeat', (worker) => (worker.attached ? `${duration(worker.lastHeardMillisAgo)} ago` : data.header.stale ? 'not known' : 'none')],
-        ['action', action, 'plain long'],
+        ...(may('DrainWorker') ? [['action', action, 'plain long']] : []),
       ]} />
     <//>
+    <${History} title=${id ? 'Metrics' : 'Metrics by worker'} subject=${subject} filters=${filters} />
     <${LatestEvents} title="Recent events" subject=${subject} />
     ${id && html`<${Details} of=${workers[0]} />`}`;
 }

@@ -368,6 +368,17 @@ public final class Job {
     }
 
     /**
+     * Starts Java Flight Recorder with the job's first task, for a more exact flame graph. That costs about a second of CPU
+     * time in each executor. Without this option, executors sample thread stacks, and start the recorder after a minute of
+     * task time.
+     *
+     * @return the changed job
+     */
+    public Job profile() {
+        return label(JobLabels.PROFILE, "true");
+    }
+
+    /**
      * Returns the labels.
      *
      * @return an unmodifiable map, sorted by key

@@ -17,7 +17,8 @@ import java.util.TreeMap;
  * @param definition the class that defines the job, or {@code builtin:NAME}
  * @param state the state of the job
  * @param reason why the job failed or was cancelled; otherwise empty
- * @param progress the progress from 0 to 1; for a multi-step job, the progress of the current step
+ * @param progress the progress of the whole job from 0 to 1; an estimate if it has several steps
+ * @param remaining the estimated time until the job ends; empty if there is no basis for an estimate
  * @param steps the position among the job's steps; empty unless the job is known to have several
  * @param stages the stages of the current or last step
  * @param counters the counters, summed over one committed attempt per task
@@ -40,6 +41,7 @@ public record JobStatus(
         JobState state,
         String reason,
         double progress,
+        Optional<Remaining> remaining,
         Optional<Steps> steps,
         List<StageProgress> stages,
         SortedMap<String, Long> counters,
@@ -72,6 +74,14 @@ public record JobStatus(
      * @param finished when it ended, if it has
      */
     public record Times(Instant submitted, Optional<Instant> started, Optional<Instant> finished) {}
+
+    /**
+     * The estimated time until a job ends.
+     *
+     * @param time the estimate
+     * @param isUpperBound whether it assumes that a loop with a stop condition runs all of its iterations
+     */
+    public record Remaining(Duration time, boolean isUpperBound) {}
 
     /**
      * The finished work of a job that is paused or held.

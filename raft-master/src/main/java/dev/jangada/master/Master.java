@@ -25,6 +25,8 @@ import dev.jangada.master.leader.LeaderContext;
 import dev.jangada.master.monitor.ClusterMonitor;
 import dev.jangada.master.monitor.JobTelemetry;
 import dev.jangada.master.monitor.MasterMetrics;
+import dev.jangada.master.monitor.MetricHistory;
+import dev.jangada.master.monitor.MetricRecorder;
 import dev.jangada.master.ratis.RatisNode;
 import dev.jangada.master.ratis.config.RatisConfiguration;
 import dev.jangada.master.replication.Leadership.MasterAddress;
@@ -157,7 +159,8 @@ public final class Master implements AutoCloseable {
         parts.push(artifacts);
         WorkerService workers = new WorkerService(guard, artifacts, peers);
         MembershipChanges changes = new MembershipChanges(replica, replica, peers, workers::broadcastMasters);
-        ClientService clients = new ClientService(guard, peers, artifacts, watches, changes, workers.logs());
+        MetricHistory history = new MetricHistory();
+        ClientService clients = new ClientService(guard, peers, artifacts, watches, changes, workers.logs(), history);
         parts.push(ApiServer.start(
                 self.id(),
                 configuration.listenAt(self.apiAddress()),
@@ -166,25 +169,26 @@ public final class Master implements AutoCloseable {
                 List.of(
                         clients,
                         workers,
-                        new PeerService(guard, peers::describeSelf, artifacts, replica.identityCheck()::accept))));
+                        new PeerService(
+                                guard, peers::describeSelf, artifacts, replica.identityCheck()::accept, history))));
         parts.push(workers);
         ClusterMonitor monitor = new ClusterMonitor(replica, currentLeadership, peers);
         parts.push(monitor);
+        parts.push(new MetricRecorder(
+                replica, currentLeadership, peers, monitor::masters, replica.commitTimes(), history));
         if (!self.httpAddress().isEmpty()) {
             DescribeRequest brief = DescribeRequest.newBuilder().setBrief(true).build();
-            parts.push(startConsole(
-                    configuration,
+            MasterMetrics metrics = new MasterMetrics(
                     replica,
-                    peers,
-                    new HttpAuthenticator(configuration.security(), callers::require, refusals),
-                    new MasterMetrics(
-                            replica,
-                            replica::lastIndex,
-                            currentLeadership,
-                            () -> describe.apply(brief),
-                            monitor,
-                            telemetry,
-                            refusals)));
+                    replica::lastIndex,
+                    currentLeadership,
+                    () -> describe.apply(brief),
+                    monitor,
+                    telemetry,
+                    refusals);
+            HttpAuthenticator authenticator =
+                    new HttpAuthenticator(configuration.security(), callers::require, refusals);
+            parts.push(startConsole(configuration, replica, peers, authenticator, metrics));
         }
         ArtifactCollector collector = new ArtifactCollector(replica, store, ArtifactCollector.GRACE);
         parts.push(collector);

@@ -1,8 +1,11 @@
 package dev.jangada.worker;
 
 import dev.jangada.protocol.RefusalCounter;
+import dev.jangada.protocol.ResourceUse;
 import dev.jangada.protocol.Transport;
 import dev.jangada.protocol.v1.AttemptRef;
+import dev.jangada.protocol.v1.Inspection;
+import dev.jangada.protocol.v1.InspectionAnswer;
 import dev.jangada.protocol.v1.JobDescription;
 import dev.jangada.protocol.v1.WorkerMetrics;
 import dev.jangada.protocol.v1.WorkerToken;
@@ -14,6 +17,7 @@ import dev.jangada.worker.executor.InProcessExecutor;
 import dev.jangada.worker.executor.JobCertificateIssuer;
 import dev.jangada.worker.executor.process.ChildCommandBuilder;
 import dev.jangada.worker.executor.process.ChildExecutor;
+import dev.jangada.worker.inspect.HostUsage;
 import dev.jangada.worker.job.ExecutorContext;
 import dev.jangada.worker.job.JobRuntime;
 import dev.jangada.worker.local.WorkerDirectory;
@@ -54,6 +58,7 @@ final class LocalWorkerEnvironment implements WorkerEnvironment, Closeable {
     private final RefusalCounter refusals = new RefusalCounter();
     private final ShuffleService shuffle;
     private final String machine;
+    private final Inspections inspections = new Inspections();
     private final ScheduledExecutorService cleaning = Executors.newSingleThreadScheduledExecutor(task -> {
         Thread thread = new Thread(task, "worker-cleaning");
         thread.setDaemon(true);
@@ -94,7 +99,8 @@ final class LocalWorkerEnvironment implements WorkerEnvironment, Closeable {
     /** Returns the current metrics of the data port and the executors. */
     WorkerMetrics.Builder measure() {
         LongSummaryStatistics heaps = ChildExecutor.heapsUsed();
-        WorkerMetrics.Builder metrics = WorkerMetrics.newBuilder();
+        WorkerMetrics.Builder metrics = HostUsage.addTo(WorkerMetrics.newBuilder())
+                .setTotalHeapUsedBytes(heaps.getSum() + ResourceUse.ofHeap().getHeapUsedBytes());
         security().credentials().map(Transport::describe).ifPresent(metrics::setCertificate);
         return metrics.setUnsandboxed(configuration.executors().sandbox().warning())
                 .setShuffleServedBytes(shuffle.bytesServed())
@@ -112,6 +118,7 @@ final class LocalWorkerEnvironment implements WorkerEnvironment, Closeable {
         directory.join(clusterId);
         LogTailWatcher watch = new LogTailWatcher(listener, directory.logs());
         logWatcher = watch;
+        AttemptListener events = inspections.storingProfiles(watch);
         identity = new ShuffleService.Identity(clusterId, self);
         ExecutorContext context = new ExecutorContext(
                 self,
@@ -126,8 +133,8 @@ final class LocalWorkerEnvironment implements WorkerEnvironment, Closeable {
         ExecutorSettings settings = configuration.executors();
         Executor bare = switch (settings.kind()) {
             case IN_PROCESS -> {
-                InProcessExecutor executor =
-                        new InProcessExecutor(sharedResources, watch, InProcessExecutor.OutOfMemoryPolicy::failAttempt);
+                InProcessExecutor executor = new InProcessExecutor(
+                        sharedResources, events, InProcessExecutor.OutOfMemoryPolicy::failAttempt);
                 inProcess = executor;
                 yield executor;
             }
@@ -137,12 +144,18 @@ final class LocalWorkerEnvironment implements WorkerEnvironment, Closeable {
                         ChildCommandBuilder.likeThisProcess(
                                 settings.memoryBytes(), settings.options(), settings.environment(), settings.sandbox()),
                         ChildExecutor.IdlePolicy.defaults(settings.spares()),
-                        watch);
+                        events);
         };
+        inspections.use(bare);
         return security()
                 .credentials()
                 .<Executor>map(own -> new JobCertificateIssuer(bare, own))
                 .orElse(bare);
+    }
+
+    @Override
+    public CompletableFuture<InspectionAnswer> inspect(Inspection query) {
+        return inspections.answer(query);
     }
 
     @Override
@@ -180,6 +193,7 @@ final class LocalWorkerEnvironment implements WorkerEnvironment, Closeable {
         Set<String> needed = new HashSet<>();
         jobs.forEach(job -> needed.addAll(job.getRequest().getArtifactsList()));
         neededArtifacts = Set.copyOf(needed);
+        inspections.profiles().accept(jobs);
     }
 
     /** A deletion that may fail. */

@@ -5,5 +5,8 @@ public final class JobLabels {
     /** With the value {@code true}, the job shares executors with the other such jobs of its user. */
     public static final String REUSE_EXECUTORS = "jangada/reuse-executors";
 
+    /** With the value {@code true}, executors start Java Flight Recorder with the job's first task. */
+    public static final String PROFILE = "jangada/profile";
+
     private JobLabels() {}
 }

@@ -23,11 +23,13 @@ import dev.jangada.client.address.MasterAddresses;
 import dev.jangada.client.internal.rpc.JobWatch;
 import dev.jangada.client.internal.rpc.MasterClient;
 import dev.jangada.client.internal.rpc.StatusDecoder;
+import dev.jangada.protocol.v1.ClientGrpc;
 import dev.jangada.protocol.v1.ExplainJobResponse;
 import dev.jangada.protocol.v1.JobInfo;
 import dev.jangada.protocol.v1.JobPhase;
 import dev.jangada.protocol.v1.ListJobsRequest;
 import dev.jangada.protocol.v1.ListJobsResponse;
+import dev.jangada.protocol.v1.RerunJobRequest;
 import dev.jangada.protocol.v1.StepTime;
 import java.io.IOException;
 import java.io.StringWriter;
@@ -39,6 +41,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -56,7 +59,9 @@ import picocli.CommandLine.Parameters;
             "  jangada jobs watch job-17",
             "  jangada jobs cancel job-17 --reason 'wrong input'",
             "  jangada jobs resume job-17 --jar fixed.jar",
-            "  jangada jobs explain job-17"
+            "  jangada jobs explain job-17",
+            "  jangada jobs profile job-17 --flame-graph flame.html",
+            "  jangada jobs report job-17"
         })
 public final class JobsCommand {
     private static final String JOB_HELP = "the job's id, such as job-17";
@@ -273,6 +278,96 @@ public final class JobsCommand {
                         .println(job + " is " + info.getState().name().toLowerCase(Locale.ROOT) + why));
     }
 
+    @Command(
+            name = "rerun",
+            description =
+                    "Submit a job again with the same program, arguments, inputs and output, and print the new id.")
+    void rerun(
+            @Parameters(paramLabel = "JOB", description = JOB_HELP) String job,
+            @Option(names = "--overwrite", description = "replace the existing output when the new job succeeds")
+                    boolean overwrite,
+            @Mixin ClusterOptions options) {
+        try (MasterClient client = options.client(terminal)) {
+            RerunJobRequest request = RerunJobRequest.newBuilder()
+                    .setJob(job)
+                    .setToken(UUID.randomUUID().toString())
+                    .setOverwrite(overwrite)
+                    .build();
+            terminal.out()
+                    .println(client.ask(ClientGrpc.getRerunJobMethod(), request).getJob());
+        }
+    }
+
+    @Command(
+            name = "report",
+            description =
+                    "Write the job's pages of the console to one HTML file that needs no cluster. It includes the job's"
+                            + " arguments, logs and first output records if you may see them.")
+    void report(
+            @Parameters(paramLabel = "JOB", description = JOB_HELP) String job,
+            @Option(names = "--output", paramLabel = "FILE", description = "the file to write (default: JOB.html)")
+                    @Nullable
+                    Path file,
+            @Mixin ClusterOptions options) {
+        try (MasterClient client = options.client(terminal)) {
+            String id = client.job(job).getId();
+            Path target = file == null ? Path.of(id + ".html") : file;
+            JobInspection.checkWritable(target);
+            new JobInspection(terminal, client, id).writeReport(target, "");
+        }
+    }
+
+    @Command(
+            name = "profile",
+            description = "Show where the tasks of a job spent their time, as a call tree or a flame graph.")
+    void profile(
+            @Parameters(paramLabel = "JOB", description = JOB_HELP) String job,
+            @Option(
+                            names = "--step",
+                            paramLabel = "N",
+                            description =
+                                    "only the step with this number in the graph, with all of its iterations (default: all steps)")
+                    @Nullable
+                    Integer step,
+            @Option(
+                            names = "--flame-graph",
+                            paramLabel = "FILE",
+                            description = "also write an interactive flame graph to this HTML file")
+                    @Nullable
+                    Path file,
+            @Mixin ClusterOptions options,
+            @Mixin OutputOption output) {
+        try (MasterClient client = options.client(terminal)) {
+            JobInspection inspection = new JobInspection(terminal, client, job);
+            int entry = step == null ? 0 : inspection.entryOf(step);
+            inspection.printProfile(entry, output);
+            if (file != null) {
+                JobInspection.checkWritable(file);
+                inspection.writeReport(file, entry == 0 ? "/profile" : "/profile?entry=" + entry);
+            }
+        }
+    }
+
+    @Command(name = "threads", description = "Print a thread dump of a running attempt.")
+    void threads(
+            @Parameters(index = "0", paramLabel = "JOB", description = JOB_HELP) String job,
+            @Parameters(
+                            index = "1",
+                            arity = "0..1",
+                            paramLabel = "ATTEMPT",
+                            defaultValue = "",
+                            description =
+                                    "an attempt or task, such as map/3/0 or map/3 (default: the oldest running attempt)")
+                    String attempt,
+            @Option(names = "--all", description = "print all threads of its executor, not only the attempt's")
+                    boolean all,
+            @Mixin ClusterOptions options,
+            @Mixin OutputOption output) {
+        try (MasterClient client = options.client(terminal)) {
+            new JobInspection(terminal, client, job).printThreads(attempt, all, output);
+        }
+    }
+
     @Command(name = "counters", description = "Show the counters of a job. Only one attempt of each task is counted.")
     void counters(
             @Parameters(paramLabel = "JOB", description = JOB_HELP) String job,
@@ -327,10 +422,16 @@ public final class JobsCommand {
             table.row(
                     step.getId(),
                     step.getCall(),
-                    step.getRound() == 0 ? "" : step.getRound(),
+                    step.getRound() == 0
+                            ? ""
+                            : step.getRound()
+                                    + (step.getRounds() > 1 ? "-" + (step.getRound() + step.getRounds() - 1) : ""),
                     step.getEndedAtMillis() == 0
                             ? "unfinished"
-                            : Format.duration(Duration.ofMillis(step.getEndedAtMillis() - step.getBeganAtMillis())));
+                            : Format.duration(Duration.ofMillis(step.getActiveMillis()))
+                                    + (step.getOutcome().equals("FINISHED")
+                                            ? ""
+                                            : ", " + step.getOutcome().toLowerCase(Locale.ROOT)));
         }
         table.print(terminal.out());
     }
@@ -341,6 +442,7 @@ public final class JobsCommand {
         terminal.out().println(JobReport.headline(job));
         JobReport.suspension(job, terminal.out());
         explanation.findings().forEach(finding -> terminal.out().println("* " + finding));
+        response.getInsightsList().forEach(insight -> terminal.out().println("* " + insight));
         if (response.getStepsCount() > 0) {
             terminal.out().println();
             printSteps(response.getStepsList());

@@ -10,7 +10,12 @@ import dev.jangada.cli.terminal.Terminal;
 import dev.jangada.client.Job;
 import dev.jangada.client.internal.shipping.JobSubmission;
 import dev.jangada.engine.task.TaskException;
+import dev.jangada.master.graph.GraphMermaid;
+import dev.jangada.master.graph.GraphSvg;
+import dev.jangada.master.view.GraphView;
 import dev.jangada.planner.loader.ClassLoaderHandoff;
+import dev.jangada.protocol.v1.InputPath;
+import dev.jangada.protocol.v1.JobGraphResponse;
 import dev.jangada.worker.task.PlanPreview;
 import java.io.IOException;
 import java.util.concurrent.Callable;
@@ -28,6 +33,7 @@ import picocli.CommandLine.Option;
         footer = {
             "  jangada plan visits-by-country visits=visits.tsv users=users.tsv",
             "  jangada plan com.example.TopUsers visits --jar jobs.jar --slots 16",
+            "  jangada plan pagerank links.tsv --graph svg > pagerank.svg",
         })
 public final class PlanCommand implements Callable<Integer> {
     private final Terminal terminal;
@@ -40,6 +46,18 @@ public final class PlanCommand implements Callable<Integer> {
             paramLabel = "N",
             description = "total number of task slots to plan for (default: the cores of this machine)")
     private @Nullable Integer slots;
+
+    @Option(
+            names = "--graph",
+            paramLabel = "svg|mermaid",
+            description = "print the graph of the steps in this format instead of a table")
+    private @Nullable GraphFormat graph;
+
+    /** The formats of a graph. */
+    enum GraphFormat {
+        SVG,
+        MERMAID
+    }
 
     @Mixin
     private OutputOption form = new OutputOption();
@@ -59,6 +77,9 @@ public final class PlanCommand implements Callable<Integer> {
         int totalSlots = slots == null
                 ? Runtime.getRuntime().availableProcessors()
                 : JobCommandLine.atLeastOne("--slots", slots);
+        if (graph != null && form.json()) {
+            throw CommandException.usage("--graph and -o json both choose what to print: use one of them");
+        }
         Job job;
         try {
             job = jobCommandLine.job("plan");
@@ -70,7 +91,16 @@ public final class PlanCommand implements Callable<Integer> {
                     JobSubmission.preview(job, () -> warehouse.find(terminal, cluster.masters(terminal)));
             PlanReport report =
                     new PlanReport(job.name(), PlanPreview.of(preview.graph(), preview.request(), totalSlots));
-            if (form.json()) {
+            if (graph != null) {
+                JobGraphResponse steps = GraphView.ofPlan(
+                        report.forecast().steps().stream()
+                                .map(PlanPreview.Step::node)
+                                .toList(),
+                        preview.request().getInputsList().stream()
+                                .map(InputPath::getDisplayName)
+                                .toList());
+                terminal.out().print(graph == GraphFormat.SVG ? GraphSvg.file(steps) : GraphMermaid.of(steps));
+            } else if (form.json()) {
                 terminal.out().println(report.json());
             } else {
                 report.print(terminal.out());

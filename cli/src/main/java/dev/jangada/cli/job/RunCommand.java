@@ -50,7 +50,7 @@ import picocli.CommandLine.Option;
         footerHeading = "%nExamples:%n",
         footer = {
             "  jangada run wordcount README.md docs --output counts",
-            "  jangada run SalesReport.java sales.csv",
+            "  jangada run SalesReport.java sales.csv --report sales.html",
             "  jangada run grep 'logs/*.log' --arg pattern=ERROR --output errors --overwrite",
             "  jangada run com.example.TopUsers visits --jar jobs.jar --output top --masters PROFILE",
             "  jangada run --jar jobs.jar --class com.example.TopUsers visits --name top-users --output top",
@@ -158,6 +158,20 @@ public final class RunCommand implements Callable<Integer> {
             description = "share executor JVMs with your other jobs that have this option, to save their warm-up")
     private boolean reusesExecutors;
 
+    @Option(
+            names = "--report",
+            paramLabel = "FILE",
+            description = "write the job's pages of the console to one HTML file when it ends")
+    private @Nullable Path report;
+
+    @Option(names = "--console", description = "serve the web console while the job runs, and print its link")
+    private boolean servesConsole;
+
+    @Option(
+            names = "--profile",
+            description = "start Java Flight Recorder with the first task, for a more exact flame graph")
+    private boolean profiles;
+
     @Option(names = "--name", paramLabel = "NAME", description = "display name of the job")
     private @Nullable String displayName;
 
@@ -219,6 +233,12 @@ public final class RunCommand implements Callable<Integer> {
         if (masters.isEmpty() && detach) {
             throw CommandException.usage("--detach requires a cluster: add --masters or set JANGADA_MASTERS");
         }
+        if (detach && (report != null || servesConsole)) {
+            throw CommandException.usage(
+                    "--report and --console wait for the job: with --detach, use jangada jobs report later");
+        } else if (report != null) {
+            JobInspection.checkWritable(report);
+        }
         Supplier<Warehouse> storage = () -> warehouse.find(terminal, masters);
         if (stateDirectory != null) {
             if (masters.isPresent()) {
@@ -261,7 +281,7 @@ public final class RunCommand implements Callable<Integer> {
         });
     }
 
-    private int runOnCluster(MasterAddresses masters, Job job, JobSubmission submission) {
+    private int runOnCluster(MasterAddresses masters, Job job, JobSubmission submission) throws Exception {
         try (MasterClient client = new MasterClient(masters, Jangada.CALL_TIMEOUT)) {
             SharedPathCheck shared = new SharedPathCheck(client, job, terminal::printMessage);
             String id = submit(client, shared.prepare(submission));
@@ -277,8 +297,7 @@ public final class RunCommand implements Callable<Integer> {
                 terminal.err().println();
                 terminal.printMessage(id + " is still running" + wait.resumeHint(" --masters " + masters));
             })) {
-                return showingResult(wait, client, submission)
-                        .await(Optional.ofNullable(timeout), form, cluster.verbose());
+                return await(showingResult(wait, client, submission), client, id, hook::close);
             }
         }
     }
@@ -290,13 +309,32 @@ public final class RunCommand implements Callable<Integer> {
             String id = submit(client, submission);
             announce(id);
             embedded.onExit(exit -> handleExit(embedded, id, exit));
-            return showingResult(new JobWaiter(terminal, client, id, Optional.empty()), client, submission)
-                    .requireConvergence(requireConvergence || formerRequireConvergence)
-                    .await(Optional.ofNullable(timeout), form, cluster.verbose());
+            JobWaiter waiter = showingResult(new JobWaiter(terminal, client, id, Optional.empty()), client, submission)
+                    .requireConvergence(requireConvergence || formerRequireConvergence);
+            return await(waiter, client, id, () -> embedded.onExit(exit -> OptionalInt.empty()));
         }
     }
 
-    private int runResumably(JobSubmission submission, Path directory) {
+    /**
+     * Waits for the job, with the console and the report if they were asked for.
+     *
+     * @param beforeIdle called before waiting for the user, so that Ctrl-C no longer concerns the job
+     */
+    private int await(JobWaiter waiter, MasterClient client, String id, Runnable beforeIdle) throws Exception {
+        try (RunConsole console = servesConsole ? new RunConsole(terminal, client.masters(), id) : null) {
+            int code = waiter.await(Optional.ofNullable(timeout), form, cluster.verbose());
+            if (report != null && code != ExitCode.INTERRUPTED) {
+                new JobInspection(terminal, client, id).writeReport(report, "");
+            }
+            if (console != null && code != ExitCode.INTERRUPTED && code != ExitCode.TIMED_OUT) {
+                beforeIdle.run();
+                console.awaitUser();
+            }
+            return code;
+        }
+    }
+
+    private int runResumably(JobSubmission submission, Path directory) throws Exception {
         if (!submission.request().hasOutput()) {
             throw CommandException.usage(
                     "--state-dir needs a job with an output, because finished work is stored next to it");
@@ -305,15 +343,16 @@ public final class RunCommand implements Callable<Integer> {
             String id = submit(run.client(), submission);
             JobWaiter waiter = run.attach(id).requireConvergence(requireConvergence || formerRequireConvergence);
             announce(id);
-            return waiter.await(Optional.ofNullable(timeout), form, cluster.verbose());
+            return await(waiter, run.client(), id, () -> {});
         } finally {
             ClassLoaderHandoff.clear();
         }
     }
 
-    private static EmbeddedCluster startEmbedded() {
+    private EmbeddedCluster startEmbedded() {
         try {
-            return EmbeddedCluster.start();
+            return EmbeddedCluster.startWithWarehouse(
+                    servesConsole ? warehouse.find(terminal, Optional.empty()).location() : "");
         } catch (EmbeddedStartException e) {
             ClassLoaderHandoff.clear(); // No worker will use the copies of the job's jars.
             throw e;
@@ -385,6 +424,9 @@ public final class RunCommand implements Callable<Integer> {
         }
         if (reusesExecutors) {
             job = job.reuseExecutors();
+        }
+        if (profiles) {
+            job = job.profile();
         }
         for (Map.Entry<String, String> label : labels.entrySet()) {
             job = job.label(label.getKey(), label.getValue());

@@ -9,7 +9,6 @@ final class ProgressBar implements ProgressView {
     private static final String CLEAR_LINE = "\r\u001b[K";
 
     private final Terminal terminal;
-    private final RemainingTimeEstimator eta = new RemainingTimeEstimator();
     private final long startNanos = System.nanoTime();
     private String shown = "";
 
@@ -20,7 +19,7 @@ final class ProgressBar implements ProgressView {
     @Override
     public void onStatus(JobStatus job) {
         long now = System.nanoTime();
-        String line = ProgressText.bar(job, Duration.ofNanos(now - startNanos), eta.left(job, now), terminal.width());
+        String line = ProgressText.bar(job, Duration.ofNanos(now - startNanos), terminal.width());
         if (!line.equals(shown)) {
             terminal.err().print(CLEAR_LINE + line);
             terminal.err().flush();

@@ -12,7 +12,6 @@ final class ProgressLines implements ProgressView {
 
     private final Terminal terminal;
     private final LongSupplier nanoTime;
-    private final RemainingTimeEstimator eta = new RemainingTimeEstimator();
     private @Nullable JobState lastState;
     private String lastLine = "";
     private long lastNanos;
@@ -25,7 +24,7 @@ final class ProgressLines implements ProgressView {
     @Override
     public void onStatus(JobStatus job) {
         long now = nanoTime.getAsLong();
-        String line = ProgressText.line(job, eta.left(job, now));
+        String line = ProgressText.line(job);
         boolean due = job.state() != lastState || now - lastNanos >= INTERVAL_NANOS;
         if (job.isTerminal() || !due || line.equals(lastLine)) {
             return;

@@ -16,27 +16,37 @@ final class ProgressText {
 
     private ProgressText() {}
 
-    /** Returns a line with a bar, stage counts and the estimated remaining time, truncated to {@code width}. */
-    static String bar(JobStatus job, Duration elapsed, Optional<Duration> left, int width) {
+    /** Returns a line with a bar, the estimated remaining time and stage counts, truncated to {@code width}. */
+    static String bar(JobStatus job, Duration elapsed, int width) {
         int full = (int) Math.floor(BAR_CELLS * Math.max(0, Math.min(1, job.progress())));
         String line = job.id() + " [" + "#".repeat(full) + "-".repeat(BAR_CELLS - full) + "] "
-                + brief(job) + "  " + details(job) + "  " + Format.duration(elapsed)
-                + left.map(time -> ", about " + Format.duration(time) + " left").orElse("");
+                + Format.percent(job.progress()) + "  " + Format.duration(elapsed) + remaining(job) + "  "
+                + position(job) + details(job);
         return line.length() < width ? line : line.substring(0, width - 1);
     }
 
     /** Returns a progress line without a bar, for logs. */
-    static String line(JobStatus job, Optional<Duration> left) {
-        return job.id() + " " + brief(job) + "  " + details(job)
-                + left.map(time -> ", about " + Format.duration(time) + " left").orElse("");
+    static String line(JobStatus job) {
+        return job.id() + " " + brief(job) + "  " + details(job) + remaining(job);
+    }
+
+    private static String remaining(JobStatus job) {
+        return job.remaining()
+                .map(left -> (left.isUpperBound() ? ", up to " : ", about ")
+                        + Format.duration(Duration.ofSeconds(left.time().toSeconds() + 1)) + " left")
+                .orElse("");
     }
 
     /** Returns a short form, such as {@code 40%} or {@code step 9, iteration 3 of at most 50, 40%}. */
     static String brief(JobStatus job) {
-        String percent = Format.percent(job.progress());
+        return position(job) + Format.percent(job.progress());
+    }
+
+    /** Returns the step and the iteration, followed by a comma, or an empty string if the job has one step. */
+    private static String position(JobStatus job) {
         JobStatus.Steps steps = job.steps().orElse(null);
         if (job.state() != JobState.RUNNING || steps == null || steps.areInOneTask()) {
-            return percent;
+            return "";
         }
         StringBuilder text = new StringBuilder("step ").append(steps.number());
         steps.total().ifPresent(all -> text.append(" of ").append(all));
@@ -49,7 +59,7 @@ final class ProgressText {
             text.append(", ").append(Format.count(steps.checkpoints(), "checkpoint"));
         }
         restarts(job).ifPresent(again -> text.append(", ").append(again));
-        return text.append(", ").append(percent).toString();
+        return text.append(", ").toString();
     }
 
     /** Describes how often the job restarted and from where. Empty if it never restarted. */

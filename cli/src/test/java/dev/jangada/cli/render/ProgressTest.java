@@ -42,12 +42,11 @@ class ProgressTest {
 
     @Test
     void barShowsStagesAndFitsTheTerminal() {
-        String bar = ProgressText.bar(
-                status(running(12, 0.4)), Duration.ofSeconds(9), Optional.of(Duration.ofSeconds(14)), 120);
+        String bar = ProgressText.bar(status(running(12, 0.4).setRemainingMillis(13_500)), Duration.ofSeconds(9), 120);
         assertThat(bar)
                 .isEqualTo(
-                        "job-7 [########------------] 40%  map 12/27, reduce 0/4, 2 running  9.0 s, about 14 s left");
-        assertThat(ProgressText.bar(status(running(12, 0.4)), Duration.ofSeconds(9), Optional.empty(), 40))
+                        "job-7 [########------------] 40%  9.0 s, about 14 s left  map 12/27, reduce 0/4, 2 running");
+        assertThat(ProgressText.bar(status(running(12, 0.4)), Duration.ofSeconds(9), 40))
                 .hasSize(39);
     }
 
@@ -59,13 +58,14 @@ class ProgressTest {
     void progressNamesTheStepAndIteration() {
         JobInfo.Builder one = inStep(2);
         one.getStepsBuilder().setAll(3);
-        assertThat(ProgressText.line(status(one), Optional.empty()))
+        assertThat(ProgressText.line(status(one)))
                 .isEqualTo("job-7 step 2 of 3, 40%  map 12/27, reduce 0/4, 2 running");
         JobInfo.Builder looping = inStep(9);
         looping.getStepsBuilder().setRound(3).setMostRounds(50).setRestarts(1);
-        assertThat(ProgressText.bar(status(looping), Duration.ofSeconds(9), Optional.empty(), 150))
-                .isEqualTo("job-7 [########------------] step 9, iteration 3 of at most 50, restarted once, 40%"
-                        + "  map 12/27, reduce 0/4, 2 running  9.0 s");
+        assertThat(ProgressText.bar(
+                        status(looping.setRemainingMillis(59_000).setMayEndEarly(true)), Duration.ofSeconds(9), 150))
+                .isEqualTo("job-7 [########------------] 40%  9.0 s, up to 1 min 0 s left"
+                        + "  step 9, iteration 3 of at most 50, restarted once, map 12/27, reduce 0/4, 2 running");
         looping.getStepsBuilder().setCheckpoints(2).setRestartSteps(5).setRestartRound(2);
         assertThat(ProgressText.brief(status(looping)))
                 .isEqualTo("step 9, iteration 3 of at most 50, 2 checkpoints, rolled back to iteration 2, 40%");
@@ -81,35 +81,13 @@ class ProgressTest {
         now.set(SECOND);
         lines.onStatus(status(running(2, 0.05)));
         now.set(6 * SECOND);
-        lines.onStatus(status(running(9, 0.3)));
+        lines.onStatus(status(running(9, 0.3).setRemainingMillis(13_500)));
         lines.onStatus(status(running(27, 1).setState(JobPhase.SUCCEEDED)));
         assertThat(console.err().lines())
                 .containsExactly(
                         "jangada: job-7 0%  planning, 2 running",
                         "jangada: job-7 1%  map 1/27, reduce 0/4, 2 running",
                         "jangada: job-7 30%  map 9/27, reduce 0/4, 2 running, about 14 s left");
-    }
-
-    @Test
-    void noEstimateWithoutEnoughProgress() {
-        RemainingTimeEstimator eta = new RemainingTimeEstimator();
-        assertThat(eta.left(status(running(1, 0.5)), 0)).isEmpty();
-        assertThat(eta.left(status(running(1, 0.9)), SECOND)).isEmpty();
-        assertThat(eta.left(status(running(1, 0.55)), 10 * SECOND)).isEmpty();
-        assertThat(eta.left(status(running(1, 0.75)), 10 * SECOND)).contains(Duration.ofSeconds(10));
-    }
-
-    @Test
-    void noEstimateDuringTheLastTasks() {
-        RemainingTimeEstimator eta = new RemainingTimeEstimator();
-        assertThat(eta.left(status(running(1, 0.5)), 0)).isEmpty();
-        JobInfo.Builder reducing = running(27, 0.75);
-        reducing.getStagesBuilder(1).setBlocked(0).setReady(1).setRunning(3);
-        assertThat(eta.left(status(reducing), 10 * SECOND)).isPresent();
-        reducing.getStagesBuilder(1).setReady(0).setRunning(4);
-        assertThat(eta.left(status(reducing), 10 * SECOND)).isEmpty();
-        JobInfo.Builder mapOnly = running(26, 0.9).removeStages(1);
-        assertThat(eta.left(status(mapOnly), 10 * SECOND)).isEmpty();
     }
 
     @Test

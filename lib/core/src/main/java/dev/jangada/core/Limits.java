@@ -107,6 +107,21 @@ public final class Limits {
     /** The maximum length of a certificate subject, in characters. */
     public static final int SUBJECT_LENGTH = 120;
 
+    /** The maximum size of the step summaries of one job. Since log format 10. */
+    public static final long SUMMARY_BYTES_PER_JOB = 4L << 20;
+
+    /** The maximum size of the step summaries of all jobs. They do not count against {@link #STATE_BYTES}. */
+    public static final long SUMMARY_BYTES = 32L << 20;
+
+    /** The maximum size of the planner's description of one step. A larger one is dropped. */
+    public static final int STEP_NODE_BYTES = 4 << 10;
+
+    /** The maximum size of the planner's description of the upcoming steps. A larger one is dropped. */
+    public static final int UPCOMING_STEPS_BYTES = 16 << 10;
+
+    /** The maximum number of sources of a step whose records are counted separately. */
+    public static final int BRANCHES_PER_OUTLINE = 32;
+
     private Limits() {}
 
     /** Returns at most the first {@code length} characters of {@code text}, without splitting a surrogate pair. */

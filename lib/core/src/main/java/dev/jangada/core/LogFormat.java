@@ -33,8 +33,11 @@ public final class LogFormat {
     /** Keeps finished work when machines or jobs fail. The documentation of the log format lists the changes. */
     public static final int V9 = 9;
 
+    /** Adds the summaries of steps, the outlines of plans, and the resource usage of attempts. */
+    public static final int V10 = 10;
+
     /** The newest format that this version supports. */
-    public static final int LATEST = V9;
+    public static final int LATEST = V10;
 
     private LogFormat() {}
 }

@@ -13,11 +13,13 @@ import dev.jangada.core.command.JobOrigin;
 import dev.jangada.core.command.JobSpec;
 import dev.jangada.core.command.NextStep;
 import dev.jangada.core.command.PartMetadata;
+import dev.jangada.core.command.PlanOutline;
 import dev.jangada.core.command.PlanSummary;
 import dev.jangada.core.command.PoisonRecord;
 import dev.jangada.core.command.ReduceSizing;
 import dev.jangada.core.command.ResumeRequest;
 import dev.jangada.core.command.ShuffleSize;
+import dev.jangada.core.command.TaskUsage;
 import dev.jangada.core.command.UploadResult;
 import dev.jangada.core.command.WorkerProfile;
 import dev.jangada.core.policy.Exclusion;
@@ -304,7 +306,10 @@ final class RandomCommands {
                 attempt.worker(),
                 result(job, id),
                 new AttemptStatistics(
-                        random.nextInt(200) - 50, "k".repeat(60 * random.nextInt(3)), random.nextInt(9) - 1));
+                        random.nextInt(200) - 50,
+                        "k".repeat(60 * random.nextInt(3)),
+                        random.nextInt(9) - 1,
+                        new TaskUsage(id.number(), id.task().index(), 3, -1)));
     }
 
     private AttemptResult result(Job job, AttemptId id) {
@@ -335,13 +340,18 @@ final class RandomCommands {
 
     private PlanSummary plan(Job job) {
         PlanSummary plan = new PlanSummary(
-                job.splits().size(),
-                random.nextInt(4),
-                random.nextInt(3) > 0,
-                job.spec().output().isPresent(),
-                Blob.EMPTY,
-                1,
-                1);
+                        job.splits().size(),
+                        random.nextInt(4),
+                        random.nextInt(3) > 0,
+                        job.spec().output().isPresent(),
+                        Blob.EMPTY,
+                        1,
+                        1)
+                .withOutline(new PlanOutline(
+                        Step.number(job.id()) % 3,
+                        List.of(1, -1, 9),
+                        Blob.copyOf(new byte[] {1}),
+                        Blob.copyOf(new byte[] {2})));
         if (plan.reduces() == 0 || random.nextBoolean()) {
             return plan;
         }

@@ -492,9 +492,12 @@ public final class JobGraph {
         Optional<StepLabel.Loop> loop = entries.stream()
                 .skip(index)
                 .filter(entry -> entry instanceof EndOfIteration end && end.first() <= index)
-                .map(entry -> new StepLabel.Loop(
-                        nodes.callSite(entry.node()),
-                        ((EndOfIteration) entry).node().maxIterations()))
+                .map(entry -> ((EndOfIteration) entry).node())
+                .map(node -> new StepLabel.Loop(
+                        nodes.callSite(node),
+                        node.maxIterations(),
+                        nodes.number(node),
+                        !node.conditions().isEmpty()))
                 .findFirst();
         CallSite call = index < entries.size()
                 ? nodes.callSite(entries.get(index).node())

@@ -17,6 +17,7 @@ import dev.jangada.planner.shuffle.ShuffleSpec;
 import dev.jangada.planner.transform.Transform;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * The execution plan of one step: a map phase and an optional shuffle and reduce phase. Most jobs have one step.
@@ -76,6 +77,16 @@ public record PhysicalStep(
     public List<String> broadcastSteps() {
         return label.joins().stream()
                 .flatMap(join -> join.buildSteps().stream())
+                .toList();
+    }
+
+    /** Returns the earlier steps whose results this step reads. Broadcast variables do not count. */
+    public List<String> readSteps() {
+        Stream<String> byMaps = branches.stream().flatMap(branch -> branch.source().steps().stream());
+        Stream<String> joined = storedSide.stream().map(side -> side.result().step());
+        return Stream.of(byMaps, mergedSteps.stream(), joined, broadcastSteps().stream())
+                .flatMap(steps -> steps)
+                .distinct()
                 .toList();
     }
 

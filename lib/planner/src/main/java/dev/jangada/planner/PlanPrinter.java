@@ -162,7 +162,7 @@ public final class PlanPrinter {
     }
 
     /** Reports the same size for the result of every step. */
-    private record AssumedSize(long size) implements StepResults {
+    public record AssumedSize(long size) implements StepResults {
         @Override
         public long storedBytes(SortedSide side) {
             return size;

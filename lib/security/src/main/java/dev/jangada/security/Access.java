@@ -36,6 +36,7 @@ public final class Access {
                 "Client/ListEvents",
                 "Client/ListMasters",
                 "Client/ListWorkers",
+                "Client/GetMetricHistory",
                 METRICS,
                 STREAM);
         allow(
@@ -45,6 +46,10 @@ public final class Access {
                 "Client/WatchJob",
                 "Client/ExplainJob",
                 "Client/ListAttempts",
+                "Client/GetJobGraph",
+                "Client/ListSteps",
+                "Client/GetStep",
+                "Client/GetCaller",
                 "Client/GetUsage");
         allow(
                 EnumSet.of(Role.SUBMIT, Role.OPERATE),
@@ -55,7 +60,13 @@ public final class Access {
                 "Client/CancelJob",
                 "Client/PauseJob",
                 "Client/ResumeJob",
-                "Client/GetJobLogs");
+                "Client/RerunJob",
+                "Client/GetJobLogs",
+                "Client/GetProfile",
+                "Client/GetThreadDump",
+                "Client/PreviewOutput",
+                "Client/ListDataSets",
+                "Client/PreviewDataSet");
         allow(
                 EnumSet.of(Role.OPERATE),
                 "Client/DrainWorker",
@@ -71,6 +82,7 @@ public final class Access {
                 "Peer/Introduce",
                 "Peer/LackedArtifacts",
                 "Peer/StoreArtifact",
+                "Peer/GetSamples",
                 RAFT);
         allow(EnumSet.of(Role.JOB), FETCH);
     }

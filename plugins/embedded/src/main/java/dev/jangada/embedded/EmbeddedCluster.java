@@ -60,6 +60,7 @@ public final class EmbeddedCluster implements EmbeddedClusterProvider.RunningClu
     private final Deque<AutoCloseable> parts = new ArrayDeque<>();
     private final Thread exitHook = new Thread(this::exit, "embedded-cluster-end");
     private @Nullable MasterAddresses masters;
+    private volatile String warehouse = "";
     private boolean closed;
     private volatile boolean abandoned;
     private volatile @Nullable Worker startedWorker;
@@ -113,8 +114,20 @@ public final class EmbeddedCluster implements EmbeddedClusterProvider.RunningClu
      */
     public static EmbeddedCluster start() {
 
+        return startWithWarehouse("");
+    }
+
+    /**
+     * Starts a cluster whose console lists the data sets of a warehouse.
+     *
+     * @param warehouse an absolute path or a URI; empty for none
+     * @throws EmbeddedStartException if this machine cannot run it
+     */
+    public static EmbeddedCluster startWithWarehouse(String warehouse) {
         ProcessDirectory temporary = temporaryDirectory();
-        return start(new EmbeddedCluster(newId(), temporary.path(), temporary));
+        EmbeddedCluster cluster = new EmbeddedCluster(newId(), temporary.path(), temporary);
+        cluster.warehouse = warehouse;
+        return start(cluster);
     }
 
     /**
@@ -236,7 +249,7 @@ public final class EmbeddedCluster implements EmbeddedClusterProvider.RunningClu
                 defaults.snapshots(),
                 defaults.logFormat(),
                 defaults.fatal(),
-                "",
+                warehouse,
                 "",
                 "");
     }

@@ -64,7 +64,10 @@ public final class ArtifactCollector implements AutoCloseable {
         }
         Set<String> needed = core.read(state -> {
             Set<String> digests = new HashSet<>();
-            for (Job job : state.liveJobs()) {
+            for (Job job : state.jobs()) {
+                if (job.isEnded() && System.currentTimeMillis() - job.endedMillis() >= grace.toMillis()) {
+                    continue; // Until then, a user can run it again.
+                }
                 digests.addAll(job.spec().artifacts());
                 job.resume()
                         .pending()

@@ -3,6 +3,7 @@ package dev.jangada.master.codec;
 import dev.jangada.core.command.AttemptStatistics;
 import dev.jangada.core.command.ClusterEvent;
 import dev.jangada.core.command.EventKind;
+import dev.jangada.core.command.TaskUsage;
 import dev.jangada.core.state.ClusterImage;
 import dev.jangada.core.state.Journal;
 import dev.jangada.core.state.SlotUsage;
@@ -22,8 +23,30 @@ public final class AccountingCodec {
     private AccountingCodec() {}
 
     /** Decodes the statistics of an attempt. {@code key} is the default instance if it had no hot key. */
-    public static AttemptStatistics statistics(long runMillis, HotKey key) {
-        return new AttemptStatistics(runMillis, key.getKey(), key.getValues());
+    public static AttemptStatistics statistics(long runMillis, HotKey key, dev.jangada.protocol.v1.TaskUsage usage) {
+        return new AttemptStatistics(
+                runMillis,
+                key.getKey(),
+                key.getValues(),
+                usage.getSerializedSize() == 0
+                        ? TaskUsage.NONE
+                        : new TaskUsage(
+                                usage.getCpuMillis(),
+                                usage.getGcMillis(),
+                                usage.getDiskMillis(),
+                                usage.getResultRecords()));
+    }
+
+    /** Encodes a usage, unless it is empty. */
+    public static Optional<dev.jangada.protocol.v1.TaskUsage> encode(TaskUsage usage) {
+        return usage.equals(TaskUsage.NONE)
+                ? Optional.empty()
+                : Optional.of(dev.jangada.protocol.v1.TaskUsage.newBuilder()
+                        .setCpuMillis(usage.cpuMillis())
+                        .setGcMillis(usage.gcMillis())
+                        .setDiskMillis(usage.diskMillis())
+                        .setResultRecords(usage.resultRecords())
+                        .build());
     }
 
     static Optional<HotKey> hotKey(AttemptStatistics statistics) {

@@ -6,6 +6,7 @@ import dev.jangada.core.command.Failure;
 import dev.jangada.core.command.FetchErrorKind;
 import dev.jangada.core.command.LogTail;
 import dev.jangada.core.command.PartMetadata;
+import dev.jangada.core.command.PlanOutline;
 import dev.jangada.core.command.PlanSummary;
 import dev.jangada.core.command.PoisonRecord;
 import dev.jangada.core.command.ReduceSizing;
@@ -135,6 +136,9 @@ public final class AttemptCodec {
                 .setTentative(plan.isTentative());
         plan.label().map(AttemptCodec::encode).ifPresent(encoded::setLabel);
         plan.sizing().map(SizingCodec::encode).ifPresent(encoded::setSizing);
+        if (!plan.outline().equals(PlanOutline.NONE)) {
+            encoded.setOutline(SummaryCodec.encode(plan.outline()));
+        }
         return encoded.build();
     }
 
@@ -171,7 +175,8 @@ public final class AttemptCodec {
                         plan.getInputBytes(),
                         plan.hasLabel() ? Optional.of(decode(plan.getLabel())) : Optional.empty(),
                         sizing,
-                        plan.getTentative()));
+                        plan.getTentative(),
+                        SummaryCodec.decode(plan.getOutline())));
     }
 
     public static AttemptFailure encode(Failure failure) {

@@ -124,7 +124,8 @@ public final class CommandCodec {
                         AttemptCodec.decode(logged.getCommitAttempt().getOutcome()),
                         AccountingCodec.statistics(
                                 logged.getCommitAttempt().getRunMillis(),
-                                logged.getCommitAttempt().getOutcome().getHotKey()));
+                                logged.getCommitAttempt().getOutcome().getHotKey(),
+                                logged.getCommitAttempt().getUsage()));
             case FAIL_ATTEMPT ->
                 new Command.FailAttempt(
                         IdCodec.decode(logged.getFailAttempt().getAttempt()),
@@ -297,9 +298,10 @@ public final class CommandCodec {
         public LoggedCommand commitAttempt(Command.CommitAttempt command) {
             AttemptOutcome.Builder outcome = AttemptCodec.encode(command.result()).toBuilder();
             AccountingCodec.hotKey(command.statistics()).ifPresent(outcome::setHotKey);
+            CommitAttemptCommand.Builder commit = CommitAttemptCommand.newBuilder();
+            AccountingCodec.encode(command.statistics().usage()).ifPresent(commit::setUsage);
             return LoggedCommand.newBuilder()
-                    .setCommitAttempt(CommitAttemptCommand.newBuilder()
-                            .setAttempt(IdCodec.encode(command.attempt()))
+                    .setCommitAttempt(commit.setAttempt(IdCodec.encode(command.attempt()))
                             .setWorker(IdCodec.encode(command.worker()))
                             .setRunMillis(command.statistics().runMillis())
                             .setOutcome(outcome))

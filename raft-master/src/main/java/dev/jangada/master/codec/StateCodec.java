@@ -217,6 +217,7 @@ public final class StateCodec {
                 .setRunMillis(attempt.statistics().runMillis())
                 .addAllCounters(attempt.counters());
         AccountingCodec.hotKey(attempt.statistics()).ifPresent(saved::setHotKey);
+        AccountingCodec.encode(attempt.statistics().usage()).ifPresent(saved::setUsage);
         attempt.failure().map(AttemptCodec::encode).ifPresent(saved::setFailure);
         attempt.part().map(AttemptCodec::encode).ifPresent(saved::setPart);
         return saved.build();
@@ -397,7 +398,7 @@ public final class StateCodec {
                 attempt.getConsumedVersion(),
                 attempt.hasPart() ? Optional.of(AttemptCodec.decode(attempt.getPart())) : Optional.empty(),
                 attempt.getCountersList(),
-                AccountingCodec.statistics(attempt.getRunMillis(), attempt.getHotKey()),
+                AccountingCodec.statistics(attempt.getRunMillis(), attempt.getHotKey(), attempt.getUsage()),
                 attempt.getStored(),
                 attempt.getUploadFailures());
     }

@@ -4,6 +4,7 @@ import dev.jangada.api.internal.JobId;
 import dev.jangada.core.CounterSet;
 import dev.jangada.core.command.NextStep;
 import dev.jangada.core.state.ClusterImage.StepsImage;
+import dev.jangada.core.summary.StepSummaries;
 import dev.jangada.core.value.Checkpoints;
 import dev.jangada.core.value.JobCounts;
 import dev.jangada.core.value.Step;
@@ -44,6 +45,9 @@ final class StepCodec {
         if (!steps.checkpoints().equals(Checkpoints.NONE)) {
             job.setCheckpoints(CheckpointCodec.encode(steps.checkpoints()));
         }
+        if (!steps.summaries().equals(StepSummaries.NONE)) {
+            job.setSummaries(SummaryCodec.encode(steps.summaries()));
+        }
         steps.next().map(StepCodec::encode).ifPresent(job::setNext);
         steps.taken()
                 .ifPresent(taken -> job.setStepsTaken(SavedStepsTaken.newBuilder()
@@ -63,7 +67,8 @@ final class StepCodec {
                 job.hasStep() ? Optional.of(decode(job.getStep())) : Optional.empty(),
                 job.hasNext() ? Optional.of(decode(job.getNext())) : Optional.empty(),
                 job.hasStepsTaken() ? Optional.of(decode(job.getStepsTaken())) : Optional.empty(),
-                CheckpointCodec.decode(job.getCheckpoints()));
+                CheckpointCodec.decode(job.getCheckpoints()),
+                SummaryCodec.decode(job.getSummaries()));
     }
 
     private static Step decode(SavedStep step) throws MalformedMessageException {

@@ -55,6 +55,7 @@ public final class Authorization implements ServerInterceptor {
     private static final Logger AUDIT = LoggerFactory.getLogger("dev.jangada.Audit");
     private static final Set<String> AUDITED = Set.of(
             "SubmitJob",
+            "RerunJob",
             "CancelJob",
             "PauseJob",
             "ResumeJob",

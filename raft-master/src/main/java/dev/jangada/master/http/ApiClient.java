@@ -46,6 +46,10 @@ public final class ApiClient implements AutoCloseable {
     /** Longer than the leader's own timeouts for reaching a quorum and for collecting logs. */
     private static final long TIMEOUT_MILLIS = 4_000;
 
+    /** Longer than the leader waits for a worker that reads data. */
+    private static final long STORAGE_TIMEOUT_MILLIS = 13_000;
+
+    private static final Set<String> READS_STORAGE = Set.of("PreviewOutput", "ListDataSets", "PreviewDataSet");
     private static final int ANSWER_BYTES = 64 << 20;
     private static final long POLL_MILLIS = 100;
 
@@ -144,13 +148,19 @@ public final class ApiClient implements AutoCloseable {
         channel.resetConnectBackoff();
         Future<A> answer = ClientCalls.futureUnaryCall(
                 ClientInterceptors.intercept(channel, MetadataUtils.newAttachHeadersInterceptor(headers))
-                        .newCall(method, CallOptions.DEFAULT.withDeadlineAfter(TIMEOUT_MILLIS, TimeUnit.MILLISECONDS)),
+                        .newCall(
+                                method,
+                                CallOptions.DEFAULT.withDeadlineAfter(timeoutMillis(method), TimeUnit.MILLISECONDS)),
                 method.parseRequest(request.toByteString().newInput()));
         try {
             return await(answer, () -> !onlyReads || isResponsive.test(address));
         } finally {
             answer.cancel(true);
         }
+    }
+
+    private static long timeoutMillis(MethodDescriptor<?, ?> method) {
+        return READS_STORAGE.contains(method.getBareMethodName()) ? STORAGE_TIMEOUT_MILLIS : TIMEOUT_MILLIS;
     }
 
     /** The deadline of the call bounds the wait. */

@@ -1,16 +1,20 @@
 package dev.jangada.master.http;
 
+import dev.jangada.master.graph.GraphSvg;
 import dev.jangada.master.grpc.Authorization;
 import dev.jangada.protocol.Errors;
 import dev.jangada.protocol.ProtoJson;
+import dev.jangada.protocol.v1.ClientGrpc;
 import dev.jangada.protocol.v1.ErrorCode;
+import dev.jangada.protocol.v1.GetJobRequest;
+import dev.jangada.protocol.v1.JobGraphResponse;
 import dev.jangada.security.Access;
 import dev.jangada.security.Identity;
 import io.grpc.StatusRuntimeException;
 import java.io.IOException;
-import java.io.InputStream;
 import java.nio.ByteBuffer;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -22,12 +26,9 @@ import org.eclipse.jetty.util.Callback;
 
 /** Routes an HTTP request to an API call, the event stream, a monitoring endpoint or a static file of the console. */
 final class ConsoleHandler extends Handler.Abstract {
-    private static final Pattern FILE = Pattern.compile("(/[a-z][a-z-]*)+\\.(html|css|js|svg)");
-    private static final Map<String, String> TYPES =
-            Map.of("html", "text/html", "css", "text/css", "js", "text/javascript", "svg", "image/svg+xml");
-
-    /** The location of Preact with htm in its jar from Maven Central. */
-    private static final String PREACT = "/META-INF/resources/_static/htm/3.1.1/preact/standalone.module.js";
+    /** The routes whose response is not JSON. */
+    private static final Pattern PICTURE_OR_REPORT =
+            Pattern.compile("/v1/jobs/([\\w-]{1,60})/(graph\\.svg|report\\.html)");
 
     private final ApiClient api;
     private final EventStream stream;
@@ -83,6 +84,10 @@ final class ConsoleHandler extends Handler.Abstract {
         if (isRoute || !verb.equals("GET")) {
             return HttpReply.error(405, "WRONG_METHOD", verb + " is not served at " + path, "See /v1/openapi.json.");
         }
+        Matcher special = PICTURE_OR_REPORT.matcher(path);
+        if (special.matches()) {
+            return path.endsWith(".svg") ? graph(request, special.group(1)) : report(request, special.group(1));
+        }
         return switch (path) {
             case "/livez" -> HttpReply.of(monitoring.liveness());
             case "/readyz" -> HttpReply.of(monitoring.readiness());
@@ -115,19 +120,39 @@ final class ConsoleHandler extends Handler.Abstract {
                         false));
     }
 
+    private HttpReply graph(Request request, String job) {
+        Optional<Identity> person =
+                authenticator.authorize(request, Authorization.accessKey(ClientGrpc.getGetJobGraphMethod()));
+        String width = Objects.toString(Request.extractQueryParameters(request).getValue("width"), "");
+        JobGraphResponse graph = api.call(
+                ClientGrpc.getGetJobGraphMethod(),
+                GetJobRequest.newBuilder().setJob(job).build(),
+                true,
+                person);
+        return HttpReply.of(
+                200,
+                ConsoleFiles.type(".svg"),
+                GraphSvg.inConsole(
+                        graph, job, width.matches("[0-9]{1,5}") ? Integer.parseInt(width) : GraphSvg.DEFAULT_WIDTH));
+    }
+
+    /** The masters check each of the report's calls, so it contains only what the caller may see. */
+    private HttpReply report(Request request, String job) throws IOException {
+        Optional<Identity> person =
+                authenticator.authorize(request, Authorization.accessKey(ClientGrpc.getExplainJobMethod()));
+        return HttpReply.of(
+                200,
+                ConsoleFiles.type(".html"),
+                ReportPage.of(job, "", (method, query) -> api.call(method, query, true, person)));
+    }
+
     private static HttpReply file(String path) throws IOException {
-        Matcher name = FILE.matcher(path);
-        try (InputStream file = path.length() < 100 && name.matches()
-                ? ConsoleHandler.class.getResourceAsStream(path.equals("/preact.js") ? PREACT : "/console" + path)
-                : null) {
-            return file == null
-                    ? HttpReply.error(
-                            404,
-                            "NOT_FOUND",
-                            "there is nothing at " + path,
-                            "See /, /v1/openapi.json, /metrics, /livez or /readyz.")
-                    : new HttpReply(
-                            200, TYPES.get(name.group(2)) + "; charset=utf-8", ByteBuffer.wrap(file.readAllBytes()));
-        }
+        return ConsoleFiles.read(path)
+                .map(bytes -> new HttpReply(200, ConsoleFiles.type(path), ByteBuffer.wrap(bytes)))
+                .orElseGet(() -> HttpReply.error(
+                        404,
+                        "NOT_FOUND",
+                        "there is nothing at " + path,
+                        "See /, /v1/openapi.json, /metrics, /livez or /readyz."));
     }
 }

@@ -3,15 +3,20 @@ package dev.jangada.master.http;
 import dev.jangada.protocol.Errors;
 import dev.jangada.protocol.RefusalCounter;
 import dev.jangada.protocol.v1.ErrorCode;
+import dev.jangada.protocol.v1.ErrorDetail;
+import dev.jangada.security.Access;
 import dev.jangada.security.Credentials;
 import dev.jangada.security.Identity;
 import dev.jangada.security.LoginToken;
 import dev.jangada.security.Security;
 import io.grpc.StatusRuntimeException;
 import java.net.InetSocketAddress;
+import java.nio.charset.StandardCharsets;
+import java.security.MessageDigest;
 import java.security.cert.CertificateException;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.function.BiConsumer;
 import org.eclipse.jetty.http.HttpHeader;
@@ -27,6 +32,7 @@ import org.eclipse.jetty.server.Request;
  */
 public final class HttpAuthenticator {
     private static final String BEARER = "Bearer ";
+    private static final String NOT_LOGGED_IN = "you are not logged in";
     private static final int REMEMBERED_MAX = 1_000;
     private static final long REMEMBERED_NANOS = 10_000_000_000L;
 
@@ -37,6 +43,7 @@ public final class HttpAuthenticator {
     /** Recently verified tokens. They are cached because checking a signature takes about a millisecond. */
     private final Map<String, Identity> verified = new HashMap<>();
 
+    private volatile String requiredHeader = "";
     private long forgotAt = System.nanoTime();
 
     /** Creates an authenticator. {@code require} throws if a caller may not make a call in the {@link Access} table. */
@@ -44,6 +51,14 @@ public final class HttpAuthenticator {
         this.security = security;
         this.require = require;
         this.refusals = refusals;
+    }
+
+    /** Returns an authenticator for the console of an embedded cluster, which admits only the bearer of {@code token}. */
+    public static HttpAuthenticator ofToken(String token) {
+        HttpAuthenticator authenticator =
+                new HttpAuthenticator(Security.NONE, (user, call) -> {}, new RefusalCounter());
+        authenticator.requiredHeader = BEARER + token;
+        return authenticator;
     }
 
     RefusalCounter refusals() {
@@ -69,15 +84,27 @@ public final class HttpAuthenticator {
      * @throws StatusRuntimeException if the caller is not authenticated or may not make {@code call}
      */
     Optional<Identity> authorize(Request request, String call) {
+        String header = Objects.toString(request.getHeaders().get(HttpHeader.AUTHORIZATION), "");
+        if (!requiredHeader.isEmpty()
+                && !MessageDigest.isEqual(
+                        header.getBytes(StandardCharsets.UTF_8), requiredHeader.getBytes(StandardCharsets.UTF_8))) {
+            throw Errors.exception(ErrorCode.UNAUTHENTICATED, "open the link that jangada run --console printed");
+        }
         try {
             Optional<Identity> caller = security.credentials().map(own -> identify(request, own));
             caller.ifPresent(known -> require.accept(known, call));
             return caller;
         } catch (StatusRuntimeException e) {
             Errors.detailOf(e)
+                    .filter(why -> !isBeforeLogin(request, why))
                     .ifPresent(why -> refusals.refused(call + " by HTTP from " + Request.getRemoteAddr(request), why));
             throw e;
         }
+    }
+
+    /** A browser that opens the console before its user has logged in is no problem for an operator to look into. */
+    private static boolean isBeforeLogin(Request request, ErrorDetail why) {
+        return why.getMessage().equals(NOT_LOGGED_IN) && request.getHeaders().contains("Sec-Fetch-Mode");
     }
 
     private Identity identify(Request request, Credentials own) {
@@ -90,7 +117,7 @@ public final class HttpAuthenticator {
             } else if (tls != null && tls.peerCertificates() != null) {
                 return own.verify(tls.sslSession());
             }
-            throw new CertificateException("you are not logged in");
+            throw new CertificateException(NOT_LOGGED_IN);
         } catch (CertificateException e) {
             throw Errors.exception(ErrorCode.UNAUTHENTICATED, String.valueOf(e.getMessage()));
         }

@@ -40,9 +40,59 @@ record Route(String verb, String path, MethodDescriptor<? extends Message, ? ext
                     "GET", "/v1/jobs/{job}/attempts", ClientGrpc.getListAttemptsMethod(), "List a job's task attempts"),
             new Route(
                     "GET", "/v1/jobs/{job}/logs", ClientGrpc.getGetJobLogsMethod(), "Get the logs of a job's attempts"),
+            new Route(
+                    "GET", "/v1/jobs/{job}/graph", ClientGrpc.getGetJobGraphMethod(), "Get the graph of a job's steps"),
+            new Route(
+                    "GET",
+                    "/v1/jobs/{job}/steps",
+                    ClientGrpc.getListStepsMethod(),
+                    "List the summaries of a job's steps"),
+            new Route(
+                    "GET",
+                    "/v1/jobs/{job}/steps/{step}",
+                    ClientGrpc.getGetStepMethod(),
+                    "Get the distributions and the slowest tasks of a step"),
+            new Route(
+                    "GET",
+                    "/v1/jobs/{job}/profile",
+                    ClientGrpc.getGetProfileMethod(),
+                    "Get the call tree of a job's tasks"),
+            new Route(
+                    "GET",
+                    "/v1/jobs/{job}/threads",
+                    ClientGrpc.getGetThreadDumpMethod(),
+                    "Take a thread dump of a running attempt"),
+            new Route(
+                    "GET",
+                    "/v1/jobs/{job}/output",
+                    ClientGrpc.getPreviewOutputMethod(),
+                    "Get the first records of a job's output"),
+            new Route("GET", "/v1/data", ClientGrpc.getListDataSetsMethod(), "List the data sets"),
+            new Route(
+                    "GET",
+                    "/v1/data/{name}",
+                    ClientGrpc.getPreviewDataSetMethod(),
+                    "Get the first records of a data set"),
+            new Route(
+                    "GET",
+                    "/v1/history",
+                    ClientGrpc.getGetMetricHistoryMethod(),
+                    "Get the recent values of the cluster's metrics"),
+            new Route(
+                    "GET",
+                    "/v1/caller",
+                    ClientGrpc.getGetCallerMethod(),
+                    "Get the name, role and allowed calls of the caller"),
             new Route("GET", "/v1/workers", ClientGrpc.getListWorkersMethod(), "List workers"),
             new Route("GET", "/v1/masters", ClientGrpc.getListMastersMethod(), "List masters"),
             new Route("POST", "/v1/jobs/{job}/cancel", ClientGrpc.getCancelJobMethod(), "Cancel a job"),
+            new Route("POST", "/v1/jobs/{job}/pause", ClientGrpc.getPauseJobMethod(), "Pause a job"),
+            new Route(
+                    "POST",
+                    "/v1/jobs/{job}/resume",
+                    ClientGrpc.getResumeJobMethod(),
+                    "Resume a paused or held job; changes.token makes the request idempotent"),
+            new Route("POST", "/v1/jobs/{job}/rerun", ClientGrpc.getRerunJobMethod(), "Submit a job again"),
             new Route(
                     "POST",
                     "/v1/workers/{worker}/drain",
@@ -95,8 +145,8 @@ record Route(String verb, String path, MethodDescriptor<? extends Message, ? ext
             if (field.getJavaType() != FieldDescriptor.JavaType.MESSAGE) {
                 parameters.put(field.getJsonName(), List.of(field));
             } else if (!field.getName().equals("header")) {
-                field.getMessageType()
-                        .getFields()
+                field.getMessageType().getFields().stream()
+                        .filter(inner -> !inner.isRepeated())
                         .forEach(inner ->
                                 parameters.put(field.getJsonName() + "." + inner.getJsonName(), List.of(field, inner)));
             }

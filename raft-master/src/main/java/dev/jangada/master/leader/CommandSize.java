@@ -71,6 +71,7 @@ final class CommandSize {
                         + result.shuffled().hotPartitions().size());
         return result instanceof AttemptResult.Planned planned
                 ? planned.plan().shared().size()
+                        + (int) planned.plan().outline().bytes()
                         + of(planned.next())
                         + planned.plan()
                                 .sizing()

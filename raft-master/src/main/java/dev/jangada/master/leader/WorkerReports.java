@@ -168,7 +168,7 @@ final class WorkerReports {
                         worker,
                         AttemptCodec.decode(outcome.getCommitted()),
                         AccountingCodec.statistics(
-                                outcome.getRunMillis(), outcome.getCommitted().getHotKey()));
+                                outcome.getRunMillis(), outcome.getCommitted().getHotKey(), outcome.getUsage()));
             case FAILED -> new Command.FailAttempt(attempt, worker, AttemptCodec.decode(outcome.getFailed()));
             case RELEASED -> new Command.ReleaseAttempt(attempt, worker, outcome.getReleased());
             case OUTCOME_NOT_SET -> throw new MalformedMessageException(attempt + " ended without an outcome");

@@ -55,6 +55,7 @@ public final class ClusterMonitor implements AutoCloseable {
     private ProblemEvents problemEvents = new ProblemEvents();
     private List<String> members = List.of();
     private volatile List<Problem> problems = List.of();
+    private volatile List<MasterInfo> surveyed = List.of();
 
     private record RefusalSource(String subject, String reason) {}
 
@@ -64,6 +65,11 @@ public final class ClusterMonitor implements AutoCloseable {
         this.currentLeadership = currentLeadership;
         this.peers = peers;
         var unused = thread.scheduleWithFixedDelay(this::check, INTERVAL_SECONDS, INTERVAL_SECONDS, TimeUnit.SECONDS);
+    }
+
+    /** Returns the masters as the latest check found them, or an empty list on a follower. Thread-safe. */
+    public List<MasterInfo> masters() {
+        return surveyed;
     }
 
     /** Returns the problems found by the latest check, or an empty list on a follower. Thread-safe. */
@@ -90,6 +96,7 @@ public final class ClusterMonitor implements AutoCloseable {
                 check(leader.get(), before);
             } else {
                 problems = List.of();
+                surveyed = List.of();
                 problemEvents = new ProblemEvents();
                 peers.survey(false).join(); // Keeps the link reports current for the leader.
             }
@@ -102,6 +109,7 @@ public final class ClusterMonitor implements AutoCloseable {
 
     private void check(LeaderSession leader, List<String> membersBefore) {
         List<MasterInfo> masters = peers.survey(true).join();
+        surveyed = masters;
         masters.forEach(master -> master.getRefusalsList().forEach(calls -> note("master/" + master.getId(), calls)));
         leader.soft().takeRefusals().forEach(refused -> {
             note("worker/" + refused.worker(), refused.calls());

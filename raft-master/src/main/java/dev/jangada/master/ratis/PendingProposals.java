@@ -1,5 +1,7 @@
 package dev.jangada.master.ratis;
 
+import com.codahale.metrics.SlidingTimeWindowArrayReservoir;
+import com.codahale.metrics.Timer;
 import dev.jangada.master.replication.AppliedBatch;
 import dev.jangada.master.replication.NotLeadingException;
 import java.util.ArrayList;
@@ -8,6 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
+import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -18,6 +21,7 @@ final class PendingProposals {
     private final Executor replies;
     private final int bound;
     private final Map<Long, Pending> pending = new HashMap<>();
+    private final Timer commits = new Timer(new SlidingTimeWindowArrayReservoir(2, TimeUnit.SECONDS));
 
     /**
      * Creates an empty set.
@@ -30,7 +34,12 @@ final class PendingProposals {
         this.bound = bound;
     }
 
-    private record Pending(long term, CompletableFuture<AppliedBatch> future) {}
+    private record Pending(long term, CompletableFuture<AppliedBatch> future, long proposedNanos) {}
+
+    /** Returns the times from proposing a batch to applying it, over the last two seconds. */
+    Timer commits() {
+        return commits;
+    }
 
     /** Adds a batch and returns its future, or null if too many batches are pending. */
     synchronized @Nullable CompletableFuture<AppliedBatch> add(long term, long batch) {
@@ -38,7 +47,7 @@ final class PendingProposals {
             return null;
         }
         CompletableFuture<AppliedBatch> future = new CompletableFuture<>();
-        pending.put(batch, new Pending(term, future));
+        pending.put(batch, new Pending(term, future, System.nanoTime()));
         return future;
     }
 
@@ -50,6 +59,7 @@ final class PendingProposals {
         Pending proposal = pending.get(batch);
         if (proposal != null && proposal.term() == proposedTerm) {
             pending.remove(batch);
+            commits.update(System.nanoTime() - proposal.proposedNanos(), TimeUnit.NANOSECONDS);
             replies.execute(() -> proposal.future().complete(applied));
         }
     }

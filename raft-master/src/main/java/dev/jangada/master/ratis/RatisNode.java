@@ -1,5 +1,6 @@
 package dev.jangada.master.ratis;
 
+import com.codahale.metrics.Timer;
 import dev.jangada.core.command.Command;
 import dev.jangada.core.policy.FormatUpgrade;
 import dev.jangada.core.state.ClusterState;
@@ -398,6 +399,11 @@ public final class RatisNode implements ReplicatedCore, MasterGroup, AutoCloseab
     /** Returns the Ratis metrics of this replica. */
     public RaftMetrics metrics() {
         return new RaftMetrics(selfId.toString(), proposals::size);
+    }
+
+    /** Returns the times from proposing a log entry to applying it, over the last two seconds. */
+    public Timer commitTimes() {
+        return proposals.commits();
     }
 
     /**

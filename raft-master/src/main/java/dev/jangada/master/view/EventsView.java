@@ -18,6 +18,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Lists the events of the cluster's journal in a time range, with a one-sentence summary. */
 public final class EventsView {
@@ -50,6 +51,21 @@ public final class EventsView {
             }
         }
         return page.setSummary(summary(counts)).addAllGaps(gaps(state, request, nowMillis));
+    }
+
+    /** Returns the latest elections and losses of workers in a time range, oldest first. */
+    public static List<EventInfo> markers(ClusterState state, long fromMillis, long toMillis, int limit) {
+        Journal journal = state.journal();
+        List<Journal.Entry> entries = Stream.of(EventKind.ELECTION, EventKind.WORKER_LOST)
+                .flatMap(kind -> journal.entries(kind).values().stream())
+                .filter(entry ->
+                        entry.timeMillis() >= fromMillis && entry.timeMillis() <= toMillis && !isFounding(entry))
+                .sorted(Comparator.comparingLong(Journal.Entry::sequence))
+                .toList();
+        return entries.stream()
+                .skip(Math.max(0, entries.size() - limit))
+                .map(entry -> info(entry, journal))
+                .toList();
     }
 
     private static boolean isFounding(Journal.Entry entry) {

@@ -113,13 +113,16 @@ public final class JobView {
                 .putAllCounters(whole.counters().values());
         addSpec(job.spec(), info);
         addCounts(whole.counts(), info);
-        whole.steps().ifPresent(info::setSteps);
         for (Stage stage : whole.stages()) {
             if (stage.size() > 0) {
                 info.addStages(stage(stage, soft));
             }
         }
-        info.setProgress(progress(job, info.getStagesList()));
+        double ofStep = progress(job, info.getStagesList());
+        whole.steps().ifPresent(steps -> info.setSteps(steps.toBuilder().setProgress(ofStep)));
+        JobProgress progress = JobProgress.of(whole, ofStep, Math.max(state.timeMillis(), System.currentTimeMillis()));
+        info.setProgress(progress.fraction()).setMayEndEarly(progress.mayEndEarly());
+        progress.remainingMillis().ifPresent(info::setRemainingMillis);
         job.plan().ifPresent(plan -> info.setInputFiles(plan.inputFiles()).setInputBytes(plan.inputBytes()));
         job.resume().outcome().map(ResumeCodec::encode).ifPresent(info::setLastResume);
         job.resume()
@@ -198,8 +201,18 @@ public final class JobView {
                 .build();
     }
 
+    /** Returns the progress of the current step, from 0 to 1. */
+    static double stepProgress(JobWithSteps job, SoftState soft) {
+        return progress(
+                job.job(),
+                job.stages().stream()
+                        .filter(stage -> stage.size() > 0)
+                        .map(stage -> stage(stage, soft))
+                        .toList());
+    }
+
     /**
-     * Returns the progress from 0 to 1. Each stage has a fixed weight regardless of its number of tasks; planning has
+     * Returns the progress of a step from 0 to 1. Each stage has a fixed weight regardless of its number of tasks; planning has
      * none.
      */
     private static double progress(Job job, List<StageInfo> stages) {

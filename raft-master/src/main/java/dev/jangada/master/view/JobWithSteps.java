@@ -10,13 +10,18 @@ import dev.jangada.core.event.JobHistoryEvent;
 import dev.jangada.core.state.ClusterState;
 import dev.jangada.core.state.Job;
 import dev.jangada.core.state.Stage;
+import dev.jangada.core.state.StepSummarizer;
 import dev.jangada.core.state.Task;
+import dev.jangada.core.summary.StepSummary;
 import dev.jangada.core.value.JobCounts;
+import dev.jangada.core.value.Step;
 import dev.jangada.core.value.StepsTaken;
 import dev.jangada.protocol.v1.StepsInfo;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 
 /**
  * A job together with its later steps. Masters and workers treat each later step as a separate job, but users see one
@@ -91,6 +96,9 @@ public record JobWithSteps(ClusterState state, Job job, Job step) {
                         .setCall(label.operator())
                         .setRound(label.round())
                         .setMostRounds(label.maxRounds()));
+        if (step.plan().isEmpty()) {
+            keepRound(info);
+        }
         if (taken.undone() > 0) {
             for (HistoryEntry entry : job.history()) {
                 if (entry.event() instanceof JobHistoryEvent.StepsUndone undone) {
@@ -101,6 +109,44 @@ public record JobWithSteps(ClusterState state, Job job, Job step) {
             }
         }
         return Optional.of(info.build());
+    }
+
+    /** Until a step is planned, its round is unknown. The job is then still shown in the round of the previous step. */
+    private void keepRound(StepsInfo.Builder info) {
+        step.steps()
+                .step()
+                .map(Step::reads)
+                .filter(reads -> !reads.isEmpty())
+                .flatMap(reads -> state.job(reads.get(reads.size() - 1)))
+                .flatMap(JobWithSteps::label)
+                .ifPresent(label -> info.setRound(label.round()).setMostRounds(label.maxRounds()));
+    }
+
+    /** Summarizes the current step. Returns empty if it has ended. */
+    Optional<StepSummary> currentSummary(long nowMillis) {
+        if (step.state().isWorking()) {
+            boolean isHeld = job.resume().heldFailure().isPresent();
+            return Optional.of(StepSummarizer.summary(
+                    state,
+                    step,
+                    isHeld ? StepSummary.Outcome.FAILED : StepSummary.Outcome.RUNNING,
+                    isHeld ? job.resume().suspension().orElseThrow().sinceMillis() : nowMillis));
+        }
+        return Optional.empty();
+    }
+
+    /** Returns the numbers of the summarized steps whose place a later step has taken, after a rollback or a resume. */
+    Set<Integer> undoneSteps() {
+        Set<Integer> undone = new HashSet<>();
+        List<StepSummary> ended = job.steps().summaries().steps();
+        int earliestLater = step.state().isWorking() && step != job ? state.currentStepNumber(job) : Integer.MAX_VALUE;
+        for (int i = ended.size() - 1; i >= 0; i--) {
+            if (ended.get(i).position() >= earliestLater) {
+                undone.add(ended.get(i).number());
+            }
+            earliestLater = Math.min(earliestLater, ended.get(i).position());
+        }
+        return undone;
     }
 
     /** Returns the label of the current or last step. */

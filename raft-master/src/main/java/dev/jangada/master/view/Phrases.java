@@ -80,6 +80,22 @@ public final class Phrases {
         return String.format(Locale.ROOT, "%,d", number);
     }
 
+    /** Formats a size in decimal units, as the console and the command line do. */
+    public static String bytes(long bytes) {
+        return scaled(bytes, List.of(" bytes", " kB", " MB", " GB", " TB", " PB", " EB"));
+    }
+
+    /** Formats a large number in a few characters, such as {@code 1.2 M}. */
+    public static String rounded(long number) {
+        return number < 100_000 ? number(number) : scaled(number, List.of("", " k", " M", " G", " T", " P", " E"));
+    }
+
+    private static String scaled(long number, List<String> units) {
+        int power = (int) (Math.log10((double) Math.max(1, number)) / 3);
+        double scaled = number / Math.pow(1000, power);
+        return String.format(Locale.ROOT, power > 0 && scaled < 10 ? "%.1f" : "%.0f", scaled) + units.get(power);
+    }
+
     public static String percent(long part, long all) {
         return (long) (100.0 * part / Math.max(1, all)) + " %";
     }

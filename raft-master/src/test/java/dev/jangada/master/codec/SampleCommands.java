@@ -22,9 +22,11 @@ import dev.jangada.core.command.JobSpec;
 import dev.jangada.core.command.LogTail;
 import dev.jangada.core.command.NextStep;
 import dev.jangada.core.command.PartMetadata;
+import dev.jangada.core.command.PlanOutline;
 import dev.jangada.core.command.PlanSummary;
 import dev.jangada.core.command.ResumeRequest;
 import dev.jangada.core.command.StepLabel;
+import dev.jangada.core.command.TaskUsage;
 import dev.jangada.core.command.UploadResult;
 import dev.jangada.core.command.WorkerProfile;
 import java.util.List;
@@ -43,7 +45,7 @@ public final class SampleCommands {
     static final CounterSet COUNTERS = new CounterSet(new TreeMap<>(Map.of("records", 5L, "lines", -1L)));
     static final PartMetadata PART = new PartMetadata("part-r-00001", 10, 200, 0xFEDCBA98);
     static final JobOrigin ORIGIN = new JobOrigin("ana", new TreeMap<>(Map.of("team", "ads", "run", "7")));
-    static final AttemptStatistics STATISTICS = new AttemptStatistics(70, "the", 5_000);
+    static final AttemptStatistics STATISTICS = new AttemptStatistics(70, "the", 5_000, new TaskUsage(50, 4, 3, 12));
 
     private SampleCommands() {}
 
@@ -72,7 +74,9 @@ public final class SampleCommands {
                 new AttemptResult.Reduced(COUNTERS, PART, 6),
                 new AttemptResult.Planned(
                         new PlanSummary(0, 2, true, true, Blob.EMPTY, 0, 99)
-                                .withLabel(Optional.of(new StepLabel("join (Visits.java:17)", Optional.of(9), 3, 50))),
+                                .withLabel(Optional.of(new StepLabel("join (Visits.java:17)", Optional.of(9), 3, 50)))
+                                .withOutline(new PlanOutline(
+                                        2, List.of(0, 3), Blob.copyOf(new byte[] {5}), Blob.copyOf(new byte[] {6}))),
                         Optional.of(new NextStep(Blob.copyOf(new byte[] {3}), List.of(JOB, new JobId("job-7-2")))),
                         COUNTERS),
                 new AttemptResult.Kept(COUNTERS, 88, 6),

@@ -2,6 +2,7 @@ package dev.jangada.worker.attempt;
 
 import dev.jangada.engine.task.CancellationCheck;
 import dev.jangada.engine.task.TaskCancelledException;
+import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
@@ -52,6 +53,11 @@ public final class AttemptControl implements CancellationCheck {
     /** Records that the storage has completed an operation for the attempt. Any thread may call this. */
     public void progressed() {
         asked.incrementAndGet();
+    }
+
+    /** Returns the thread that is running the attempt, if any. */
+    public Optional<Thread> thread() {
+        return Optional.ofNullable(runner);
     }
 
     /** Returns whether the given thread is running the attempt. */

@@ -1,5 +1,6 @@
 package dev.jangada.worker.attempt;
 
+import dev.jangada.protocol.v1.AttemptProfile;
 import dev.jangada.protocol.v1.AttemptRef;
 import dev.jangada.protocol.v1.LostOutput;
 import dev.jangada.protocol.v1.Outcome;
@@ -19,6 +20,9 @@ public interface AttemptListener {
 
     /** Called when a running attempt has printed more. {@code tail} is the end of its log. */
     default void logged(AttemptRef attempt, String tail) {}
+
+    /** Called with the stack samples of a running attempt, every two seconds and before it finishes. */
+    default void profiled(AttemptProfile profile) {}
 
     /** Called with each chunk of splits from a PLAN attempt, in order. */
     void planned(PlanChunk chunk);

@@ -2,6 +2,8 @@ package dev.jangada.worker.executor;
 
 import dev.jangada.protocol.v1.Assignment;
 import dev.jangada.protocol.v1.AttemptRef;
+import dev.jangada.protocol.v1.Inspection;
+import dev.jangada.protocol.v1.InspectionAnswer;
 import dev.jangada.protocol.v1.JobDescription;
 import dev.jangada.protocol.v1.MapOutputs;
 import java.util.concurrent.CompletableFuture;
@@ -29,6 +31,12 @@ public interface Executor extends AutoCloseable {
 
     /** Stops an attempt, which then finishes soon, usually as released. Does nothing if the attempt is not running. */
     void stop(AttemptRef attempt);
+
+    /**
+     * Takes a thread dump of a running attempt, or answers a query for data. Refusals are reported in the answer. The future
+     * may never complete if the executor is hung.
+     */
+    CompletableFuture<InspectionAnswer> inspect(Inspection query);
 
     /**
      * Stops all attempts of a job and releases its resources.

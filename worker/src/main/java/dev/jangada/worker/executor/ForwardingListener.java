@@ -1,5 +1,6 @@
 package dev.jangada.worker.executor;
 
+import dev.jangada.protocol.v1.AttemptProfile;
 import dev.jangada.protocol.v1.AttemptRef;
 import dev.jangada.protocol.v1.LostOutput;
 import dev.jangada.protocol.v1.Outcome;
@@ -29,6 +30,11 @@ public abstract class ForwardingListener implements AttemptListener {
     @Override
     public void alive(AttemptRef attempt) {
         delegate.alive(attempt);
+    }
+
+    @Override
+    public void profiled(AttemptProfile profile) {
+        delegate.profiled(profile);
     }
 
     @Override

@@ -3,7 +3,10 @@ package dev.jangada.worker.executor;
 import dev.jangada.planner.loader.ClassLoaderHandoff;
 import dev.jangada.protocol.v1.Assignment;
 import dev.jangada.protocol.v1.AttemptRef;
+import dev.jangada.protocol.v1.ErrorCode;
 import dev.jangada.protocol.v1.FailureKind;
+import dev.jangada.protocol.v1.Inspection;
+import dev.jangada.protocol.v1.InspectionAnswer;
 import dev.jangada.protocol.v1.JobDescription;
 import dev.jangada.protocol.v1.MapOutputs;
 import dev.jangada.protocol.v1.Outcome;
@@ -11,6 +14,9 @@ import dev.jangada.worker.attempt.AttemptControl;
 import dev.jangada.worker.attempt.AttemptListener;
 import dev.jangada.worker.attempt.AttemptNames;
 import dev.jangada.worker.attempt.Outcomes;
+import dev.jangada.worker.inspect.DataPreview;
+import dev.jangada.worker.inspect.Profiler;
+import dev.jangada.worker.inspect.ThreadDumps;
 import dev.jangada.worker.job.JobRuntime;
 import dev.jangada.worker.job.JobRuntimes;
 import dev.jangada.worker.task.AttemptRunner;
@@ -52,6 +58,7 @@ public final class InProcessExecutor implements Executor {
     private final ThreadPoolExecutor uploads;
     private final ScheduledThreadPoolExecutor timer;
     private final JobRuntimes jobs;
+    private final Profiler profiler;
     /** Guarded by the lock of {@link #slots}. */
     private int abandonedThreads;
 
@@ -81,6 +88,7 @@ public final class InProcessExecutor implements Executor {
             JobRuntime.SharedResources sharedResources, AttemptListener listener, OutOfMemoryPolicy outOfMemory) {
         this.jobs = new JobRuntimes(sharedResources);
         this.listener = listener;
+        this.profiler = new Profiler(listener::profiled);
         this.outOfMemory = outOfMemory;
         int count = sharedResources.context().slots();
         this.slots = new ThreadPoolExecutor(
@@ -158,6 +166,24 @@ public final class InProcessExecutor implements Executor {
         });
     }
 
+    @Override
+    public CompletableFuture<InspectionAnswer> inspect(Inspection query) {
+        return CompletableFuture.supplyAsync(
+                () -> query.hasData() ? DataPreview.answer(query.getData()) : dumpThreads(query.getThreads()),
+                work -> DaemonThreads.named("executor-inspection")
+                        .newThread(work)
+                        .start());
+    }
+
+    private InspectionAnswer dumpThreads(AttemptRef attempt) {
+        return Optional.ofNullable(running.get(attempt))
+                .flatMap(found -> found.control.thread())
+                .map(ThreadDumps::take)
+                .orElseGet(() -> DataPreview.refusal(
+                        ErrorCode.WRONG_STATE,
+                        AttemptNames.text(attempt) + " has ended, or is still waiting for a slot"));
+    }
+
     /** Returns the attempt that a thread is running, if any. */
     public Optional<AttemptRef> attemptOf(Thread thread) {
         return running.values().stream()
@@ -177,6 +203,7 @@ public final class InProcessExecutor implements Executor {
             // The remaining attempts run in daemon threads, which are abandoned.
         }
         jobs.closeAll();
+        profiler.close();
         uploads.shutdown();
         slots.shutdown(); // All attempts were interrupted. Interrupting again here could block on hung storage.
         ClassLoaderHandoff.clear();
@@ -232,13 +259,17 @@ public final class InProcessExecutor implements Executor {
             }
             Outcome outcome;
             try {
-                outcome = assignment.getUpload()
-                        ? OutputUpload.run(job, attempt, control)
-                        : new AttemptRunner(job, assignment, control, listener).run();
+                outcome = assignment.getUpload() ? OutputUpload.run(job, attempt, control) : runAttempt();
             } catch (OutOfMemoryError e) {
                 outcome = outOfMemory.outOfMemory(attempt, e);
             }
             returned(outcome);
+        }
+
+        private Outcome runAttempt() {
+            try (Profiler.Watch watch = profiler.watch(job.description(), attempt)) {
+                return new AttemptRunner(job, assignment, control, listener).run();
+            }
         }
 
         ThreadPoolExecutor pool() {

@@ -3,6 +3,8 @@ package dev.jangada.worker.executor;
 import dev.jangada.protocol.v1.Assignment;
 import dev.jangada.protocol.v1.AttemptRef;
 import dev.jangada.protocol.v1.DataPass;
+import dev.jangada.protocol.v1.Inspection;
+import dev.jangada.protocol.v1.InspectionAnswer;
 import dev.jangada.protocol.v1.JobDescription;
 import dev.jangada.protocol.v1.MapOutputs;
 import dev.jangada.security.Credentials;
@@ -78,6 +80,11 @@ public final class JobCertificateIssuer implements Executor {
     @Override
     public synchronized void stop(AttemptRef attempt) {
         executor.stop(attempt);
+    }
+
+    @Override
+    public CompletableFuture<InspectionAnswer> inspect(Inspection query) {
+        return executor.inspect(query);
     }
 
     @Override

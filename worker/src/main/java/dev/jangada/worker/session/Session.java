@@ -6,12 +6,15 @@ import dev.jangada.protocol.v1.ErrorDetail;
 import dev.jangada.protocol.v1.JobDescription;
 import dev.jangada.protocol.v1.LeaderMessage;
 import dev.jangada.protocol.v1.Outcome;
+import dev.jangada.protocol.v1.Report;
+import dev.jangada.protocol.v1.WorkerMessage;
 import dev.jangada.worker.executor.Executor;
 import java.io.IOException;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Future;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
@@ -256,6 +259,13 @@ public final class Session implements AutoCloseable {
         @Override
         public void message(MasterLink from, LeaderMessage message) {
             if (telemetry.answer(message, answer -> inbox.add(() -> from.offer(answer)))) {
+                return;
+            }
+            if (message.hasInspection()) {
+                Future<?> unused = place.inspect(message.getInspection())
+                        .thenAccept(answer -> inbox.add(() -> from.offer(WorkerMessage.newBuilder()
+                                .setReport(Report.newBuilder().setInspectionAnswer(answer))
+                                .build())));
                 return;
             }
             inbox.add(() -> received(from, message));

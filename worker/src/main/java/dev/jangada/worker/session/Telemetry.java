@@ -58,6 +58,9 @@ public final class Telemetry implements AutoCloseable {
     private final Counter failed;
     private final Counter spilled;
     private final Counter shuffled;
+    private final Counter inputRecords;
+    private final Counter inputBytes;
+    private final Counter diskMillis;
     private final ScheduledExecutorService threads =
             Executors.newScheduledThreadPool(2, DaemonThreads.named("telemetry"));
     private final StorageQueryPool storage = new StorageQueryPool();
@@ -92,6 +95,9 @@ public final class Telemetry implements AutoCloseable {
         this.failed = registry.counter("worker.attempts.failed");
         this.spilled = registry.counter("worker.sort.bytes.spilled");
         this.shuffled = registry.counter("worker.shuffle.bytes.read");
+        this.inputRecords = registry.counter("worker.input.records");
+        this.inputBytes = registry.counter("worker.input.bytes");
+        this.diskMillis = registry.counter("worker.disk.write.millis");
         this.resources = measureResources();
         var unused = threads.scheduleWithFixedDelay(this::measure, 0, 1, TimeUnit.SECONDS);
     }
@@ -109,6 +115,9 @@ public final class Telemetry implements AutoCloseable {
                 .setAttemptsFailed(failed.getCount())
                 .setSpilledBytes(spilled.getCount())
                 .setShuffleReadBytes(shuffled.getCount())
+                .setInputRecords(inputRecords.getCount())
+                .setInputBytes(inputBytes.getCount())
+                .setDiskWriteMillis(diskMillis.getCount())
                 .addAllUnreachableStorage(storageProber.poll(monotonicMillis()))
                 .setProbeAddress(probeAddress)
                 .setClockMillis(System.currentTimeMillis())
@@ -183,7 +192,10 @@ public final class Telemetry implements AutoCloseable {
         if (mayBeStorage && job != null && !isEmbedded) {
             storageProber.suspect(job.getRequest(), monotonicMillis());
         }
+        diskMillis.inc(outcome.getUsage().getDiskMillis());
         if (outcome.hasCommitted()) {
+            inputRecords.inc(outcome.getCommitted().getCountersOrDefault("map.input.records", 0));
+            inputBytes.inc(outcome.getCommitted().getCountersOrDefault("map.input.bytes", 0));
             succeeded.inc();
             spilled.inc(outcome.getCommitted().getCountersOrDefault("spilled.bytes", 0));
             shuffled.inc(outcome.getCommitted().getCountersOrDefault("shuffle.bytes", 0));

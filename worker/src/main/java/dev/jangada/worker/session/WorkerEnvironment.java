@@ -1,5 +1,7 @@
 package dev.jangada.worker.session;
 
+import dev.jangada.protocol.v1.Inspection;
+import dev.jangada.protocol.v1.InspectionAnswer;
 import dev.jangada.protocol.v1.JobDescription;
 import dev.jangada.protocol.v1.WorkerToken;
 import dev.jangada.security.Security;
@@ -31,6 +33,9 @@ public interface WorkerEnvironment {
 
     /** Sets the current jobs. Artifacts that none of them needs may be deleted. */
     void keepArtifactsOf(Collection<JobDescription> jobs);
+
+    /** Answers a query for a profile, a thread dump or data. The future completes within 11 seconds and never fails. */
+    CompletableFuture<InspectionAnswer> inspect(Inspection query);
 
     /** Returns the credentials with which the worker authenticates to the masters. */
     Security security();

@@ -65,8 +65,9 @@ public final class AttemptRunner {
     private final AttemptListener listener;
     private final AttemptLog log;
     private final AttemptSegments sources;
+    private final UsageMeter usage = new UsageMeter();
 
-    /** Creates a runner for an assignment. */
+    /** Creates a runner for an assignment, in the thread that will run it. */
     public AttemptRunner(JobRuntime job, Assignment assignment, AttemptControl control, AttemptListener listener) {
         this.job = job;
         this.assignment = assignment;
@@ -111,7 +112,7 @@ public final class AttemptRunner {
             closeLog();
         }
         long millis = TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - begin);
-        return outcome.toBuilder().setRunMillis(millis).build();
+        return outcome.toBuilder().setRunMillis(millis).setUsage(usage.read()).build();
     }
 
     private AttemptOutcome work() throws TaskException, IOException, InterruptedException {
@@ -193,8 +194,8 @@ public final class AttemptRunner {
                 job.paths().checkInputs(job, graph, attempt.getStage());
             }
             return attempt.getStage() == TaskStage.MAP
-                    ? new MapAttempt(job, assignment).run(plan, environment)
-                    : new ReduceAttempt(job, assignment, sources).run(plan, environment);
+                    ? new MapAttempt(job, assignment).run(plan, environment, usage)
+                    : new ReduceAttempt(job, assignment, sources).run(plan, environment, usage);
         } catch (TaskException | RuntimeException e) {
             if (shared.failure().isPresent()) {
                 throw shared.failure().get(); // The original failure, which user code has wrapped.

@@ -26,7 +26,8 @@ final class MapAttempt {
         this.assignment = assignment;
     }
 
-    AttemptOutcome run(PhysicalStep plan, TaskEnvironment environment) throws TaskException, IOException {
+    AttemptOutcome run(PhysicalStep plan, TaskEnvironment environment, UsageMeter usage)
+            throws TaskException, IOException {
         AttemptRef attempt = assignment.getAttempt();
         Split split = RepairedFiles.in(job.checkedInputs(), job.job())
                 .applyTo(SplitStore.resolve(assignment.getSplit().toByteArray(), environment.output()));
@@ -41,6 +42,7 @@ final class MapAttempt {
         if (result.run().isPresent()) {
             RunFile run = result.run().get();
             job.keep(run.path(), attempt, plan.graph().traits());
+            usage.kept(run);
             mapped.setOutputBytes(run.bytes());
         }
         result.part().ifPresent(part -> mapped.setPart(ResultMessages.part(part)));

@@ -90,6 +90,7 @@ final class PlanAttempt {
                                 .setTentative(isAdaptive
                                         && !job.description().hasStep()
                                         && SingleTaskJob.canStartAgain(job.request()))
+                                .setOutline(StepOutlines.ofSingleTask(graph, start, job.job()))
                                 .setInputFiles(wholeInput.count())
                                 .setInputBytes(wholeInput.bytes())
                                 .setLabel(StepLabel.newBuilder().setCall("all").setLeft(0)))
@@ -146,6 +147,7 @@ final class PlanAttempt {
         PlanCursor sent = plan.graph().isOneStep() && sizing.isEmpty() ? PlanCursor.START : position;
         Plan.Builder planned = planned(
                         plan.graph(), result.splits().size(), reduces, new StepPlan(result.ranges(), sent))
+                .setOutline(StepOutlines.of(plan, position, job.job(), result.splits()))
                 .setInputFiles(result.files())
                 .setInputBytes(result.inputBytes());
         sizing.ifPresent(planned::setSizing);

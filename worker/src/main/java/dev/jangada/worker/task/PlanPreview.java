@@ -13,9 +13,14 @@ import dev.jangada.planner.JobGraph;
 import dev.jangada.planner.PhysicalStep;
 import dev.jangada.planner.graph.SortedSide;
 import dev.jangada.planner.graph.StepResults;
+import dev.jangada.planner.physical.JoinUse;
 import dev.jangada.planner.physical.NextStep;
 import dev.jangada.planner.physical.PlanCursor;
+import dev.jangada.protocol.v1.EdgeKind;
 import dev.jangada.protocol.v1.JobRequest;
+import dev.jangada.protocol.v1.Part;
+import dev.jangada.protocol.v1.StepNode;
+import dev.jangada.protocol.v1.StepSource;
 import dev.jangada.storage.routing.Storages;
 import dev.jangada.storage.support.CachedListings;
 import dev.jangada.worker.job.JobInputs;
@@ -25,7 +30,6 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Stream;
 
 /**
  * Predicts how {@link PlanAttempt} will plan a job, without running it.
@@ -50,19 +54,19 @@ public record PlanPreview(int files, long bytes, boolean isSmall, List<Step> ste
      * @param isAdaptive whether the number of reduce tasks will follow the measured size of the shuffle
      * @param splitsHotKeys whether several reduce tasks can share a key
      * @param forecast the estimates for its map tasks
+     * @param node its description for the job's graph
      */
     public record Step(
-            PhysicalStep plan, int reduces, boolean isAdaptive, boolean splitsHotKeys, StepEstimate forecast) {
+            PhysicalStep plan,
+            int reduces,
+            boolean isAdaptive,
+            boolean splitsHotKeys,
+            StepEstimate forecast,
+            StepNode node) {
 
         /** Returns the earlier steps whose results this step reads. */
         public List<String> reads() {
-            Stream<String> byMaps = plan.branches().stream().flatMap(branch -> branch.source().steps().stream());
-            Stream<String> joined =
-                    plan.storedSide().stream().map(side -> side.result().step());
-            return Stream.of(byMaps, plan.mergedSteps().stream(), joined, plan.broadcastSteps().stream())
-                    .flatMap(steps -> steps)
-                    .distinct()
-                    .toList();
+            return plan.readSteps();
         }
     }
 
@@ -110,10 +114,22 @@ public record PlanPreview(int files, long bytes, boolean isSmall, List<Step> ste
                     reduces,
                     AdaptivePlan.isMeasured(plan, at, results),
                     AdaptivePlan.splitsHotKeys(plan, at, request, results),
-                    forecast));
+                    forecast,
+                    node(plan, at, steps.size() + 1, forecast)));
             next = plan.next().map(NextStep::cursor);
         }
         return new PlanPreview(listing.count(), bytes, SingleTaskJob.appliesTo(graph, request, bytes), steps);
+    }
+
+    private static StepNode node(PhysicalStep plan, PlanCursor at, int number, StepEstimate forecast) {
+        StepNode.Builder node = StepOutlines.describe(plan, at, number, JoinUse::describeEstimate);
+        List<StepSource.Builder> inputs = node.getSourcesBuilderList().stream()
+                .filter(source -> source.getKind() == EdgeKind.INPUT)
+                .toList();
+        if (inputs.size() == 1) { // The estimate does not tell several inputs apart.
+            inputs.get(0).setBytes(forecast.inputBytes());
+        }
+        return node.build();
     }
 
     /** Stands in for the results of steps that have not run. */

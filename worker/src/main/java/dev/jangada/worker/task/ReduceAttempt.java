@@ -36,7 +36,8 @@ final class ReduceAttempt {
         this.sources = sources;
     }
 
-    AttemptOutcome run(PhysicalStep plan, TaskEnvironment environment) throws TaskException, IOException {
+    AttemptOutcome run(PhysicalStep plan, TaskEnvironment environment, UsageMeter usage)
+            throws TaskException, IOException {
         AttemptRef attempt = assignment.getAttempt();
         ReduceSlice slice = assignment.getSlice();
         ReduceInput input = assignment.hasSlice()
@@ -56,6 +57,7 @@ final class ReduceAttempt {
             if (result.run().isPresent()) {
                 RunFile run = result.run().get();
                 job.keep(run.path(), attempt, plan.graph().traits());
+                usage.kept(run);
                 return outcome.setKept(KeptOutcome.newBuilder()
                                 .setOutputBytes(run.bytes())
                                 .setConsumedVersion(sources.consumedVersion()))

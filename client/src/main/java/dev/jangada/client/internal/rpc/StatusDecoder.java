@@ -65,6 +65,10 @@ public final class StatusDecoder {
                 state(info.getState()),
                 reason(info),
                 info.getProgress(),
+                info.hasRemainingMillis()
+                        ? Optional.of(new JobStatus.Remaining(
+                                Duration.ofMillis(info.getRemainingMillis()), info.getMayEndEarly()))
+                        : Optional.empty(),
                 info.hasSteps() ? Optional.of(steps(info.getSteps())) : Optional.empty(),
                 info.getStagesList().stream().map(StatusDecoder::stage).toList(),
                 new TreeMap<>(info.getCountersMap()),

@@ -17,6 +17,7 @@ import java.util.Optional;
  * @param label the description of the step, if the job has several
  * @param sizing present if the core chooses the reduce tasks
  * @param isTentative whether one reduce task runs the whole job, and may ask for ordinary steps instead
+ * @param outline the place of the step in the job's graph
  */
 public record PlanSummary(
         int maps,
@@ -28,7 +29,8 @@ public record PlanSummary(
         long inputBytes,
         Optional<StepLabel> label,
         Optional<ReduceSizing> sizing,
-        boolean isTentative) {
+        boolean isTentative,
+        PlanOutline outline) {
 
     /** Creates the plan of a single-step job. */
     public PlanSummary(
@@ -49,13 +51,40 @@ public record PlanSummary(
                 inputBytes,
                 Optional.empty(),
                 Optional.empty(),
-                false);
+                false,
+                PlanOutline.NONE);
     }
 
     /** Returns a copy with a different label. */
     public PlanSummary withLabel(Optional<StepLabel> other) {
         return new PlanSummary(
-                maps, reduces, deterministic, publishes, shared, inputFiles, inputBytes, other, sizing, isTentative);
+                maps,
+                reduces,
+                deterministic,
+                publishes,
+                shared,
+                inputFiles,
+                inputBytes,
+                other,
+                sizing,
+                isTentative,
+                outline);
+    }
+
+    /** Returns a copy with a different outline. */
+    public PlanSummary withOutline(PlanOutline other) {
+        return new PlanSummary(
+                maps,
+                reduces,
+                deterministic,
+                publishes,
+                shared,
+                inputFiles,
+                inputBytes,
+                label,
+                sizing,
+                isTentative,
+                other);
     }
 
     /** Returns a copy without the shared data, for use once no task needs it. */
@@ -70,13 +99,24 @@ public record PlanSummary(
                 inputBytes,
                 label,
                 sizing,
-                isTentative);
+                isTentative,
+                outline);
     }
 
     /** Returns a copy that adapts to the size of the data in the given ways. */
     public PlanSummary adapting(Optional<ReduceSizing> other, boolean tentative) {
         return new PlanSummary(
-                maps, reduces, deterministic, publishes, shared, inputFiles, inputBytes, label, other, tentative);
+                maps,
+                reduces,
+                deterministic,
+                publishes,
+                shared,
+                inputFiles,
+                inputBytes,
+                label,
+                other,
+                tentative,
+                outline);
     }
 
     /** Returns the largest number of reduce tasks that the step can get. */

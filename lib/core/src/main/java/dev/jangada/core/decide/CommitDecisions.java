@@ -8,9 +8,11 @@ import dev.jangada.core.TaskKind;
 import dev.jangada.core.command.AttemptResult;
 import dev.jangada.core.command.AttemptStatistics;
 import dev.jangada.core.command.Command;
+import dev.jangada.core.command.PlanOutline;
 import dev.jangada.core.command.Refusal;
 import dev.jangada.core.command.Reply;
 import dev.jangada.core.command.StepLabel;
+import dev.jangada.core.command.TaskUsage;
 import dev.jangada.core.event.Event;
 import dev.jangada.core.event.StopCause;
 import dev.jangada.core.lifecycle.AttemptState;
@@ -65,7 +67,7 @@ final class CommitDecisions {
         });
     }
 
-    /** Removes the parts of a result that the current log format does not support, and truncates the label. */
+    /** Removes the parts of a result that the current log format does not support, and truncates the label and the outline. */
     private static AttemptResult normalize(CommandContext context, AttemptResult result) {
         if (result instanceof AttemptResult.Cleaned && context.format() < LogFormat.V8) {
             return new AttemptResult.Done();
@@ -73,7 +75,8 @@ final class CommitDecisions {
         if (!(result instanceof AttemptResult.Planned planned)) {
             return result;
         } else if (context.format() < LogFormat.V5) {
-            return new AttemptResult.Planned(planned.plan().withLabel(Optional.empty()), planned.next());
+            return new AttemptResult.Planned(
+                    planned.plan().withLabel(Optional.empty()).withOutline(PlanOutline.NONE), planned.next());
         }
         Optional<StepLabel> label = planned.plan()
                 .label()
@@ -82,7 +85,11 @@ final class CommitDecisions {
                         reported.left(),
                         reported.round(),
                         reported.maxRounds()));
-        return new AttemptResult.Planned(planned.plan().withLabel(label), planned.next(), planned.counters());
+        PlanOutline outline = context.format() < LogFormat.V10
+                ? PlanOutline.NONE
+                : planned.plan().outline().bounded();
+        return new AttemptResult.Planned(
+                planned.plan().withLabel(label).withOutline(outline), planned.next(), planned.counters());
     }
 
     private static Optional<Reply> checkPlan(CommandContext context, Job job, AttemptResult.Planned planned) {
@@ -94,7 +101,9 @@ final class CommitDecisions {
                         context,
                         job.spec(),
                         "the plan of " + job,
-                        planned.plan().shared().size() + from,
+                        planned.plan().shared().size()
+                                + planned.plan().outline().bytes()
+                                + from,
                         "lower --reducers");
     }
 
@@ -241,12 +250,16 @@ final class CommitDecisions {
         }
         long ran =
                 Math.max(0, Math.min(reported.runMillis(), context.position().timeMillis() - attempt.assignedMillis()));
+        TaskUsage usage = context.format() < LogFormat.V10
+                ? TaskUsage.NONE
+                : reported.usage().within(ran);
         return attempt.id().task().kind() == TaskKind.REDUCE
                         && !reported.hotKey().isEmpty()
                 ? new AttemptStatistics(
                         ran,
                         Limits.truncate(reported.hotKey(), Limits.KEY_LENGTH),
-                        Math.max(0, reported.hotKeyValues()))
-                : new AttemptStatistics(ran, "", 0);
+                        Math.max(0, reported.hotKeyValues()),
+                        usage)
+                : new AttemptStatistics(ran, "", 0, usage);
     }
 }

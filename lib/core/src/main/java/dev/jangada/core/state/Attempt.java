@@ -127,7 +127,7 @@ public final class Attempt {
             hash.add("upload").add(isStored).add(uploadFailures);
         }
         if (!statistics.equals(AttemptStatistics.NONE)) {
-            hash.add(statistics.runMillis()).add(statistics.hotKey()).add(statistics.hotKeyValues());
+            hash.add(statistics);
         }
     }
 

@@ -16,6 +16,7 @@ import dev.jangada.core.lifecycle.AttemptState;
 import dev.jangada.core.lifecycle.JobState;
 import dev.jangada.core.lifecycle.TaskState;
 import dev.jangada.core.lifecycle.WorkerState;
+import dev.jangada.core.summary.StepSummaries;
 import dev.jangada.core.value.Checkpoints;
 import dev.jangada.core.value.FailedAttempt;
 import dev.jangada.core.value.FailureCause;
@@ -120,9 +121,13 @@ public record ClusterImage(
         }
     }
 
-    /** An immutable copy of a {@link JobSteps}. All components are empty for a single-step job. */
+    /** An immutable copy of a {@link JobSteps}. A single-step job has only summaries. */
     public record StepsImage(
-            Optional<Step> step, Optional<NextStep> next, Optional<StepsTaken> taken, Checkpoints checkpoints) {}
+            Optional<Step> step,
+            Optional<NextStep> next,
+            Optional<StepsTaken> taken,
+            Checkpoints checkpoints,
+            StepSummaries summaries) {}
 
     /**
      * An immutable copy of a {@link Stage}.

@@ -103,6 +103,11 @@ final class EventApplier implements Event.Visitor {
         Job job = job(event.job());
         listener.onTransition(Transitions.JOB.edge(job.state(), event.to(), job));
         boolean needed = job.needsMapOutputs();
+        if (now.format() >= LogFormat.V10
+                && job.state().isWorking()
+                && !event.to().isWorking()) {
+            StepSummarizer.record(cluster, job, event.to(), now.timeMillis());
+        }
         job.transitionTo(event.to(), event.failureCause().orElse(null), now.timeMillis());
         releaseOutputs(job, needed);
         addToJobTotals(job);

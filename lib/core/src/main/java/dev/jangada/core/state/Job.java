@@ -9,6 +9,7 @@ import dev.jangada.core.Limits;
 import dev.jangada.core.TaskId;
 import dev.jangada.core.TaskKind;
 import dev.jangada.core.command.JobSpec;
+import dev.jangada.core.command.PlanOutline;
 import dev.jangada.core.command.PlanSummary;
 import dev.jangada.core.command.ShuffleSize;
 import dev.jangada.core.event.HistoryEntry;
@@ -219,6 +220,11 @@ public final class Job {
         if (plan.isTentative()) {
             hash.add("tentative");
         }
+        PlanOutline outline = plan.outline();
+        if (!outline.equals(PlanOutline.NONE)) {
+            hash.add("outline").add(outline.entry()).add(outline.step()).add(outline.upcoming());
+            outline.branchMaps().forEach(hash::add);
+        }
     }
 
     public JobId id() {
@@ -271,7 +277,7 @@ public final class Job {
 
     /** Returns the size that counts against {@link Limits#STATE_BYTES}. */
     public long stateBytes() {
-        int shared = plan == null ? 0 : plan.shared().size();
+        long shared = plan == null ? 0 : plan.shared().size() + plan.outline().bytes();
         long own = steps.isLaterStep() ? 0 : specBytes; // A later step shares the spec of the first.
         return own + splitBytes + shared + failureBytes + steps.bytes() + resume.bytes() + shuffle.bytes();
     }

@@ -4,6 +4,7 @@ import dev.jangada.api.internal.JobId;
 import dev.jangada.core.CounterSet;
 import dev.jangada.core.Limits;
 import dev.jangada.core.command.NextStep;
+import dev.jangada.core.summary.StepSummaries;
 import dev.jangada.core.value.Checkpoint;
 import dev.jangada.core.value.Checkpoints;
 import dev.jangada.core.value.JobCounts;
@@ -23,6 +24,10 @@ public final class JobSteps {
     private @Nullable NextStep next;
     private @Nullable StepsTaken taken;
     private Checkpoints checkpoints = Checkpoints.NONE;
+    private StepSummaries summaries = StepSummaries.NONE;
+
+    /** Derived from the summaries. */
+    private long summaryBytes;
 
     /** Derived from the inputs of the running step. */
     private boolean isResultNeeded;
@@ -36,14 +41,15 @@ public final class JobSteps {
         steps.next = image.next().orElse(null);
         steps.taken = image.taken().orElse(null);
         steps.checkpoints = image.checkpoints();
+        steps.setSummaries(image.summaries());
         return steps;
     }
 
     ClusterImage.StepsImage image() {
-        return new ClusterImage.StepsImage(step(), next(), taken(), checkpoints);
+        return new ClusterImage.StepsImage(step(), next(), taken(), checkpoints, summaries);
     }
 
-    /** Adds nothing for a single-step job, so that it has the same hash as before log format 4. */
+    /** Adds nothing for a single-step job without summaries, so that it has the same hash as before log format 4. */
     void addTo(StableHash hash) {
         if (step != null) {
             hash.add("step").add(step.first().value()).add(step.number()).add(step.from());
@@ -55,6 +61,7 @@ public final class JobSteps {
             }
         }
         checkpoints.addTo(hash);
+        summaries.addTo(hash);
         if (next != null) {
             hash.add("next").add(next.from()).add(next.keeps().size());
             next.keeps().forEach(id -> hash.add(id.value()));
@@ -102,6 +109,21 @@ public final class JobSteps {
     /** Returns the checkpoint status. Only the first step has one. */
     public Checkpoints checkpoints() {
         return checkpoints;
+    }
+
+    /** Returns the summaries of the steps that have ended. Only the first step has them. */
+    public StepSummaries summaries() {
+        return summaries;
+    }
+
+    /** Returns the size that counts against {@link Limits#SUMMARY_BYTES}. */
+    long summaryBytes() {
+        return summaryBytes;
+    }
+
+    void setSummaries(StepSummaries changed) {
+        summaries = changed;
+        summaryBytes = changed.bytes();
     }
 
     /** Returns whether this step writes a checkpoint. */

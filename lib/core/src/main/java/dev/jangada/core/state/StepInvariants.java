@@ -2,10 +2,13 @@ package dev.jangada.core.state;
 
 import dev.jangada.api.internal.JobId;
 import dev.jangada.core.CounterSet;
+import dev.jangada.core.Limits;
 import dev.jangada.core.TaskKind;
 import dev.jangada.core.command.PlanSummary;
 import dev.jangada.core.lifecycle.JobState;
 import dev.jangada.core.lifecycle.TaskState;
+import dev.jangada.core.summary.StepSummaries;
+import dev.jangada.core.summary.StepSummary;
 import dev.jangada.core.value.ReduceLayout;
 import dev.jangada.core.value.Step;
 import dev.jangada.core.value.StepsTaken;
@@ -32,6 +35,7 @@ final class StepInvariants {
     void check(Job job) {
         job.plan().ifPresent(plan -> checkReduces(job, plan));
         JobSteps steps = job.steps();
+        checkSummaries(job);
         if (job.state() == JobState.STEPPING) {
             boolean isDone = job.isCommitted(TaskKind.MAP) && job.isCommitted(TaskKind.REDUCE);
             report.require(isDone || isDiscarded(job), "it is STEPPING with uncommitted tasks", job);
@@ -69,6 +73,33 @@ final class StepInvariants {
                 steps.taken().ifPresent(taken -> checkCounters(job, taken));
             }
         }
+    }
+
+    /** Checks that the summaries fit their limit, and that they cover each step at most once. */
+    private void checkSummaries(Job job) {
+        StepSummaries summaries = job.steps().summaries();
+        if (summaries.equals(StepSummaries.NONE)) {
+            return;
+        }
+        long bytes = job.steps().summaryBytes();
+        report.require(
+                !job.steps().isLaterStep() && bytes == summaries.bytes() && bytes <= Limits.SUMMARY_BYTES_PER_JOB,
+                "its summaries exceed their limit, or belong to its first step",
+                job);
+        int previous = 0;
+        long covered = summaries.dropped();
+        for (StepSummary step : summaries.steps()) {
+            report.require(step.number() > previous, "its summaries are out of order, or one is repeated", job);
+            previous = step.number();
+            covered += step.rounds();
+        }
+        Job current = state.currentStep(job);
+        int ended = Step.number(current.id()) - (current.state().isWorking() ? 1 : 0);
+        int begun = job.steps().taken().map(StepsTaken::last).orElse(1);
+        report.require(
+                covered <= (Step.number(current.id()) == begun ? ended : begun),
+                "it has summaries of more steps than have ended",
+                job);
     }
 
     /** Checks that the reduce tasks cover the partitions, and that none runs before they are final. */

@@ -1,8 +1,10 @@
 package dev.jangada.core.value;
 
 import dev.jangada.core.Blob;
+import dev.jangada.core.command.AttemptStatistics;
 import dev.jangada.core.command.ShuffleSize;
 import dev.jangada.core.command.StepLabel;
+import dev.jangada.core.command.TaskUsage;
 
 /**
  * A 64-bit hash of a sequence of values that is the same on every machine and Java version. It is used to compare
@@ -51,6 +53,18 @@ public final class StableHash {
     /** Adds a step label. */
     public StableHash add(StepLabel label) {
         return add(label.call()).add(label.left().orElse(-1)).add(label.round()).add(label.maxRounds());
+    }
+
+    /** Adds the statistics of an attempt. An empty usage adds nothing, because it is empty before log format 10. */
+    public StableHash add(AttemptStatistics statistics) {
+        add(statistics.runMillis()).add(statistics.hotKey()).add(statistics.hotKeyValues());
+        TaskUsage usage = statistics.usage();
+        return usage.equals(TaskUsage.NONE)
+                ? this
+                : add(usage.cpuMillis())
+                        .add(usage.gcMillis())
+                        .add(usage.diskMillis())
+                        .add(usage.resultRecords());
     }
 
     /** Adds a named size. Adds nothing if it is empty, as all sizes are before log format 9. */

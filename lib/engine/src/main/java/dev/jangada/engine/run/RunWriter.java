@@ -192,10 +192,12 @@ public final class RunWriter implements Closeable {
     }
 
     private void writeFully(ByteBuffer buffer, long offset) throws IOException {
+        long began = System.nanoTime();
         int end = buffer.limit();
         while (buffer.position() < end) {
             buffer.limit(Math.min(end, buffer.position() + Block.CHUNK_BYTES));
             channel().write(buffer, offset + buffer.position());
         }
+        DiskTime.addSince(began);
     }
 }

@@ -1,5 +1,6 @@
 package dev.jangada.engine.shuffle;
 
+import dev.jangada.engine.run.DiskTime;
 import dev.jangada.engine.task.SegmentUnavailableException;
 import java.io.Closeable;
 import java.io.IOException;
@@ -55,7 +56,9 @@ final class FetchFile implements Closeable {
 
     /** Writes the buffered bytes to the file. */
     void flush() throws IOException {
+        long began = System.nanoTime();
         out.write(buffer, 0, buffered);
+        DiskTime.addSince(began);
         buffered = 0;
     }
 

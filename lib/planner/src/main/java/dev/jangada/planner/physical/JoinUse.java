@@ -46,6 +46,18 @@ public record JoinUse(Node join, CallSite callSite, Optional<JoinChoice> choice,
         buildSteps = List.copyOf(buildSteps);
     }
 
+    /** Returns the name of the strategy, such as {@code broadcast join}. */
+    public String strategy() {
+        if (choice.isEmpty()) {
+            return fixed == Fixed.MERGE ? "merge join" : "shuffle join";
+        }
+        return switch (choice.get().strategy()) {
+            case BROADCAST -> "broadcast join";
+            case FILTERED_SHUFFLE -> "shuffle join with a Bloom filter";
+            case SHUFFLE -> "shuffle join";
+        };
+    }
+
     /** Returns a sentence with the strategy and its reason, for a job that has measured the side. */
     public String describe() {
         return describe("has");
@@ -62,11 +74,6 @@ public record JoinUse(Node join, CallSite callSite, Optional<JoinChoice> choice,
         }
         JoinChoice chosen = choice.get();
         String side = chosen.side().label();
-        String strategy = switch (chosen.strategy()) {
-            case BROADCAST -> "broadcast join";
-            case FILTERED_SHUFFLE -> "shuffle join with a Bloom filter";
-            case SHUFFLE -> "shuffle join";
-        };
         String obstacle = switch (chosen.obstacle()) {
             case NONE -> "";
             case SIZE -> ", too much to broadcast";
@@ -75,7 +82,7 @@ public record JoinUse(Node join, CallSite callSite, Optional<JoinChoice> choice,
             case OTHER_SIDE_SORTED -> ", but the other side was already sorted";
             case TASK_FULL -> ", too much beside the earlier joins of the same tasks";
         };
-        return callSite + ": " + strategy + "; the " + side + " side " + verb + " " + size(chosen.bytes()) + obstacle
+        return callSite + ": " + strategy() + "; the " + side + " side " + verb + " " + size(chosen.bytes()) + obstacle
                 + ".";
     }
 

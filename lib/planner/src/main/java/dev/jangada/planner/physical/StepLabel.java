@@ -34,6 +34,8 @@ public record StepLabel(CallSite callSite, Optional<JoinSide> sortedSide, List<J
      *
      * @param callSite the call that defines the loop
      * @param maxIterations the maximum number of iterations
+     * @param id the node number of the loop
+     * @param hasStopCondition whether the loop can end before its last iteration
      */
-    public record Loop(CallSite callSite, int maxIterations) {}
+    public record Loop(CallSite callSite, int maxIterations, int id, boolean hasStopCondition) {}
 }

@@ -14,6 +14,8 @@ import dev.jangada.protocol.v1.PeerGrpc;
 import dev.jangada.protocol.v1.PeerLink;
 import dev.jangada.protocol.v1.Reachability;
 import dev.jangada.protocol.v1.RequestHeader;
+import dev.jangada.protocol.v1.SamplesRequest;
+import dev.jangada.protocol.v1.SamplesResponse;
 import dev.jangada.protocol.v1.WorkerGrpc;
 import dev.jangada.security.Security;
 import io.grpc.Context;
@@ -38,6 +40,7 @@ public final class PeerCalls implements AutoCloseable {
     private static final Duration SURVEY_TIMEOUT = Duration.ofMillis(1_500);
     private static final Duration SURVEY_CACHE_TIME = Duration.ofMillis(900);
     private static final Duration PROBE_TIMEOUT = Duration.ofSeconds(1);
+    private static final Duration SAMPLES_TIMEOUT = Duration.ofSeconds(5);
     private static final Duration TRANSFER_STALL = Duration.ofSeconds(20);
 
     private final String clusterId;
@@ -236,6 +239,20 @@ public final class PeerCalls implements AutoCloseable {
                                 .build(),
                         answer);
         return answer.future.thenApply(FindMissingArtifactsResponse::getDigestsList);
+    }
+
+    /** Returns a page of the samples in the metric history of {@code master} that are newer than {@code afterMillis}. */
+    public CompletableFuture<SamplesResponse> samples(MasterAddress master, long afterMillis) {
+        UnaryObserver<SamplesResponse> answer = new UnaryObserver<>();
+        PeerGrpc.newStub(channel(master))
+                .withDeadlineAfter(SAMPLES_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS)
+                .getSamples(
+                        SamplesRequest.newBuilder()
+                                .setHeader(header())
+                                .setAfterMillis(afterMillis)
+                                .build(),
+                        answer);
+        return answer.future;
     }
 
     /** Returns a stub for sending an artifact to another master. */

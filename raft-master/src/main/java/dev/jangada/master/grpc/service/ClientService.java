@@ -21,43 +21,65 @@ import dev.jangada.master.grpc.transfer.ArtifactTransfers;
 import dev.jangada.master.leader.CommandResult;
 import dev.jangada.master.leader.LeaderContext;
 import dev.jangada.master.leader.LeaderSession;
+import dev.jangada.master.monitor.MetricHistory;
 import dev.jangada.master.view.WorkerView;
 import dev.jangada.protocol.Errors;
+import dev.jangada.protocol.RemovalJob;
 import dev.jangada.protocol.v1.ArtifactChunk;
+import dev.jangada.protocol.v1.CallerResponse;
 import dev.jangada.protocol.v1.CancelJobRequest;
 import dev.jangada.protocol.v1.ChangeMastersRequest;
 import dev.jangada.protocol.v1.ChangeMastersResponse;
 import dev.jangada.protocol.v1.ClientGrpc;
+import dev.jangada.protocol.v1.DescribeRequest;
 import dev.jangada.protocol.v1.DrainWorkerRequest;
 import dev.jangada.protocol.v1.ErrorCode;
+import dev.jangada.protocol.v1.ErrorDetail;
 import dev.jangada.protocol.v1.ExplainJobResponse;
 import dev.jangada.protocol.v1.FindMissingArtifactsRequest;
 import dev.jangada.protocol.v1.FindMissingArtifactsResponse;
+import dev.jangada.protocol.v1.GetCallerRequest;
 import dev.jangada.protocol.v1.GetJobLogsRequest;
 import dev.jangada.protocol.v1.GetJobLogsResponse;
 import dev.jangada.protocol.v1.GetJobRequest;
+import dev.jangada.protocol.v1.GetMetricHistoryRequest;
+import dev.jangada.protocol.v1.GetProfileRequest;
 import dev.jangada.protocol.v1.GetStatusRequest;
+import dev.jangada.protocol.v1.GetStepRequest;
+import dev.jangada.protocol.v1.GetThreadDumpRequest;
 import dev.jangada.protocol.v1.GetUsageRequest;
+import dev.jangada.protocol.v1.JobGraphResponse;
+import dev.jangada.protocol.v1.JobRequest;
 import dev.jangada.protocol.v1.JobResponse;
 import dev.jangada.protocol.v1.ListAttemptsRequest;
 import dev.jangada.protocol.v1.ListAttemptsResponse;
+import dev.jangada.protocol.v1.ListDataSetsRequest;
+import dev.jangada.protocol.v1.ListDataSetsResponse;
 import dev.jangada.protocol.v1.ListEventsRequest;
 import dev.jangada.protocol.v1.ListEventsResponse;
 import dev.jangada.protocol.v1.ListJobsRequest;
 import dev.jangada.protocol.v1.ListJobsResponse;
 import dev.jangada.protocol.v1.ListMastersRequest;
 import dev.jangada.protocol.v1.ListMastersResponse;
+import dev.jangada.protocol.v1.ListStepsResponse;
 import dev.jangada.protocol.v1.ListWorkersRequest;
 import dev.jangada.protocol.v1.ListWorkersResponse;
+import dev.jangada.protocol.v1.MetricHistoryResponse;
 import dev.jangada.protocol.v1.PauseJobRequest;
+import dev.jangada.protocol.v1.PreviewDataSetRequest;
+import dev.jangada.protocol.v1.PreviewResponse;
+import dev.jangada.protocol.v1.ProfileResponse;
 import dev.jangada.protocol.v1.QueryStorageRequest;
 import dev.jangada.protocol.v1.QueryStorageResponse;
+import dev.jangada.protocol.v1.RerunJobRequest;
 import dev.jangada.protocol.v1.ResumeJobRequest;
 import dev.jangada.protocol.v1.RevokeRequest;
 import dev.jangada.protocol.v1.RevokeResponse;
 import dev.jangada.protocol.v1.StatusResponse;
+import dev.jangada.protocol.v1.StepResponse;
 import dev.jangada.protocol.v1.SubmitJobRequest;
 import dev.jangada.protocol.v1.SubmitJobResponse;
+import dev.jangada.protocol.v1.ThreadDumpResponse;
 import dev.jangada.protocol.v1.TransferLeadershipRequest;
 import dev.jangada.protocol.v1.TransferLeadershipResponse;
 import dev.jangada.protocol.v1.UploadArtifactResponse;
@@ -82,6 +104,7 @@ public final class ClientService extends ClientGrpc.ClientImplBase {
 
     private final RequestGuard guard;
     private final Queries queries;
+    private final Inspections inspections;
     private final StorageRelay storage;
     private final ArtifactTransfers artifacts;
     private final JobWatches watches;
@@ -93,9 +116,13 @@ public final class ClientService extends ClientGrpc.ClientImplBase {
             ArtifactTransfers artifacts,
             JobWatches watches,
             MembershipChanges changes,
-            WorkerQueries logs) {
+            WorkerQueries logs,
+            MetricHistory history) {
         this.guard = guard;
-        this.queries = new Queries(guard, peers, logs);
+        this.queries = new Queries(guard, peers, logs, history);
+        DescribeRequest brief = DescribeRequest.newBuilder().setBrief(true).build();
+        this.inspections = new Inspections(
+                guard, queries, logs, () -> peers.describeSelf(brief).getHome());
         this.storage = new StorageRelay(guard, logs);
         this.artifacts = artifacts;
         this.watches = watches;
@@ -111,22 +138,78 @@ public final class ClientService extends ClientGrpc.ClientImplBase {
                 throw new MalformedMessageException(
                         "a submission needs an idempotency token of 1 to " + TOKEN_LENGTH + " characters");
             }
-            Optional<Identity> caller = Authorization.caller();
-            Optional<String> person = caller.map(Identity::name);
-            JobSpec spec = SpecCodec.decode(request.getJob().toBuilder()
-                    .setSubmitter(person.orElse(request.getJob().getSubmitter()))
-                    .setPrincipal(caller.map(user -> user.name() + "@" + user.domain())
-                            .orElse(""))
-                    .setOperator(
-                            caller.filter(user -> user.role() == Role.OPERATE).isPresent())
-                    .build());
-            // Tokens are scoped to the user, so that a guessed token cannot return another user's job.
-            String own = person.map(name -> name + "/" + UUID.nameUUIDFromBytes(token.getBytes(StandardCharsets.UTF_8)))
-                    .orElse(token);
-            return requireArtifacts(spec.artifacts())
-                    .thenCompose(stored -> leader.submit(new Command.SubmitJob(own, spec)))
-                    .thenApply(this::submitted);
+            return submit(leader, token, asCaller(request.getJob()));
         });
+    }
+
+    /** Sets the job's owner from the caller's certificate. */
+    private static JobRequest asCaller(JobRequest job) {
+        Optional<Identity> caller = Authorization.caller();
+        return job.toBuilder()
+                .setSubmitter(caller.map(Identity::name).orElse(job.getSubmitter()))
+                .setPrincipal(
+                        caller.map(user -> user.name() + "@" + user.domain()).orElse(""))
+                .setOperator(caller.filter(user -> user.role() == Role.OPERATE).isPresent())
+                .build();
+    }
+
+    private CompletableFuture<SubmitJobResponse> submit(LeaderSession leader, String token, JobRequest job)
+            throws MalformedMessageException {
+        JobSpec spec = SpecCodec.decode(job);
+        // Tokens are scoped to the user, so that a guessed token cannot return another user's job.
+        String own = Authorization.caller()
+                .map(user -> user.name() + "/" + UUID.nameUUIDFromBytes(token.getBytes(StandardCharsets.UTF_8)))
+                .orElse(token);
+        return requireArtifacts(spec.artifacts())
+                .thenCompose(stored -> leader.submit(new Command.SubmitJob(own, spec)))
+                .thenApply(this::submitted);
+    }
+
+    /** If an operator reruns another user's job, it stays that user's, so that its code never gets the operator's rights. */
+    @Override
+    public void rerunJob(RerunJobRequest request, StreamObserver<SubmitJobResponse> call) {
+        Responses.answer(guard, call, () -> {
+            LeaderSession leader = guard.leader(request.getHeader());
+            JobId id = ownedJob(leader, request.getJob());
+            if (request.getToken().length() > TOKEN_LENGTH) {
+                throw new MalformedMessageException("a token may have at most " + TOKEN_LENGTH + " characters");
+            }
+            JobRequest.Builder job = queries.readApplied(
+                    leader, at -> SpecCodec.encode(at.job(id).spec()).toBuilder());
+            if (job.getDefinition().equals(RemovalJob.DEFINITION)
+                    || job.getOutput().contains("/_results/")) {
+                throw Errors.exception(
+                        ErrorCode.WRONG_STATE,
+                        id + " deleted data or returned its result to a client: repeat the command that submitted it");
+            }
+            // The first job's permission to overwrite does not extend to whatever is at its output by now.
+            if (!job.getOutput().matches("(?s)data://[^?]+\\?append&.*")) {
+                job.getOptionsBuilder().setOverwrite(request.getOverwrite());
+            }
+            boolean isOwn = Authorization.caller()
+                    .map(user -> user.name().equals(job.getSubmitter()))
+                    .orElse(true);
+            String token = request.getToken().isEmpty() ? UUID.randomUUID().toString() : request.getToken();
+            return submit(
+                            leader,
+                            token,
+                            isOwn
+                                    ? asCaller(job.build())
+                                    : job.setOperator(false).build())
+                    .exceptionally(failure -> {
+                        throw withoutJars(id, failure);
+                    });
+        });
+    }
+
+    private StatusRuntimeException withoutJars(JobId id, Throwable failure) {
+        StatusRuntimeException refusal = Responses.status(guard, failure);
+        return Errors.detailOf(refusal).map(ErrorDetail::getCode).equals(Optional.of(ErrorCode.MISSING_ARTIFACT))
+                ? Errors.exception(
+                        ErrorCode.WRONG_STATE,
+                        "the masters delete the jars of a job an hour after it ends, so submit " + id
+                                + " again with jangada run")
+                : refusal;
     }
 
     private CompletableFuture<Void> requireArtifacts(List<String> digests) {
@@ -173,6 +256,56 @@ public final class ClientService extends ClientGrpc.ClientImplBase {
     @Override
     public void getJobLogs(GetJobLogsRequest request, StreamObserver<GetJobLogsResponse> call) {
         Responses.answer(guard, call, () -> queries.logs(request));
+    }
+
+    @Override
+    public void getJobGraph(GetJobRequest request, StreamObserver<JobGraphResponse> call) {
+        Responses.answer(guard, call, () -> queries.graph(request));
+    }
+
+    @Override
+    public void listSteps(GetJobRequest request, StreamObserver<ListStepsResponse> call) {
+        Responses.answer(guard, call, () -> queries.steps(request));
+    }
+
+    @Override
+    public void getStep(GetStepRequest request, StreamObserver<StepResponse> call) {
+        Responses.answer(guard, call, () -> queries.step(request));
+    }
+
+    @Override
+    public void getMetricHistory(GetMetricHistoryRequest request, StreamObserver<MetricHistoryResponse> call) {
+        Responses.answer(guard, call, () -> queries.metrics(request));
+    }
+
+    @Override
+    public void getCaller(GetCallerRequest request, StreamObserver<CallerResponse> call) {
+        Responses.answer(guard, call, () -> CompletableFuture.completedFuture(queries.caller(request)));
+    }
+
+    @Override
+    public void getProfile(GetProfileRequest request, StreamObserver<ProfileResponse> call) {
+        Responses.answer(guard, call, () -> inspections.profile(request));
+    }
+
+    @Override
+    public void getThreadDump(GetThreadDumpRequest request, StreamObserver<ThreadDumpResponse> call) {
+        Responses.answer(guard, call, () -> inspections.threads(request));
+    }
+
+    @Override
+    public void previewOutput(GetJobRequest request, StreamObserver<PreviewResponse> call) {
+        Responses.answer(guard, call, () -> inspections.output(request));
+    }
+
+    @Override
+    public void listDataSets(ListDataSetsRequest request, StreamObserver<ListDataSetsResponse> call) {
+        Responses.answer(guard, call, () -> inspections.dataSets(request));
+    }
+
+    @Override
+    public void previewDataSet(PreviewDataSetRequest request, StreamObserver<PreviewResponse> call) {
+        Responses.answer(guard, call, () -> inspections.dataSet(request));
     }
 
     @Override

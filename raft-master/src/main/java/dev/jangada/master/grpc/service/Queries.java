@@ -5,29 +5,41 @@ import dev.jangada.core.Limits;
 import dev.jangada.core.command.EventKind;
 import dev.jangada.core.state.ClusterState;
 import dev.jangada.core.state.Job;
+import dev.jangada.core.value.Step;
 import dev.jangada.master.codec.IdCodec;
 import dev.jangada.master.codec.MalformedMessageException;
+import dev.jangada.master.codec.SummaryCodec;
 import dev.jangada.master.grpc.Authorization;
 import dev.jangada.master.grpc.RequestGuard;
 import dev.jangada.master.grpc.peer.PeerCalls;
 import dev.jangada.master.leader.LeaderContext;
 import dev.jangada.master.leader.LeaderSession;
 import dev.jangada.master.leader.SoftState;
+import dev.jangada.master.monitor.MetricHistory;
 import dev.jangada.master.view.AttemptsView;
 import dev.jangada.master.view.EventsView;
 import dev.jangada.master.view.FailoverView;
+import dev.jangada.master.view.GraphView;
 import dev.jangada.master.view.JobView;
+import dev.jangada.master.view.JobWithSteps;
 import dev.jangada.master.view.LogView;
+import dev.jangada.master.view.StepsView;
 import dev.jangada.master.view.UsageView;
 import dev.jangada.master.view.WorkerView;
 import dev.jangada.master.view.diagnosis.ClusterDiagnosis;
+import dev.jangada.master.view.diagnosis.Skew;
 import dev.jangada.master.view.explain.JobExplanation;
+import dev.jangada.protocol.v1.CallerResponse;
 import dev.jangada.protocol.v1.ExplainJobResponse;
+import dev.jangada.protocol.v1.GetCallerRequest;
 import dev.jangada.protocol.v1.GetJobLogsRequest;
 import dev.jangada.protocol.v1.GetJobLogsResponse;
 import dev.jangada.protocol.v1.GetJobRequest;
+import dev.jangada.protocol.v1.GetMetricHistoryRequest;
 import dev.jangada.protocol.v1.GetStatusRequest;
+import dev.jangada.protocol.v1.GetStepRequest;
 import dev.jangada.protocol.v1.GetUsageRequest;
+import dev.jangada.protocol.v1.JobGraphResponse;
 import dev.jangada.protocol.v1.JobPhase;
 import dev.jangada.protocol.v1.JobResponse;
 import dev.jangada.protocol.v1.ListAttemptsRequest;
@@ -38,17 +50,22 @@ import dev.jangada.protocol.v1.ListJobsRequest;
 import dev.jangada.protocol.v1.ListJobsResponse;
 import dev.jangada.protocol.v1.ListMastersRequest;
 import dev.jangada.protocol.v1.ListMastersResponse;
+import dev.jangada.protocol.v1.ListStepsResponse;
 import dev.jangada.protocol.v1.ListWorkersRequest;
 import dev.jangada.protocol.v1.ListWorkersResponse;
 import dev.jangada.protocol.v1.LogAnswer;
 import dev.jangada.protocol.v1.LogQuery;
 import dev.jangada.protocol.v1.MasterInfo;
+import dev.jangada.protocol.v1.MetricHistoryResponse;
 import dev.jangada.protocol.v1.PeerLink;
 import dev.jangada.protocol.v1.RequestHeader;
 import dev.jangada.protocol.v1.ResponseHeader;
 import dev.jangada.protocol.v1.StatusResponse;
+import dev.jangada.protocol.v1.StepResponse;
 import dev.jangada.protocol.v1.UsageResponse;
+import dev.jangada.security.Access;
 import dev.jangada.security.Identity;
+import dev.jangada.security.Role;
 import java.time.DateTimeException;
 import java.time.ZoneId;
 import java.time.ZoneOffset;
@@ -66,11 +83,16 @@ import java.util.stream.Stream;
  * master responds from its local state and marks the response as stale. Thread-safe.
  */
 final class Queries {
+    private static final long DEFAULT_HISTORY_MILLIS = 15 * 60_000;
+    private static final int MAX_MARKERS = 100;
+
     private final RequestGuard guard;
     private final PeerCalls peers;
     private final WorkerQueries logs;
+    private final MetricHistory history;
 
-    Queries(RequestGuard guard, PeerCalls peers, WorkerQueries logs) {
+    Queries(RequestGuard guard, PeerCalls peers, WorkerQueries logs, MetricHistory history) {
+        this.history = history;
         this.guard = guard;
         this.peers = peers;
         this.logs = logs;
@@ -89,6 +111,10 @@ final class Queries {
         Job ownJob(JobId id, Optional<Identity> caller) {
             Authorization.requireOwner(caller, job(id));
             return job(id);
+        }
+
+        StepsView steps(JobId id) {
+            return new StepsView(JobWithSteps.of(job(id), state), nowMillis());
         }
 
         JobResponse jobResponse(JobId id) {
@@ -154,6 +180,72 @@ final class Queries {
                 at -> AttemptsView.page(at.job(id), at.state, from, request.getSinceMillis())
                         .setHeader(at.header)
                         .build());
+    }
+
+    CompletableFuture<JobGraphResponse> graph(GetJobRequest request) throws MalformedMessageException {
+        JobId id = Step.first(IdCodec.job(request.getJob()));
+        return read(
+                request.getHeader(),
+                at -> GraphView.of(at.job(id), at.state, at.soft, at.nowMillis())
+                        .setHeader(at.header)
+                        .build());
+    }
+
+    CompletableFuture<ListStepsResponse> steps(GetJobRequest request) throws MalformedMessageException {
+        JobId id = Step.first(IdCodec.job(request.getJob()));
+        return read(
+                request.getHeader(),
+                at -> at.steps(id).list().setHeader(at.header).build());
+    }
+
+    CompletableFuture<StepResponse> step(GetStepRequest request) throws MalformedMessageException {
+        JobId id = Step.first(IdCodec.job(request.getJob()));
+        return read(request.getHeader(), at -> {
+            StepResponse.Builder step = StepResponse.newBuilder().setHeader(at.header);
+            at.steps(id)
+                    .details(request.getStep())
+                    .ifPresent(details ->
+                            step.setDetails(SummaryCodec.encode(details)).addAllFindings(Skew.findings(id, details)));
+            return step.build();
+        });
+    }
+
+    CompletableFuture<MetricHistoryResponse> metrics(GetMetricHistoryRequest request) throws MalformedMessageException {
+        checkTimes(request.getFromMillis(), request.getToMillis());
+        if (!request.getSubject().matches("|(worker|master)(/.+)?")) {
+            throw new MalformedMessageException(
+                    "the subject must be empty, worker, master, or a name such as worker/w1");
+        }
+        long now = System.currentTimeMillis();
+        long to = request.getToMillis() == 0 ? now : Math.max(0, Math.min(now, request.getToMillis()));
+        long from = request.getFromMillis() == 0
+                ? Math.max(0, to - DEFAULT_HISTORY_MILLIS)
+                : Math.min(to, request.getFromMillis());
+        return read(
+                        request.getHeader(),
+                        at -> MetricHistoryResponse.newBuilder()
+                                .setHeader(at.header)
+                                .addAllMarkers(EventsView.markers(at.state, from, to, MAX_MARKERS))
+                                .build())
+                .thenApplyAsync(markers -> history.series(request.getSubject(), from, to)
+                        .mergeFrom(markers)
+                        .build());
+    }
+
+    CallerResponse caller(GetCallerRequest request) {
+        guard.checkCluster(request.getHeader().getClusterId());
+        Optional<Identity> caller = Authorization.caller();
+        Role role = caller.map(Identity::role).orElse(Role.OPERATE);
+        CallerResponse.Builder response = CallerResponse.newBuilder()
+                .setHeader(guard.header())
+                .setName(caller.map(Identity::name).orElse(""))
+                .setRole(role.word());
+        Access.table().forEach((call, roles) -> {
+            if (call.startsWith("Client/") && roles.contains(role)) {
+                response.addCalls(call.substring("Client/".length()));
+            }
+        });
+        return response.build();
     }
 
     private record LogSearch(Set<String> holders, long jobAgeMillis, SoftState soft, ResponseHeader header) {}
@@ -272,7 +364,7 @@ final class Queries {
         }
     }
 
-    private <T> CompletableFuture<T> read(RequestHeader header, Function<ReadContext, T> reader) {
+    <T> CompletableFuture<T> read(RequestHeader header, Function<ReadContext, T> reader) {
         if (header.getAnyMaster()) {
             guard.checkCluster(header.getClusterId());
             ResponseHeader.Builder stale = guard.header().toBuilder().setStale(true);

@@ -2,6 +2,8 @@ package dev.jangada.master.grpc.service;
 
 import dev.jangada.core.Limits;
 import dev.jangada.master.leader.WorkerChannel;
+import dev.jangada.protocol.v1.Inspection;
+import dev.jangada.protocol.v1.InspectionAnswer;
 import dev.jangada.protocol.v1.LeaderMessage;
 import dev.jangada.protocol.v1.LogAnswer;
 import dev.jangada.protocol.v1.LogQuery;
@@ -20,7 +22,7 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Function;
 
 /**
- * Sends log and storage queries to workers over their sessions, so that masters never have to connect to workers.
+ * Sends log queries, storage queries and inspections to workers over their sessions, so that masters never have to connect to workers.
  * Thread-safe.
  */
 public final class WorkerQueries {
@@ -28,6 +30,9 @@ public final class WorkerQueries {
     private static final int OPEN_MAX = 400;
     private static final int ANSWER_BYTES = 1 << 20;
     private static final long TIMEOUT_MILLIS = 2_000;
+
+    /** A little more than a worker gives the process that reads the data. */
+    private static final long DATA_TIMEOUT_MILLIS = 11_500;
 
     private final Map<String, WorkerChannel> sessions = new ConcurrentHashMap<>();
     private final Map<Key, CompletableFuture<Report>> open = new ConcurrentHashMap<>();
@@ -47,7 +52,9 @@ public final class WorkerQueries {
     void answered(WorkerChannel session, Report report) {
         long id = report.hasLogAnswer()
                 ? report.getLogAnswer().getId()
-                : report.getStorageAnswer().getId();
+                : report.hasStorageAnswer()
+                        ? report.getStorageAnswer().getId()
+                        : report.getInspectionAnswer().getId();
         CompletableFuture<Report> asked = open.get(new Key(session, id));
         if (asked != null) {
             asked.complete(report);
@@ -65,7 +72,8 @@ public final class WorkerQueries {
                 workers,
                 query.getId(),
                 LeaderMessage.newBuilder().setLogQuery(query).build(),
-                Report::getLogAnswer);
+                Report::getLogAnswer,
+                TIMEOUT_MILLIS);
     }
 
     /** Returns the storage responses that arrive in time, by worker. The future never fails. */
@@ -74,11 +82,24 @@ public final class WorkerQueries {
         LeaderMessage message = LeaderMessage.newBuilder()
                 .setStorageQuery(query.toBuilder().setId(id))
                 .build();
-        return ask(workers, id, message, Report::getStorageAnswer);
+        return ask(workers, id, message, Report::getStorageAnswer, TIMEOUT_MILLIS);
+    }
+
+    /** Returns the answers to an inspection that arrive in time, by worker. The future never fails. */
+    CompletableFuture<Map<String, InspectionAnswer>> ask(Set<String> workers, Inspection.Builder query) {
+        long id = ids.incrementAndGet();
+        LeaderMessage message =
+                LeaderMessage.newBuilder().setInspection(query.setId(id)).build();
+        return ask(
+                workers,
+                id,
+                message,
+                Report::getInspectionAnswer,
+                query.hasData() ? DATA_TIMEOUT_MILLIS : TIMEOUT_MILLIS);
     }
 
     private <A> CompletableFuture<Map<String, A>> ask(
-            Set<String> workers, long id, LeaderMessage query, Function<Report, A> answerIn) {
+            Set<String> workers, long id, LeaderMessage query, Function<Report, A> answerIn, long timeoutMillis) {
         Map<String, A> answers = new ConcurrentSkipListMap<>();
         List<CompletableFuture<?>> all = new ArrayList<>();
         for (String worker : workers) {
@@ -87,7 +108,7 @@ public final class WorkerQueries {
                 Key key = new Key(session, id);
                 CompletableFuture<Report> answer = new CompletableFuture<>();
                 open.put(key, answer);
-                all.add(answer.orTimeout(TIMEOUT_MILLIS, TimeUnit.MILLISECONDS)
+                all.add(answer.orTimeout(timeoutMillis, TimeUnit.MILLISECONDS)
                         .thenAccept(report -> answers.put(worker, answerIn.apply(report)))
                         .handle((done, late) -> open.remove(key) != null));
                 session.send(query);

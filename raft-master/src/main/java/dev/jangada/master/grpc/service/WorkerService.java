@@ -132,7 +132,8 @@ public final class WorkerService extends WorkerGrpc.WorkerImplBase implements Au
                 case REPORT -> {
                     if (session == null) {
                         refuse(Errors.detail(ErrorCode.INVALID, "a worker must send Hello before it reports"));
-                    } else if (message.getReport().hasStorageAnswer()) {
+                    } else if (message.getReport().hasStorageAnswer()
+                            || message.getReport().hasInspectionAnswer()) {
                         logs.answered(this, message.getReport());
                         receiveNext(); // The leader's loop never sees this message, so it would not ask for the next.
                     } else if (message.getReport().hasLogAnswer()) {

@@ -4,6 +4,7 @@ import dev.jangada.core.Blob;
 import dev.jangada.core.LogFormat;
 import dev.jangada.core.TaskKind;
 import dev.jangada.core.command.JobSpec;
+import dev.jangada.core.command.PlanOutline;
 import dev.jangada.core.command.PlanSummary;
 import dev.jangada.core.command.ResumeRequest;
 import dev.jangada.core.lifecycle.TaskState;
@@ -50,7 +51,9 @@ public final class JobMessages {
                 .setVersion(resume.version())
                 .setClusterId(clusterId)
                 .setClusterIncarnation(job.incarnation());
-        job.plan().ifPresent(plan -> description.setPlan(AttemptCodec.encode(plan)));
+        job.plan()
+                .ifPresent(plan -> description.setPlan(AttemptCodec.encode(
+                        plan.withOutline(new PlanOutline(plan.outline().entry(), List.of(), Blob.EMPTY, Blob.EMPTY)))));
         job.steps().step().ifPresent(step -> description.setStep(StepMessages.describe(step, state)));
         resume.revision().ifPresent(revision -> description.setCheckedInputs(BlobCodec.encode(revision.inputs())));
         return description.build();

@@ -1,6 +1,5 @@
 package dev.jangada.master.view.explain;
 
-import dev.jangada.api.internal.JobId;
 import dev.jangada.core.command.StepLabel;
 import dev.jangada.core.event.JobHistoryEvent;
 import dev.jangada.core.lifecycle.TaskState;
@@ -9,11 +8,11 @@ import dev.jangada.core.state.ClusterState;
 import dev.jangada.core.state.Job;
 import dev.jangada.core.state.Stage;
 import dev.jangada.core.state.Task;
-import dev.jangada.core.value.Step;
 import dev.jangada.master.codec.IdCodec;
 import dev.jangada.master.leader.SoftState;
 import dev.jangada.master.view.JobView;
 import dev.jangada.master.view.JobWithSteps;
+import dev.jangada.master.view.StepsView;
 import dev.jangada.master.view.diagnosis.ConnectivityProblems;
 import dev.jangada.master.view.diagnosis.EngineNotices;
 import dev.jangada.master.view.diagnosis.JobVerdict;
@@ -21,9 +20,7 @@ import dev.jangada.master.view.diagnosis.Skew;
 import dev.jangada.master.view.diagnosis.WaitReasons;
 import dev.jangada.protocol.v1.AttemptInfo;
 import dev.jangada.protocol.v1.ExplainJobResponse;
-import dev.jangada.protocol.v1.JobInfo;
 import dev.jangada.protocol.v1.StageSpread;
-import dev.jangada.protocol.v1.StepTime;
 import dev.jangada.protocol.v1.TaskInfo;
 import java.time.ZoneId;
 import java.util.ArrayList;
@@ -53,10 +50,12 @@ public final class JobExplanation {
         }
         WaitReasons waiting = new WaitReasons(state, soft, nowMillis);
         List<StageSpread> spreads = Skew.of(JobWithSteps.of(job, state));
+        StepsView steps = new StepsView(JobWithSteps.of(job, state), nowMillis);
         return explanation
                 .setVerdict(JobVerdict.of(job, state, soft, waiting))
                 .addAllSpreads(spreads)
-                .addAllSteps(steps(job, explanation.getJob()))
+                .addAllSteps(steps.times())
+                .addAllInsights(steps.insights())
                 .addAllWaiting(waiting.reasons(job))
                 .addAllFindings(ConnectivityProblems.findings(job, state, soft))
                 .addAllFindings(adaptations(job))
@@ -99,40 +98,6 @@ public final class JobExplanation {
                 .distinct()
                 .limit(STRATEGIES_SHOWN)
                 .toList();
-    }
-
-    /**
-     * Returns the start and end of each step. The history entry that starts a step also carries the label of the
-     * previous step.
-     */
-    private static List<StepTime> steps(Job job, JobInfo info) {
-        List<StepTime> steps = new ArrayList<>();
-        JobId step = job.id();
-        long since = job.submittedMillis();
-        for (var entry : job.history()) {
-            if (entry.event() instanceof JobHistoryEvent.StepBegan began) {
-                StepTime.Builder done = StepTime.newBuilder()
-                        .setId(step.value())
-                        .setBeganAtMillis(since)
-                        .setEndedAtMillis(entry.timeMillis());
-                began.done().ifPresent(label -> done.setCall(label.operator()).setRound(label.round()));
-                if (Step.number(began.step()) == Step.number(step) + 1) { // otherwise the history has a gap
-                    steps.add(done.build());
-                }
-                step = began.step();
-                since = entry.timeMillis();
-            }
-        }
-        if (!steps.isEmpty()) {
-            steps.add(StepTime.newBuilder()
-                    .setId(step.value())
-                    .setCall(info.getSteps().getCall())
-                    .setRound(info.getSteps().getRound())
-                    .setBeganAtMillis(since)
-                    .setEndedAtMillis(job.endedMillis())
-                    .build());
-        }
-        return steps;
     }
 
     private static void addTasks(Stage stage, ExplainJobResponse.Builder explanation) {

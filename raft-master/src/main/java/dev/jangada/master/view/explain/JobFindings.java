@@ -76,7 +76,7 @@ final class JobFindings {
         skips();
         storageRetries();
         if (withSteps.hasUnconvergedLoop()) {
-            findings.add("A loop reached its maximum number of rounds without converging. Allow more rounds.");
+            findings.add("A loop reached its maximum number of iterations without converging. Allow more iterations.");
         }
         findings.addAll(new SpeculationFindings(withSteps, this::at).all(history));
         exclusions();

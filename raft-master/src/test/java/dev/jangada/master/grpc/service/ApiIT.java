@@ -18,6 +18,7 @@ import dev.jangada.master.grpc.transfer.ArtifactTransfers;
 import dev.jangada.master.leader.CurrentLeadership;
 import dev.jangada.master.leader.LeaderContext;
 import dev.jangada.master.leader.LeaderSettings;
+import dev.jangada.master.monitor.MetricHistory;
 import dev.jangada.master.replication.Leadership.MasterAddress;
 import dev.jangada.protocol.Errors;
 import dev.jangada.protocol.RefusalCounter;
@@ -102,7 +103,10 @@ class ApiIT {
                 new InetSocketAddress(InetAddress.getLoopbackAddress(), 0),
                 new Authorization(Security.NONE, nobody -> false),
                 gate.refusals(),
-                List.of(new ClientService(gate, peers, artifacts, watches, changes, workers.logs()), workers));
+                List.of(
+                        new ClientService(
+                                gate, peers, artifacts, watches, changes, workers.logs(), new MetricHistory()),
+                        workers));
         channel = NettyChannelBuilder.forAddress("127.0.0.1", server.port())
                 .usePlaintext()
                 .build();

@@ -154,6 +154,7 @@ class StepsViewTest {
                         .setNumber(2)
                         .setId("job-1-2")
                         .setCall("count (X.java:9)")
+                        .setProgress(0.6)
                         .setRound(4)
                         .setMostRounds(50)
                         .build());

@@ -97,8 +97,8 @@ public final class Browser implements AutoCloseable {
     }
 
     public String text(String selector) {
-        return script(
-                "return [...document.querySelectorAll('" + selector + "')].map(each => each.innerText).join('\\n')");
+        return script("return [...document.querySelectorAll('" + selector
+                + "')].map(each => each.innerText ?? each.textContent).join('\\n')");
     }
 
     public void sees(String selector, String... texts) {
@@ -113,6 +113,15 @@ public final class Browser implements AutoCloseable {
                 .untilAsserted(() -> driver.findElement(By.xpath("//*[self::a or self::button]["
                                 + (text.endsWith("/") ? "starts-with(., '" + text + "')]" : ". = '" + text + "']")))
                         .click());
+    }
+
+    /** Clicks the first element that matches a CSS selector. */
+    public void clickOn(String selector) {
+        clicks++;
+        OperatorSession.soon()
+                .ignoreExceptionsInstanceOf(WebDriverException.class)
+                .untilAsserted(
+                        () -> driver.findElement(By.cssSelector(selector)).click());
     }
 
     public void confirm(String button) {

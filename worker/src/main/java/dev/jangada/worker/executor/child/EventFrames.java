@@ -119,7 +119,8 @@ public final class EventFrames {
             case PLANNED -> Optional.of(event.getPlanned().getAttempt());
             case LOST -> Optional.of(event.getLost().getReader());
             case FINISHED -> Optional.of(event.getFinished().getAttempt());
-            case CLOSED, LAST_WORDS, RESOURCES, EVENT_NOT_SET -> Optional.empty();
+            case PROFILE -> Optional.of(event.getProfile().getAttempt());
+            case INSPECTED, CLOSED, LAST_WORDS, RESOURCES, EVENT_NOT_SET -> Optional.empty();
         };
     }
 }

@@ -1,6 +1,7 @@
 package dev.jangada.worker.executor.child;
 
 import dev.jangada.protocol.ResourceUse;
+import dev.jangada.protocol.v1.AttemptProfile;
 import dev.jangada.protocol.v1.AttemptProgress;
 import dev.jangada.protocol.v1.AttemptRef;
 import dev.jangada.protocol.v1.ExecutorCommand;
@@ -8,6 +9,8 @@ import dev.jangada.protocol.v1.ExecutorEvent;
 import dev.jangada.protocol.v1.ExecutorLastWords;
 import dev.jangada.protocol.v1.ExecutorLastWords.Cause;
 import dev.jangada.protocol.v1.ExecutorSetup;
+import dev.jangada.protocol.v1.Inspection;
+import dev.jangada.protocol.v1.InspectionAnswer;
 import dev.jangada.protocol.v1.JobClosed;
 import dev.jangada.protocol.v1.LostOutput;
 import dev.jangada.protocol.v1.Outcome;
@@ -15,6 +18,8 @@ import dev.jangada.protocol.v1.PlanChunk;
 import dev.jangada.worker.attempt.AttemptListener;
 import dev.jangada.worker.executor.DaemonThreads;
 import dev.jangada.worker.executor.InProcessExecutor;
+import dev.jangada.worker.inspect.DataPreview;
+import dev.jangada.worker.inspect.Profiler;
 import dev.jangada.worker.job.ExecutorContext;
 import dev.jangada.worker.job.JobRuntime;
 import dev.jangada.worker.local.MapOutputMemory;
@@ -30,6 +35,7 @@ import java.io.OutputStream;
 import java.nio.file.Path;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Future;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 
@@ -86,6 +92,7 @@ public final class ExecutorMain {
     /** Kills the processes that user code started, because the worker may no longer be there to do it, and exits. */
     private static void end(int exitCode) {
         DescendantProcesses.ofThisProcess().end();
+        Profiler.beforeHalt();
         Runtime.getRuntime().halt(exitCode);
     }
 
@@ -113,6 +120,9 @@ public final class ExecutorMain {
     private void serve(InputStream commands) throws IOException {
         ExecutorCommand first = ExecutorCommand.parseDelimitedFrom(commands);
         if (first == null) {
+            return;
+        } else if (first.hasInspect()) {
+            sendAnswer(first.getInspect(), DataPreview.answer(first.getInspect().getData()));
             return;
         }
         WarmUpThread.stop();
@@ -144,10 +154,20 @@ public final class ExecutorMain {
                     close(executor, command.getClose().getJob(), before);
                     memory.idle();
                 }
+                case INSPECT -> {
+                    Future<?> unusedAnswer = executor.inspect(command.getInspect())
+                            .thenAccept(answer -> sendAnswer(command.getInspect(), answer));
+                }
                 case SETUP -> setup = command.getSetup();
                 case COMMAND_NOT_SET -> throw new IOException("unexpected command " + command.getCommandCase());
             }
         }
+    }
+
+    private void sendAnswer(Inspection query, InspectionAnswer answer) {
+        send(ExecutorEvent.newBuilder()
+                .setInspected(answer.toBuilder().setId(query.getId()))
+                .build());
     }
 
     private void close(InProcessExecutor executor, String job, JvmLeakCheck before) {
@@ -227,6 +247,11 @@ public final class ExecutorMain {
         @Override
         public void alive(AttemptRef attempt) {
             send(ExecutorEvent.newBuilder().setAlive(attempt).build());
+        }
+
+        @Override
+        public void profiled(AttemptProfile profile) {
+            send(ExecutorEvent.newBuilder().setProfile(profile).build());
         }
 
         @Override

@@ -27,6 +27,7 @@ record JvmLeakCheck(
             "slot-",
             "executor-",
             "grpc-",
+            "JFR ",
             "warm-up",
             "ForkJoinPool.commonPool-",
             "Cleaner-",
@@ -74,6 +75,7 @@ record JvmLeakCheck(
         }
         Set<Object> changed = new HashSet<>(System.getProperties().entrySet());
         changed.removeAll(properties.entrySet());
+        changed.removeIf(property -> property.toString().startsWith("jdk.jfr.")); // The profiler has set it.
         if (!changed.isEmpty()) {
             return Optional.of("the system properties " + changed);
         }

@@ -3,6 +3,8 @@ package dev.jangada.worker.executor.process;
 import dev.jangada.protocol.v1.Assignment;
 import dev.jangada.protocol.v1.AttemptRef;
 import dev.jangada.protocol.v1.FailureKind;
+import dev.jangada.protocol.v1.Inspection;
+import dev.jangada.protocol.v1.InspectionAnswer;
 import dev.jangada.protocol.v1.JobDescription;
 import dev.jangada.protocol.v1.MapOutputs;
 import dev.jangada.protocol.v1.Outcome;
@@ -21,6 +23,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.LongSummaryStatistics;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutionException;
@@ -241,6 +244,18 @@ public final class ChildExecutor implements Executor {
         if (job != null) {
             job.stop(attempt);
         }
+    }
+
+    @Override
+    public CompletableFuture<InspectionAnswer> inspect(Inspection query) {
+        if (query.hasData()) {
+            return CompletableFuture.supplyAsync(() -> PreviewProcess.run(query, resources), resources.threads());
+        }
+        AttemptRef attempt = query.getThreads();
+        JobExecutor job = isolated.containsKey(attempt) ? isolated.get(attempt) : executor(attempt.getJob());
+        return Optional.ofNullable(job)
+                .flatMap(found -> found.dumpThreads(query))
+                .orElseGet(() -> own.inspect(query));
     }
 
     @Override

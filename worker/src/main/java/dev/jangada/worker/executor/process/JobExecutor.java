@@ -7,6 +7,8 @@ import dev.jangada.protocol.v1.ExecutorEvent;
 import dev.jangada.protocol.v1.ExecutorLastWords;
 import dev.jangada.protocol.v1.ExecutorSetup;
 import dev.jangada.protocol.v1.FailureKind;
+import dev.jangada.protocol.v1.Inspection;
+import dev.jangada.protocol.v1.InspectionAnswer;
 import dev.jangada.protocol.v1.JobClosed;
 import dev.jangada.protocol.v1.JobClosing;
 import dev.jangada.protocol.v1.JobDescription;
@@ -34,6 +36,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
@@ -58,6 +61,9 @@ final class JobExecutor implements ChildProcess.Owner {
     private final Map<AttemptRef, Assignment> running = new LinkedHashMap<>();
     private final CompletableFuture<Void> closed = new CompletableFuture<>();
     private final JobLauncher launcher;
+
+    /** The thread dumps that the child has been asked for, by the id of the query. The caller's timeout removes them. */
+    private final Map<Long, CompletableFuture<InspectionAnswer>> dumps = new ConcurrentHashMap<>();
     /** The most recently described step. It has the current request of the job. */
     private JobDescription description;
 
@@ -294,6 +300,18 @@ final class JobExecutor implements ChildProcess.Owner {
         }
     }
 
+    /** Asks the child for a thread dump. Returns empty if the child is not running that attempt. */
+    synchronized Optional<CompletableFuture<InspectionAnswer>> dumpThreads(Inspection query) {
+        if (child == null || !running.containsKey(query.getThreads())) {
+            return Optional.empty();
+        }
+        CompletableFuture<InspectionAnswer> answer = new CompletableFuture<>();
+        dumps.put(query.getId(), answer);
+        Future<?> unused = answer.whenComplete((dump, late) -> dumps.remove(query.getId(), answer));
+        child.send(ExecutorCommand.newBuilder().setInspect(query).build());
+        return Optional.of(answer);
+    }
+
     /** Kills the JVM, because a thread cannot be killed. The child's other attempts are released. */
     private synchronized void killFor(@Nullable ChildProcess asked, AttemptRef attempt) {
         if (asked != null && asked.equals(child) && running.containsKey(attempt)) {
@@ -444,6 +462,10 @@ final class JobExecutor implements ChildProcess.Owner {
                 listener.progress(
                         event.getProgress().getAttempt(), event.getProgress().getFraction());
             case ALIVE -> listener.alive(event.getAlive());
+            case PROFILE -> listener.profiled(event.getProfile());
+            case INSPECTED ->
+                Optional.ofNullable(dumps.get(event.getInspected().getId()))
+                        .ifPresent(asked -> asked.complete(event.getInspected()));
             case PLANNED -> listener.planned(event.getPlanned());
             case LOST -> listener.lost(event.getLost());
             case CLOSED -> closedIn(from, event.getClosed());

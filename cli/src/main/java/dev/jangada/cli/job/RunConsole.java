@@ -1,0 +1,55 @@
+package dev.jangada.cli.job;
+
+import dev.jangada.cli.terminal.Terminal;
+import dev.jangada.client.address.HostPort;
+import dev.jangada.client.address.MasterAddresses;
+import dev.jangada.master.http.ApiClient;
+import dev.jangada.master.http.ConsoleServer;
+import dev.jangada.master.http.HttpAuthenticator;
+import dev.jangada.master.http.MonitoringEndpoints;
+import dev.jangada.protocol.RefusalCounter;
+import dev.jangada.security.LoginToken;
+import dev.jangada.storage.ResultPaths;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.util.List;
+
+/** Serves the console on a loopback port while {@code jangada run --console} waits for its job. */
+final class RunConsole implements AutoCloseable {
+    private final Terminal terminal;
+    private final ConsoleServer server;
+
+    /** Starts the server, and prints a link to the job's page that logs the user in. */
+    RunConsole(Terminal terminal, MasterAddresses masters, String job) throws Exception {
+        this.terminal = terminal;
+        String token = masters.security().credentials().map(LoginToken::of).orElseGet(ResultPaths::newSecret);
+        this.server = ConsoleServer.start(
+                new InetSocketAddress(InetAddress.getByAddress(new byte[] {127, 0, 0, 1}), 0),
+                new ApiClient(
+                        masters.addresses().stream().map(HostPort::toString).toList(), masters.security()),
+                masters.security().credentials().isPresent()
+                        ? new HttpAuthenticator(masters.security(), (user, call) -> {}, new RefusalCounter())
+                        : HttpAuthenticator.ofToken(token),
+                List::of,
+                MonitoringEndpoints.NONE);
+        terminal.printMessage(
+                "the console is at http://127.0.0.1:" + server.port() + "/#login=" + token + "/jobs/" + job);
+    }
+
+    /** Keeps the console open until the user presses Enter. Returns at once unless the command runs in a terminal. */
+    void awaitUser() throws IOException {
+        if (terminal.interactive() && terminal.ofOwnProcess()) {
+            terminal.printMessage("the console stays open; press Enter to exit");
+            int next = 0;
+            while (next >= 0 && next != '\n') {
+                next = System.in.read();
+            }
+        }
+    }
+
+    @Override
+    public void close() throws Exception {
+        server.close();
+    }
+}

@@ -1,0 +1,304 @@
+package dev.jangada.core.state;
+
+import dev.jangada.core.Blob;
+import dev.jangada.core.CounterSet;
+import dev.jangada.core.Limits;
+import dev.jangada.core.TaskKind;
+import dev.jangada.core.command.AttemptStatistics;
+import dev.jangada.core.command.PartMetadata;
+import dev.jangada.core.command.PlanOutline;
+import dev.jangada.core.command.PlanSummary;
+import dev.jangada.core.command.StepLabel;
+import dev.jangada.core.command.TaskUsage;
+import dev.jangada.core.lifecycle.AttemptState;
+import dev.jangada.core.lifecycle.JobState;
+import dev.jangada.core.summary.AttemptSpan;
+import dev.jangada.core.summary.Quantiles;
+import dev.jangada.core.summary.StageSummary;
+import dev.jangada.core.summary.StageSummary.Measure;
+import dev.jangada.core.summary.StepDetails;
+import dev.jangada.core.summary.StepSummary;
+import dev.jangada.core.summary.StepSummary.Outcome;
+import dev.jangada.core.value.Step;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.function.Consumer;
+import java.util.function.Function;
+
+/**
+ * Summarizes a step from its attempts. The core stores the summary when the step ends, and the leader computes one for
+ * the running step when it is asked. The time is O(n log n) in the number of attempts.
+ */
+public final class StepSummarizer {
+    /** The number of slowest tasks that are kept for each stage. */
+    static final int SLOWEST_TASKS = 3;
+
+    /** The maximum number of spans in the timeline of a step. */
+    static final int MAX_SPANS = 128;
+
+    /** A step that has no attempt for longer than this is paused, or is waiting for a slot. */
+    private static final long MAX_GAP_MILLIS = 1_000;
+
+    private static final List<TaskKind> OWN_STAGES = List.of(TaskKind.PLAN, TaskKind.MAP, TaskKind.REDUCE);
+    private static final List<String> BUILT_IN_PREFIXES =
+            List.of("map.", "combine.", "spilled.", "shuffle.", "reduce.", "output.");
+
+    private StepSummarizer() {}
+
+    /** Stores the summary of a step that is about to enter the state {@code to}, and enforces the size limits. */
+    static void record(ClusterState cluster, Job step, JobState to, long nowMillis) {
+        Outcome outcome =
+                to == JobState.FAILING ? Outcome.FAILED : to.isStopping() ? Outcome.STOPPED : Outcome.FINISHED;
+        JobSteps steps = cluster.firstStep(step).steps();
+        StepSummary summary = summary(cluster, step, outcome, nowMillis);
+        Blob upcoming = step.plan()
+                .map(plan -> plan.outline().upcoming())
+                .orElse(steps.summaries().upcoming());
+        steps.setSummaries(steps.summaries()
+                .plus(summary, details(step, summary.activeMillis(), outcome, nowMillis), upcoming)
+                .within(Limits.SUMMARY_BYTES_PER_JOB));
+        while (totalBytes(cluster) > Limits.SUMMARY_BYTES) {
+            JobSteps largest = Collections.max(
+                            cluster.jobs(),
+                            Comparator.comparingLong(job -> job.steps().summaryBytes()))
+                    .steps();
+            largest.setSummaries(largest.summaries().within(largest.summaryBytes() / 2));
+        }
+    }
+
+    /** Returns the size of the summaries of all jobs. */
+    static long totalBytes(ClusterState cluster) {
+        long bytes = 0;
+        for (Job job : cluster.jobs()) {
+            bytes += job.steps().summaryBytes();
+        }
+        return bytes;
+    }
+
+    /** Returns the totals of a step that is still in the state, up to {@code untilMillis}. */
+    public static StepSummary summary(ClusterState cluster, Job step, Outcome outcome, long untilMillis) {
+        Optional<StepLabel> label = step.plan().flatMap(PlanSummary::label);
+        PlanOutline outline = step.plan().map(PlanSummary::outline).orElse(PlanOutline.NONE);
+        long records = 0;
+        long bytes = 0;
+        for (Attempt part : committed(step, StepResult.producerKind(step))) {
+            records += part.part()
+                    .map(PartMetadata::records)
+                    .orElse(part.statistics().usage().resultRecords());
+            bytes += part.part().map(PartMetadata::bytes).orElse(part.outputBytes());
+        }
+        int number = Step.number(step.id());
+        return new StepSummary(
+                number,
+                number,
+                step.steps().isLaterStep() ? cluster.currentStepNumber(cluster.firstStep(step)) : 1,
+                outline.entry(),
+                label.map(StepLabel::operator).orElse(""),
+                outline.step(),
+                label.map(StepLabel::round).orElse(0),
+                1,
+                outcome,
+                step.submittedMillis(),
+                outcome == Outcome.RUNNING ? 0 : untilMillis,
+                activeMillis(step, untilMillis),
+                step.counts().started(),
+                counters(step),
+                branchRecords(step, outline),
+                records,
+                bytes);
+    }
+
+    /** Keeps the engine's counters first, and then the others by name. */
+    private static CounterSet counters(Job step) {
+        TreeMap<String, Long> kept = new TreeMap<>();
+        SortedMap<String, Long> all = step.stepCounters().values();
+        for (boolean builtIn : List.of(true, false)) {
+            all.forEach((name, value) -> {
+                boolean isBuiltIn = BUILT_IN_PREFIXES.stream().anyMatch(name::startsWith);
+                if (value != 0 && isBuiltIn == builtIn && kept.size() < StepSummary.MAX_COUNTERS) {
+                    kept.put(name, value);
+                }
+            });
+        }
+        return new CounterSet(kept);
+    }
+
+    private static List<Long> branchRecords(Job step, PlanOutline outline) {
+        List<Long> records = new ArrayList<>();
+        List<Attempt> maps = committed(step, TaskKind.MAP);
+        long end = 0;
+        int next = 0;
+        for (int tasks : outline.branchMaps()) {
+            end += tasks;
+            long sum = 0;
+            for (; next < maps.size() && maps.get(next).task().index() < end; next++) {
+                sum += inputRecords(step, maps.get(next));
+            }
+            records.add(sum);
+        }
+        return records;
+    }
+
+    private static long activeMillis(Job step, long untilMillis) {
+        List<Attempt> attempts = attempts(step);
+        attempts.sort(Comparator.comparingLong(Attempt::assignedMillis));
+        long covered = step.submittedMillis();
+        long idle = 0;
+        for (Attempt attempt : attempts) {
+            long gap = attempt.assignedMillis() - covered;
+            idle += gap > MAX_GAP_MILLIS ? gap : 0;
+            covered = Math.max(covered, attempt.isLive() ? untilMillis : attempt.endedMillis());
+        }
+        idle += untilMillis - covered > MAX_GAP_MILLIS ? untilMillis - covered : 0;
+        return Math.max(0, untilMillis - step.submittedMillis() - idle);
+    }
+
+    /** Returns the details of a step that is still in the state. Its live attempts end at {@code untilMillis}. */
+    public static StepDetails details(Job step, long activeMillis, Outcome outcome, long untilMillis) {
+        List<StageSummary> stages = new ArrayList<>();
+        stage(step, TaskKind.MAP).ifPresent(stages::add);
+        stage(step, TaskKind.REDUCE).ifPresent(stages::add);
+        List<AttemptSpan> spans = new ArrayList<>();
+        for (Attempt attempt : attempts(step)) {
+            if (attempt.slotSinceMillis() > 0
+                    || attempt.state() == AttemptState.FAILED
+                    || attempt.state() == AttemptState.LOST) {
+                boolean isStopped = attempt.isLive() && outcome != Outcome.RUNNING;
+                spans.add(span(step, attempt, isStopped ? AttemptState.STOPPED : attempt.state(), untilMillis));
+            }
+        }
+        return new StepDetails(Step.number(step.id()), activeMillis, splitsHotKeys(step), stages, timeline(spans));
+    }
+
+    /** Returns whether several reduce tasks of a step share the hot keys of a join. */
+    public static boolean splitsHotKeys(Job step) {
+        return step.shuffle()
+                .layout()
+                .filter(layout -> !layout.splits().isEmpty())
+                .isPresent();
+    }
+
+    /** Summarizes the finished tasks of a stage. Returns empty if there are none. */
+    public static Optional<StageSummary> stage(Job step, TaskKind kind) {
+        List<Attempt> done = committed(step, kind);
+        if (done.isEmpty()) {
+            return Optional.empty();
+        }
+        TreeMap<Measure, Quantiles> measures = new TreeMap<>();
+        for (Measure measure : Measure.values()) {
+            long[] values = new long[done.size()];
+            Arrays.setAll(values, i -> Math.max(0, measure(step, done.get(i), measure)));
+            Quantiles quantiles = Quantiles.of(values);
+            if (quantiles.max() > 0) {
+                measures.put(measure, quantiles);
+            }
+        }
+        Attempt largest = Collections.max(done, Comparator.comparingLong(attempt -> inputRecords(step, attempt)));
+        int finished = done.size();
+        done.sort(Comparator.comparingLong(attempt -> -runMillis(attempt)));
+        List<AttemptSpan> slowest = done.stream()
+                .limit(SLOWEST_TASKS)
+                .map(attempt -> span(step, attempt, AttemptState.COMMITTED, 0))
+                .toList();
+        return Optional.of(new StageSummary(
+                kind,
+                step.stage(kind).orElseThrow().size(),
+                finished,
+                measures,
+                slowest,
+                span(step, largest, AttemptState.COMMITTED, 0)));
+    }
+
+    private static long measure(Job step, Attempt attempt, Measure measure) {
+        TaskUsage usage = attempt.statistics().usage();
+        return switch (measure) {
+            case RUN_MILLIS -> runMillis(attempt);
+            case CPU_MILLIS -> usage.cpuMillis();
+            case GC_MILLIS -> usage.gcMillis();
+            case DISK_MILLIS -> usage.diskMillis();
+            case INPUT_RECORDS -> inputRecords(step, attempt);
+            case INPUT_BYTES -> step.counter(attempt, "map.input.bytes");
+            case SHUFFLE_BYTES ->
+                attempt.task().isMap() ? attempt.outputBytes() : step.counter(attempt, "shuffle.bytes");
+            case SPILLED_BYTES -> step.counter(attempt, "spilled.bytes") - attempt.outputBytes();
+        };
+    }
+
+    /** Returns the records that a committed attempt has read. */
+    public static long inputRecords(Job step, Attempt attempt) {
+        return step.counter(
+                attempt, attempt.task().kind() == TaskKind.REDUCE ? "reduce.input.records" : "map.input.records");
+    }
+
+    private static long runMillis(Attempt ended) {
+        return ended.endedMillis() - ended.slotSinceMillis();
+    }
+
+    private static AttemptSpan span(Job step, Attempt attempt, AttemptState state, long untilMillis) {
+        long began = attempt.slotSinceMillis() > 0 ? attempt.slotSinceMillis() : attempt.assignedMillis();
+        long ended = attempt.isLive() ? Math.max(began, untilMillis) : attempt.endedMillis();
+        AttemptStatistics ran = attempt.statistics();
+        return new AttemptSpan(
+                attempt.task().kind(),
+                attempt.task().index(),
+                attempt.number(),
+                1,
+                state,
+                attempt.worker().worker().value(),
+                began,
+                ended,
+                Math.max(0, inputRecords(step, attempt)),
+                new AttemptStatistics(ended - began, ran.hotKey(), ran.hotKeyValues(), ran.usage()));
+    }
+
+    /**
+     * Reduces spans to {@link #MAX_SPANS}. The committed attempts of each stage are merged by worker first, then the other
+     * attempts are, and finally all workers are merged.
+     */
+    private static List<AttemptSpan> timeline(List<AttemptSpan> spans) {
+        List<AttemptSpan> kept = merge(
+                spans,
+                span -> span.state() == AttemptState.COMMITTED ? span.worker() : span.task() + " " + span.attempt());
+        return merge(merge(kept, AttemptSpan::worker), span -> "");
+    }
+
+    /** Merges the spans that have the same stage, state and group, unless there are few enough already. */
+    private static List<AttemptSpan> merge(List<AttemptSpan> spans, Function<AttemptSpan, String> group) {
+        if (spans.size() <= MAX_SPANS) {
+            return spans;
+        }
+        Map<String, AttemptSpan> merged = new LinkedHashMap<>();
+        spans.forEach(span ->
+                merged.merge(span.kind() + " " + span.state() + " " + group.apply(span), span, AttemptSpan::plus));
+        return new ArrayList<>(merged.values());
+    }
+
+    private static List<Attempt> attempts(Job step) {
+        List<Attempt> attempts = new ArrayList<>();
+        for (TaskKind kind : OWN_STAGES) {
+            forEachTask(step, kind, task -> attempts.addAll(task.attempts()));
+        }
+        return attempts;
+    }
+
+    private static List<Attempt> committed(Job step, TaskKind kind) {
+        List<Attempt> attempts = new ArrayList<>();
+        forEachTask(step, kind, task -> task.committed().ifPresent(attempts::add));
+        return attempts;
+    }
+
+    private static void forEachTask(Job step, TaskKind kind, Consumer<Task> action) {
+        Stage stage = step.stageOrNull(kind);
+        for (int i = 0; stage != null && i < stage.size(); i++) {
+            stage.task(i).ifPresent(action);
+        }
+    }
+}

@@ -1,0 +1,39 @@
+package dev.jangada.core.summary;
+
+import dev.jangada.core.value.StableHash;
+import java.util.List;
+
+/**
+ * The tasks of one step: their distributions and their timeline.
+ *
+ * @param number the number in the step's id
+ * @param activeMillis see {@link StepSummary#activeMillis}; the details of short steps are dropped first
+ * @param splitsHotKeys whether several reduce tasks shared the hot keys of a join
+ * @param stages the map and reduce stages that have finished tasks
+ */
+public record StepDetails(
+        int number, long activeMillis, boolean splitsHotKeys, List<StageSummary> stages, List<AttemptSpan> timeline) {
+    private static final int BYTES = 128;
+
+    public StepDetails {
+        stages = List.copyOf(stages);
+        timeline = List.copyOf(timeline);
+    }
+
+    long bytes() {
+        long bytes = BYTES;
+        for (StageSummary stage : stages) {
+            bytes += stage.bytes();
+        }
+        for (AttemptSpan span : timeline) {
+            bytes += span.bytes();
+        }
+        return bytes;
+    }
+
+    void addTo(StableHash hash) {
+        hash.add(number).add(activeMillis).add(splitsHotKeys).add(stages.size()).add(timeline.size());
+        stages.forEach(stage -> stage.addTo(hash));
+        timeline.forEach(span -> span.addTo(hash));
+    }
+}

@@ -1,0 +1,129 @@
+package dev.jangada.core.summary;
+
+import dev.jangada.core.Blob;
+import dev.jangada.core.CounterSet;
+import dev.jangada.core.value.StableHash;
+import java.util.List;
+import java.util.TreeMap;
+
+/**
+ * The totals of a step. In a long loop, one summary covers consecutive rounds of the same step.
+ *
+ * @param number the number in the step's id, or in the id of its first round
+ * @param lastNumber the number of its last round
+ * @param position the number that users see, for its first round; a step that runs again has the same position
+ * @param entry identifies its node in the job's graph; 0 if the planner has not described it
+ * @param call the operator that it computes; may be empty
+ * @param node the planner's description of its last round
+ * @param round the first round that it covers, from 1; 0 outside a loop
+ * @param rounds the number of rounds that it covers; 1 outside a loop
+ * @param endedMillis when it ended; 0 while it runs
+ * @param activeMillis its duration, without pauses of over a second in which it had no attempt
+ * @param attempts the number of attempts that it started
+ * @param counters its counters that are not 0
+ * @param branchRecords the records that the map tasks of each source read, in its last round
+ * @param resultRecords the records that it passed to later steps or wrote to the output, in its last round
+ * @param resultBytes the size of those records
+ */
+public record StepSummary(
+        int number,
+        int lastNumber,
+        int position,
+        int entry,
+        String call,
+        Blob node,
+        int round,
+        int rounds,
+        Outcome outcome,
+        long beganMillis,
+        long endedMillis,
+        long activeMillis,
+        int attempts,
+        CounterSet counters,
+        List<Long> branchRecords,
+        long resultRecords,
+        long resultBytes) {
+    /** The maximum number of counters in a summary. */
+    public static final int MAX_COUNTERS = 48;
+
+    private static final int BYTES = 288;
+    private static final int BYTES_PER_NUMBER = 64;
+
+    /** How a step ended. The names are stored in snapshots. */
+    public enum Outcome {
+        /** It has not ended. The state never holds such a summary. */
+        RUNNING,
+        /** All of its tasks were committed. */
+        FINISHED,
+        /** It failed its job. */
+        FAILED,
+        /** Its job was cancelled or rolled back. */
+        STOPPED
+    }
+
+    public StepSummary {
+        branchRecords = List.copyOf(branchRecords);
+    }
+
+    /** Returns whether {@code next} covers the following rounds. The first round stays apart, because it reads other steps. */
+    boolean isContinuedBy(StepSummary next) {
+        return entry > 0
+                && round > 1
+                && next.entry == entry
+                && next.round == round + rounds
+                && outcome == Outcome.FINISHED
+                && next.outcome == Outcome.FINISHED;
+    }
+
+    /** Returns one summary for these rounds and the following ones. */
+    StepSummary plus(StepSummary next) {
+        TreeMap<String, Long> sums = new TreeMap<>(counters.plus(next.counters).values());
+        next.counters.values().keySet().forEach(name -> {
+            if (sums.size() > MAX_COUNTERS && !counters.values().containsKey(name)) {
+                sums.remove(name);
+            }
+        });
+        return new StepSummary(
+                number,
+                next.lastNumber,
+                position,
+                entry,
+                call,
+                next.node,
+                round,
+                rounds + next.rounds,
+                outcome,
+                beganMillis,
+                next.endedMillis,
+                activeMillis + next.activeMillis,
+                attempts + next.attempts,
+                new CounterSet(sums),
+                next.branchRecords,
+                next.resultRecords,
+                next.resultBytes);
+    }
+
+    long bytes() {
+        long bytes = BYTES + StepSummaries.bytesOf(call) + node.size() + (long) BYTES_PER_NUMBER * branchRecords.size();
+        for (String name : counters.values().keySet()) {
+            bytes += BYTES_PER_NUMBER + StepSummaries.encodedBytes(name); // Steps share the objects of equal names.
+        }
+        return bytes;
+    }
+
+    void addTo(StableHash hash) {
+        hash.add(number).add(lastNumber).add(position).add(entry).add(call).add(node);
+        hash.add(round)
+                .add(rounds)
+                .add(outcome)
+                .add(beganMillis)
+                .add(endedMillis)
+                .add(activeMillis);
+        hash.add(attempts)
+                .add(resultRecords)
+                .add(resultBytes)
+                .add(counters.values().size());
+        counters.values().forEach((name, value) -> hash.add(name).add(value));
+        branchRecords.forEach(hash::add);
+    }
+}

@@ -1,0 +1,173 @@
+package dev.jangada.master.view;
+
+import dev.jangada.core.Blob;
+import dev.jangada.core.command.PlanOutline;
+import dev.jangada.core.command.PlanSummary;
+import dev.jangada.core.command.StepLabel;
+import dev.jangada.core.summary.StepSummaries;
+import dev.jangada.core.summary.StepSummary;
+import dev.jangada.core.value.Step;
+import dev.jangada.master.codec.SummaryCodec;
+import dev.jangada.protocol.v1.StepNode;
+import dev.jangada.protocol.v1.StepSource;
+import dev.jangada.protocol.v1.UpcomingSteps;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+
+/**
+ * The steps of a job that count toward its result: those that have ended, the current one, and those that the planner
+ * expects. All rounds of a loop's step share one node. Building it reads no attempts.
+ */
+final class StepGraph {
+    private final NavigableMap<Integer, Node> nodes = new TreeMap<>();
+
+    /** The nodes by the numbers of their steps. Only the first and the last of merged rounds are known. */
+    private final Map<Integer, Node> byNumber = new HashMap<>();
+
+    private boolean runsInOneTask;
+    private boolean hasMore;
+
+    /** A step with all of its rounds. */
+    static final class Node {
+        /** The description of its latest round. */
+        StepNode step = StepNode.getDefaultInstance();
+
+        /** The sources of its first round, which differ from the later ones in a loop. */
+        List<StepSource> firstSources = List.of();
+
+        /** Its rounds that have ended, oldest first. */
+        final List<StepSummary> ended = new ArrayList<>();
+
+        /** Whether its latest round is planned and has not ended. */
+        boolean isCurrent;
+
+        /** Whether it is expected after the current step, in the current round of its loop. */
+        boolean isUpcoming;
+
+        int currentRound;
+
+        Optional<StepSummary> lastFinished() {
+            for (int i = ended.size() - 1; i >= 0; i--) {
+                if (ended.get(i).outcome() == StepSummary.Outcome.FINISHED) {
+                    return Optional.of(ended.get(i));
+                }
+            }
+            return Optional.empty();
+        }
+
+        long endedMillis() {
+            return ended.stream().mapToLong(StepSummary::activeMillis).sum();
+        }
+
+        /** Returns its current or last round; 0 if it has not begun or is outside a loop. */
+        int round() {
+            StepSummary last = ended.isEmpty() ? null : ended.get(ended.size() - 1);
+            return isCurrent ? currentRound : last == null || last.round() == 0 ? 0 : last.round() + last.rounds() - 1;
+        }
+    }
+
+    private StepGraph() {}
+
+    /** Returns the graph of a job that has not run. */
+    static StepGraph ofPlan(List<StepNode> steps) {
+        StepGraph graph = new StepGraph();
+        graph.addUpcoming(steps);
+        return graph;
+    }
+
+    static StepGraph of(JobWithSteps job) {
+        StepGraph graph = new StepGraph();
+        StepSummaries summaries = job.job().steps().summaries();
+        Set<Integer> undone = job.undoneSteps();
+        for (StepSummary step : summaries.steps()) {
+            if (step.entry() > 0 && !undone.contains(step.number())) {
+                Node node = graph.nodes.computeIfAbsent(step.entry(), entry -> new Node());
+                node.ended.add(step);
+                graph.byNumber.put(step.number(), node);
+                graph.byNumber.put(step.lastNumber(), node);
+            }
+        }
+        for (Node node : graph.nodes.values()) {
+            node.firstSources = parse(node.ended.get(0).node()).getSourcesList();
+            node.step = parse(node.ended.get(node.ended.size() - 1).node());
+        }
+        Optional<PlanSummary> plan = job.step().plan();
+        PlanOutline outline = plan.map(PlanSummary::outline).orElse(PlanOutline.NONE);
+        graph.runsInOneTask = parse(outline.step()).getRunsAll();
+        if (job.step().state().isWorking() && outline.entry() > 0) {
+            Node node = graph.nodes.computeIfAbsent(outline.entry(), entry -> new Node());
+            node.step = parse(outline.step());
+            node.isCurrent = true;
+            node.currentRound = job.label().map(StepLabel::round).orElse(0);
+            graph.byNumber.put(Step.number(job.step().id()), node);
+        }
+        UpcomingSteps upcoming = SummaryCodec.parse(
+                plan.isPresent() ? outline.upcoming() : summaries.upcoming(),
+                UpcomingSteps.getDefaultInstance(),
+                UpcomingSteps.parser());
+        graph.addUpcoming(upcoming.getStepsList());
+        graph.hasMore = upcoming.getMore();
+        graph.nodes.values().removeIf(node -> node.step.getEntry() == 0); // Its description was too large.
+        return graph;
+    }
+
+    private static StepNode parse(Blob description) {
+        return SummaryCodec.parse(description, StepNode.getDefaultInstance(), StepNode.parser());
+    }
+
+    private void addUpcoming(List<StepNode> steps) {
+        for (StepNode step : steps) {
+            Node node = nodes.computeIfAbsent(step.getEntry(), entry -> new Node());
+            node.isUpcoming = true;
+            if (node.step.getEntry() == 0) {
+                node.step = step;
+            }
+            byNumber.putIfAbsent(step.getNumber(), node);
+        }
+    }
+
+    /** Returns the nodes in the order in which they run. */
+    Collection<Node> nodes() {
+        return nodes.values();
+    }
+
+    /** Returns the node whose result a source reads. */
+    Optional<Node> producer(StepSource source) {
+        return Optional.ofNullable(source.getStep() == 0 ? null : byNumber.get(source.getStep()))
+                .filter(node -> nodes.get(node.step.getEntry()) == node);
+    }
+
+    /** Returns the current or last round of the loop with this id. */
+    int round(int loop) {
+        return nodes().stream()
+                .filter(node -> node.step.getLoop().getId() == loop)
+                .mapToInt(Node::round)
+                .max()
+                .orElse(0);
+    }
+
+    /** Returns whether a step after the loop of {@code inLoop} has begun. */
+    boolean hasLeftLoop(Node inLoop) {
+        return nodes.tailMap(inLoop.step.getEntry(), false).values().stream()
+                .anyMatch(later ->
+                        later.step.getLoop().getId() != inLoop.step.getLoop().getId()
+                                && (later.isCurrent || !later.ended.isEmpty()));
+    }
+
+    /** Returns whether one task runs all steps, so that none of them is measured. */
+    boolean runsInOneTask() {
+        return runsInOneTask;
+    }
+
+    /** Returns whether more steps are expected than the graph has. */
+    boolean hasMore() {
+        return hasMore;
+    }
+}

@@ -1,0 +1,63 @@
+// The data sets of the cluster's warehouse, and the first records of a data set or an output.
+import { html } from '../preact.js';
+import { to } from '../address.js';
+import { live, useGet } from '../api.js';
+import { bytes, count, number, time } from '../format.js';
+import { Card, Facts, Pending, Table, Verdict, Waiting } from '../parts.js';
+
+const isNumeric = (table, column) => table.rows.every((row) => /^(-?\d[\d.E-]*|null|)$/.test(row.cells[column]));
+
+const Records = ({ of }) => html`
+  ${of.name && html`<h3>${of.name}</h3>`}
+  ${of.rows.length > 0 && html`
+    <div class="sheet" tabindex="0" role="region" aria-label="first records ${of.name}">
+      <table>
+        <thead><tr>${of.columns.map((name, at) => html`<th class=${isNumeric(of, at) ? 'number' : ''}>${name}</th>`)}</tr></thead>
+        <tbody>${of.rows.map((row) => html`<tr>${row.cells.map((cell, at) => html`<td class=${isNumeric(of, at) ? 'number' : ''}>${cell}</td>`)}</tr>`)}</tbody>
+      </table>
+    </div>`}
+  ${(of.error || !of.rows.length) && html`<p class="quiet">${of.error ? `No further records can be shown: ${of.error}.` : 'There are no records.'}</p>`}`;
+
+function Preview({ title, path, facts, job, version = 0 }) {
+  const { data, error } = useGet(path, {}, { version });
+  return html`
+    <${Card} title=${title}>
+      <${Facts} of=${[...facts, ['schema', data?.types.length && data.types.map((type) => html`<div><code>${type}</code></div>`)]]} />
+      ${data?.job && data.job !== job && html`<p class="tone DEGRADED">${data.job} has replaced this output since. These are its records.</p>`}
+      ${data ? data.tables.map((table) => html`<${Records} of=${table} />`) : html`<${Waiting} error=${error} />`}
+      ${data?.tables.length === 0 && html`<p class="quiet">There are no records.</p>`}
+    <//>`;
+}
+
+export function Output({ job }) {
+  const total = (measure) => job.parts.reduce((sum, part) => sum + part[measure], 0);
+  const written = job.parts.length && `${count(total('records'), 'record')}, ${bytes(total('bytes'))}, in ${count(job.parts.length, 'part')}`;
+  return html`<${Preview} title="First records of the output" path="jobs/${job.id}/output" job=${job.id} version=${job.finishedAtMillis} facts=${[['path', job.output], ['written', written]]} />`;
+}
+
+export function Data({ filters: { id } }) {
+  const { data, error } = useGet('data', {}, { version: 0, seconds: live.status.liveJobs ? 30 : 300 });
+  if (!data) return html`<${Pending} error=${error} />`;
+  const { dataSets, warehouse, more } = data;
+  const verdict = warehouse
+    ? { sentence: `${count(dataSets.length + more, 'data set')} in ${warehouse}.`, ...(!dataSets.length && { remedy: 'A job creates one with --output data:NAME. To store files as one:', command: 'jangada data put NAME FILE' }) }
+    : { sentence: 'This cluster has no warehouse for data sets.', remedy: "Start the masters with --warehouse. The output of a job is on that job's page." };
+  const chosen = dataSets.find((each) => each.name === id);
+  return html`
+    <${Verdict} of=${{ severity: 'NOTICE', ...verdict }} />
+    ${id && html`<${Preview} key=${id} title="First records of ${id}" path="data/${encodeURIComponent(id)}" version=${chosen?.version} facts=${[['version', chosen?.version]]} />`}
+    ${dataSets.length > 0 && html`
+      <${Card} title="Data sets">
+        <${Table} rows=${dataSets} id=${(each) => each.name} columns=${[
+          ['name', (each) => (each.mayPreview ? html`<a href=${to('data', { id: each.name })}>${each.name}</a>` : each.name), 'plain long'],
+          ['keys', (each) => each.keyType, 'long'],
+          ['values', (each) => each.valueType, 'long'],
+          ['records', (each) => `${each.runs > 1 ? 'at most ' : ''}${number(each.records)}`, 'number'],
+          ['size', (each) => bytes(each.bytes), 'number'],
+          ['written', (each) => time(each.writtenAtMillis)],
+          ['owner', (each) => each.owner.split('@')[0] || null, 'long'],
+        ]} />
+        ${more > 0 && html`<p class="quiet">jangada data ls lists the other ${number(more)}.</p>`}
+        ${dataSets.some((each) => !each.mayPreview) && html`<p class="quiet">Only its owner and operators may preview a data set.</p>`}
+      <//>`}`;
+}

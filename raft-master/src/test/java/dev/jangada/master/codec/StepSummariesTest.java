@@ -1,0 +1,167 @@
+package dev.jangada.master.codec;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.jangada.api.internal.JobId;
+import dev.jangada.core.Blob;
+import dev.jangada.core.CounterSet;
+import dev.jangada.core.EntryPosition;
+import dev.jangada.core.Limits;
+import dev.jangada.core.LogFormat;
+import dev.jangada.core.TaskId;
+import dev.jangada.core.TaskKind;
+import dev.jangada.core.WorkerRef;
+import dev.jangada.core.command.AttemptResult;
+import dev.jangada.core.command.AttemptStatistics;
+import dev.jangada.core.command.Command;
+import dev.jangada.core.command.JobSpec;
+import dev.jangada.core.command.NextStep;
+import dev.jangada.core.command.PlanOutline;
+import dev.jangada.core.command.PlanSummary;
+import dev.jangada.core.command.Reply;
+import dev.jangada.core.command.StepLabel;
+import dev.jangada.core.command.TaskUsage;
+import dev.jangada.core.decide.Coordinator;
+import dev.jangada.core.state.ClusterState;
+import dev.jangada.core.state.Job;
+import dev.jangada.core.summary.AttemptSpan;
+import dev.jangada.core.summary.Quantiles;
+import dev.jangada.core.summary.StageSummary;
+import dev.jangada.core.summary.StepDetails;
+import dev.jangada.core.summary.StepSummaries;
+import java.util.List;
+import java.util.LongSummaryStatistics;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/** Runs loops through the core, and checks what their summaries keep and how large they get. */
+class StepSummariesTest {
+
+    private static final WorkerRef WORKER = new WorkerRef(SampleCommands.WORKER, 1);
+
+    private final Coordinator coordinator = new Coordinator(new ClusterState());
+    private int format = LogFormat.LATEST;
+    private long index;
+    private long nowMillis = 1_700_000_000_000L;
+
+    private void apply(Command command) {
+        assertThat(coordinator
+                        .apply(new EntryPosition(1, ++index, nowMillis, format), command)
+                        .reply())
+                .isNotInstanceOf(Reply.Refused.class);
+    }
+
+    private Job submit() {
+        apply(new Command.RegisterWorker(WORKER.worker(), "a", SampleCommands.profile()));
+        JobSpec.Options options = SampleCommands.spec("loop").options();
+        apply(new Command.SubmitJob(
+                "t" + index,
+                new JobSpec(
+                        "loop",
+                        "Loop",
+                        List.of(),
+                        List.of(),
+                        List.of(),
+                        Optional.empty(),
+                        options.withCheckpointMillis(0))));
+        return coordinator
+                .state()
+                .job(new JobId("job-" + coordinator.state().jobsSubmitted()))
+                .orElseThrow();
+    }
+
+    /** Runs one round, in which reduce task {@code i} takes {@code (i + 1) * millis}. */
+    private void round(Job job, int round, int reduces, long millis) {
+        JobId step = coordinator.state().currentStep(job).id();
+        PlanSummary plan = new PlanSummary(0, reduces, true, false, Blob.EMPTY, 0, 0)
+                .withLabel(Optional.of(new StepLabel("sum (Loop.java:9)", Optional.empty(), round, 100_000)))
+                .withOutline(new PlanOutline(2, List.of(), Blob.copyOf(new byte[300]), Blob.copyOf(new byte[900])));
+        run(
+                new TaskId(step, TaskKind.PLAN, 0),
+                0,
+                new AttemptResult.Planned(plan, Optional.of(new NextStep(Blob.copyOf(new byte[1]), List.of()))));
+        for (int task = 0; task < reduces; task++) {
+            CounterSet counters = new CounterSet(new TreeMap<>(Map.of("reduce.input.records", task + 1L, "moved", 1L)));
+            run(new TaskId(step, TaskKind.REDUCE, task), (task + 1) * millis, new AttemptResult.Kept(counters, 8, 0));
+        }
+    }
+
+    private void run(TaskId task, long millis, AttemptResult result) {
+        apply(new Command.AssignAttempt(task, WORKER, "free"));
+        nowMillis += millis;
+        apply(new Command.CommitAttempt(
+                task.attempt(0),
+                WORKER,
+                result,
+                new AttemptStatistics(millis, "the", 5_000, new TaskUsage(millis / 2, 1, 0, 7))));
+    }
+
+    @Test
+    void summaryHasQuantilesAndTheSlowestTasksAndSurvivesASnapshot() throws Exception {
+        Job job = submit();
+        round(job, 1, 200, 10);
+        round(job, 2, 1, 10);
+        StepSummaries summaries = job.steps().summaries();
+        assertThat(summaries.steps().get(0).counters().values()).containsEntry("moved", 200L);
+        assertThat(summaries.steps().get(0).resultRecords()).isEqualTo(200 * 7);
+        StepDetails details = summaries.details().get(0);
+        StageSummary reduces = details.stages().get(0);
+        assertThat(reduces.of(StageSummary.Measure.RUN_MILLIS))
+                .isEqualTo(new Quantiles(10, 500, 1_000, 1_500, 1_900, 2_000, 201_000));
+        assertThat(reduces.slowest()).extracting(AttemptSpan::task).containsExactly(199, 198, 197);
+        assertThat(details.timeline()).extracting(AttemptSpan::count).containsExactly(1, 200);
+        assertThat(SummaryCodec.decode(SummaryCodec.encode(summaries))).isEqualTo(summaries);
+    }
+
+    @Test
+    void olderLogFormatKeepsNoSummaries() {
+        format = 9;
+        Job job = submit();
+        round(job, 1, 2, 10);
+        round(job, 2, 2, 10);
+        assertThat(job.steps().summaries()).isEqualTo(StepSummaries.NONE);
+    }
+
+    @Test
+    void longLoopStaysWithinItsLimitAndKeepsItsTotalsAndItsSlowestRound() {
+        Job job = submit();
+        int rounds = 3_000;
+        for (int round = 1; round <= rounds; round++) {
+            round(job, round, 4, round == 77 ? 900 : 10);
+            assertThat(job.steps().summaries().bytes()).isLessThanOrEqualTo(Limits.SUMMARY_BYTES_PER_JOB);
+        }
+        StepSummaries summaries = job.steps().summaries();
+        assertThat(summaries.steps()).hasSizeBetween(500, rounds - 1).allMatch(step -> step.rounds() <= 4);
+        assertThat(summaries.steps().stream()
+                        .mapToLong(step -> step.counters().values().getOrDefault("moved", 0L))
+                        .sum())
+                .isEqualTo(4L * rounds);
+        assertThat(summaries.details())
+                .hasSizeLessThan(rounds)
+                .extracting(StepDetails::number)
+                .contains(77);
+        assertThat((long) SummaryCodec.encode(summaries).getSerializedSize()).isLessThanOrEqualTo(summaries.bytes());
+        assertThat(summaries.within(1_000).bytes()).isLessThanOrEqualTo(1_000);
+    }
+
+    @Test
+    @Tag("nightly")
+    void summariesOfAllJobsShareOneLimit() {
+        for (int jobs = 0; jobs < 14; jobs++) {
+            Job job = submit();
+            for (int round = 1; round <= 200; round++) {
+                round(job, round, 100, 1);
+            }
+            apply(new Command.CancelJob(job.id(), "enough"));
+        }
+        LongSummaryStatistics bytes = coordinator.state().jobs().stream()
+                .filter(job -> !job.steps().isLaterStep())
+                .mapToLong(job -> job.steps().summaries().bytes())
+                .summaryStatistics();
+        assertThat(bytes.getSum()).isBetween(Limits.SUMMARY_BYTES * 3 / 4, Limits.SUMMARY_BYTES);
+        assertThat(bytes.getMin()).isGreaterThan(Limits.SUMMARY_BYTES_PER_JOB / 8);
+    }
+}

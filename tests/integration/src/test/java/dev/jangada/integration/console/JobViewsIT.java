@@ -1,0 +1,366 @@
+package dev.jangada.integration.console;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import dev.jangada.api.JobDefinition;
+import dev.jangada.chaos.junit.JangadaCluster;
+import dev.jangada.client.Jangada;
+import dev.jangada.client.Job;
+import dev.jangada.integration.jobs.IncidentJobs;
+import dev.jangada.integration.jobs.SlowJobs;
+import dev.jangada.integration.support.Browser;
+import dev.jangada.integration.support.ExternalCommand;
+import dev.jangada.integration.support.OperatorSession;
+import dev.jangada.security.CertificateAuthority;
+import dev.jangada.security.Credentials;
+import dev.jangada.security.LoginToken;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.UUID;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
+
+/** Tests the views of a job in a browser: its graph, steps, charts, flame graph, output and report. */
+@Tag("processes")
+class JobViewsIT {
+
+    private static final int MAX_CLICKS = 3;
+    private static final Path WAREHOUSE =
+            Path.of("target", "warehouse-" + UUID.randomUUID()).toAbsolutePath();
+
+    @RegisterExtension
+    static final JangadaCluster cluster = JangadaCluster.of(3, 2)
+            .slots(2)
+            .inProcess()
+            .secured()
+            .launchedWith(options -> options.withVariable("JANGADA_WAREHOUSE", WAREHOUSE.toString()));
+
+    private static final OperatorSession OPERATOR = new OperatorSession(cluster);
+
+    private static @Nullable Browser started;
+
+    private String gated = "";
+
+    /** Returns the browser, on the first page of a master's console. */
+    private static Browser open(String link) {
+        if (started == null) {
+            started = new Browser();
+        }
+        started.open(link);
+        return started;
+    }
+
+    @AfterAll
+    static void stop() {
+        if (started != null) {
+            started.close();
+        }
+    }
+
+    /** Lets the job of a failed test end. */
+    @AfterEach
+    void openGate() throws IOException {
+        if (!gated.isEmpty()) {
+            IncidentJobs.release(cluster, gated);
+        }
+    }
+
+    private static Job job(Class<? extends JobDefinition> type, String name) {
+        return Job.of(type).named(name).output(cluster.data().resolve(name));
+    }
+
+    private static Browser run(Job job) {
+        String id = cluster.client().run(job).id();
+        Browser browser = open(OPERATOR.link(cluster.leader()));
+        browser.click(id);
+        return browser;
+    }
+
+    @Test
+    void slowStepIsFoundAndTheReportShowsItWithoutACluster() throws IOException {
+        Browser browser = run(job(SlowJobs.Orders.class, "orders").reducers(2));
+        browser.sees("li", "mapGroups (SlowJobs.java:");
+        browser.inspect("slow-step");
+        browser.clickOn(".picture .slowest");
+        browser.sees("main", "mapGroups", "Reduce tasks: 2 of 2 finished", "median", "askCreditService");
+        assertThat(browser.clicks()).isLessThanOrEqualTo(MAX_CLICKS);
+        browser.inspect("step");
+        browser.click("Output");
+        browser.sees("td", "region-6");
+        browser.inspect("output");
+
+        Path report = cluster.data().resolve("report.html");
+        String id = browser.script("return location.hash.split('/')[2]");
+        ExternalCommand written = OPERATOR.jangada("jobs", "report", id, "--output", report.toString());
+        assertThat(written.code()).as(written.out()).isZero();
+        browser.open(report.toUri().toString());
+        browser.sees("main", "succeeded in", "mapGroups (SlowJobs.java:", "critical path");
+        browser.inspect("report");
+        browser.clickOn(".picture .slowest");
+        browser.sees("main", "median", "askCreditService");
+        assertThat(
+                        browser.script(
+                                "return performance.getEntriesByType('resource').filter(each => each.name.startsWith('http')).length"))
+                .isEqualTo("0");
+        assertThat(browser.errors()).isEmpty();
+    }
+
+    @Test
+    @Tag("nightly")
+    void hotKeyIsFound() throws IOException {
+        Browser browser = run(job(IncidentJobs.Visits.class, "visits").reducers(4));
+        browser.sees("li", "anonymous");
+        browser.clickOn(".picture a");
+        browser.sees("td", "'anonymous' with 18,000 values");
+        assertThat(browser.clicks()).isLessThanOrEqualTo(MAX_CLICKS);
+        browser.inspect("hot-key");
+    }
+
+    @Test
+    @Tag("nightly")
+    void slowFunctionIsFoundWithFlightRecorder() throws IOException {
+        Browser browser = run(job(SlowJobs.Names.class, "names").profile());
+        browser.click("Flame graph");
+        browser.sees("tbody tr:first-child code", "Names.normalize");
+        browser.sees(".flames .own", "Names.normalize");
+        browser.sees("main", "Java Flight Recorder sampled");
+        assertThat(browser.clicks()).isLessThanOrEqualTo(MAX_CLICKS);
+        browser.inspect("flame-graph");
+        String id = browser.script("return location.hash.split('/')[2]");
+        assertThat(OPERATOR.jangada("jobs", "profile", id).out()).contains("Names.normalize");
+        browser.click("Output");
+        browser.sees("td", "Customer <b>7");
+    }
+
+    @Test
+    @Tag("nightly")
+    void workerWithASlowDiskIsFound() throws Exception {
+        IncidentJobs.release(cluster, "warm");
+        cluster.client().run(IncidentJobs.holding(cluster, "warm", 8));
+        long pid = cluster.cluster().pid("w2").orElseThrow();
+        Process strace = new ProcessBuilder(
+                        ExternalCommand.require("strace").toString(),
+                        "-f",
+                        "-qq",
+                        "-o",
+                        "/dev/null",
+                        "-e",
+                        "trace=pwrite64",
+                        "-e",
+                        "inject=pwrite64:delay_exit=1000000",
+                        "-p",
+                        "" + pid)
+                .inheritIO()
+                .start();
+        try {
+            OperatorSession.soon()
+                    .until(() -> Files.readString(Path.of("/proc/" + pid + "/status"))
+                            .contains("TracerPid:\t" + strace.pid()));
+            IncidentJobs.release(cluster, "writes");
+            Browser browser = run(IncidentJobs.holding(cluster, "writes", 12));
+            browser.sees("li", "Worker w2 took", "Its disk is slow");
+            assertThat(browser.clicks()).isLessThanOrEqualTo(MAX_CLICKS);
+            browser.inspect("slow-disk");
+        } finally {
+            strace.destroy();
+            strace.waitFor();
+        }
+    }
+
+    @Test
+    @Tag("nightly")
+    void loopOf200RoundsKeepsItsStepsAndChartsOverAFailover() throws IOException {
+        gated = "countdown";
+        String id = cluster.client()
+                .submit(job(SlowJobs.Countdown.class, "countdown")
+                        .reducers(2)
+                        .withoutSpeculation()
+                        .arg("rounds", "200")
+                        .arg("gateRound", "100")
+                        .arg("gate", cluster.data().resolve("countdown.gate").toString()))
+                .id();
+        String leader = cluster.leader();
+        Browser browser = open(OPERATOR.link(leader));
+        browser.click(id);
+        browser.sees("#progress", "iteration 100 of 200", "left");
+        browser.sees("main", "Time per iteration", "Counter positive");
+        browser.inspect("loop");
+        JsonNode before = OPERATOR.json(leader, "/v1/jobs/" + id + "/steps/40").path("details");
+        assertThat(before.path("stages")).isNotEmpty();
+        long killed = System.currentTimeMillis();
+        cluster.kill(leader);
+
+        browser.sees("main", "The page now uses", "Time per iteration", "Leader changed from " + leader);
+        browser.click("Threads");
+        browser.sees("mark", "SlowJobs");
+        browser.photograph("threads", 1280, "light");
+        assertThat(OPERATOR.jangada("jobs", "threads", id).out()).contains("SlowJobs");
+        browser.click("Overview");
+        IncidentJobs.release(cluster, "countdown");
+        browser.sees("h1", "succeeded in");
+        browser.sees(".picture", "200 iterations");
+        assertThat(browser.errors()).allMatch(error -> error.contains("net::ERR_") || error.contains("503"));
+
+        String next = cluster.leader();
+        assertThat(OPERATOR.json(next, "/v1/jobs/" + id + "/steps/40").path("details"))
+                .isEqualTo(before);
+        assertThat(OPERATOR.json(next, "/v1/jobs/" + id + "/steps")
+                        .path("steps")
+                        .findValues("round"))
+                .extracting(JsonNode::asInt)
+                .contains(1, 99, 100, 200);
+        JsonNode history = OPERATOR.json(next, "/v1/history?fromMillis=" + (killed - 20_000) + "&toMillis=" + killed);
+        assertThat(history.at("/series/0/values")
+                        .valueStream()
+                        .mapToDouble(JsonNode::asDouble)
+                        .max()
+                        .orElse(-1))
+                .isNotNegative();
+        browser.open(OPERATOR.link(next));
+        browser.sees("main", next + " became the leader");
+        browser.inspect("cluster-after-failover");
+        browser.click(id);
+        browser.inspect("loop-after-failover");
+        browser.clickOn(".picture .slowest");
+        browser.sees("main", "200 iterations", "median");
+    }
+
+    @Test
+    @Tag("nightly")
+    void buttonsAndPreviewsFollowTheRoleAndTheOwner() throws IOException {
+        gated = "owned";
+        Path ana = person("ana/submit");
+        String id;
+        try (Jangada client = Jangada.connect(
+                ana + "@" + cluster.cluster().master(cluster.leader()).api())) {
+            id = client.submit(IncidentJobs.holding(cluster, "owned", 2).overwrite())
+                    .id();
+        }
+        Browser browser = open(link(person("bob/submit"), id));
+        browser.sees("#caller", "bob");
+        browser.sees("h1", id);
+        assertThat(browser.text("button, .tabs a")).doesNotContain("Pause", "Cancel", "Threads");
+
+        browser.open(link(ana, id));
+        browser.sees("#caller", "ana");
+        browser.confirm("Pause");
+        browser.sees("h1", "paused");
+        browser.confirm("Resume");
+        IncidentJobs.release(cluster, "owned");
+        browser.sees("h1", "succeeded in");
+        browser.click("Output");
+        browser.sees("td", "81");
+        browser.confirm("Run again");
+        OperatorSession.soon().until(() -> !browser.text("h1").contains(id + " "));
+        browser.sees("h1", "(owned, user ana)", "succeeded in");
+        String unconfirmed = OperatorSession.JSON
+                .readTree(OPERATOR.send(
+                                "POST",
+                                OPERATOR.url(cluster.leader()) + "/v1/jobs/" + id + "/rerun",
+                                "X-Jangada-Request",
+                                "test")
+                        .body())
+                .path("job")
+                .asText();
+        browser.go("jobs/" + unconfirmed);
+        browser.sees("h1", "failed", "--overwrite");
+
+        browser.open(link(person("eve/view"), id));
+        browser.sees("#caller", "eve");
+        assertThat(browser.text("button, .tabs a")).doesNotContain("Output", "Flame graph", "Run again");
+        for (String other : List.of("dan/submit", "fay/view")) {
+            browser.open(link(person(other), id));
+            for (String view : List.of("output", "profile", "threads")) {
+                assertThat(status(browser, "jobs/" + id + "/" + view))
+                        .as(other + " " + view)
+                        .isEqualTo("403");
+            }
+        }
+    }
+
+    private static String status(Browser browser, String path) {
+        return browser.later(
+                "fetch('/v1/" + path
+                        + "', {headers: {Authorization: 'Bearer ' + localStorage.login}}).then(answer => arguments[0](answer.status))");
+    }
+
+    @Test
+    @Tag("nightly")
+    void dataPageListsDataSetsAndPreviewsThemForTheirOwner() throws IOException {
+        Path words = Files.writeString(cluster.data().resolve("words.txt"), "sail raft sail\n");
+        String id = cluster.client()
+                .run(Job.builtIn("wordcount").input(words).output("data:counts"))
+                .id();
+        Browser browser = open(OPERATOR.link(cluster.leader()));
+        browser.click("Data");
+        browser.click("counts");
+        browser.sees("main", "key text, value long", "sail", "raft");
+        browser.inspect("data");
+
+        browser.open(link(person("gil/submit"), id));
+        browser.click("Data");
+        browser.sees("main", "counts", "Only its owner and operators may preview");
+        assertThat(status(browser, "data/counts")).isEqualTo("403");
+    }
+
+    private static Path person(String nameAndRole) {
+        return new CertificateAuthority(cluster.cluster().directory().resolve("security"))
+                .issue(
+                        "user/" + nameAndRole,
+                        List.of(),
+                        Duration.ofDays(1),
+                        cluster.data().resolve("user/" + nameAndRole));
+    }
+
+    private static String link(Path profile, String job) {
+        return OPERATOR.url(cluster.leader()) + "/#login=" + LoginToken.of(Credentials.in(profile)) + "/jobs/" + job;
+    }
+
+    @Test
+    @Tag("nightly")
+    void localRunServesTheConsoleAndWritesAReport() throws Exception {
+        Path printed = cluster.data().resolve("local.log");
+        Path report = cluster.data().resolve("local.html");
+        ProcessBuilder command = OPERATOR.command(
+                "run",
+                "pause",
+                "--arg",
+                "tasks=1",
+                "--arg",
+                "millis=10000",
+                "--output",
+                cluster.data().resolve("local").toString(),
+                "--console",
+                "--report",
+                report.toString());
+        command.environment().remove("JANGADA_MASTERS");
+        Process run = command.redirectErrorStream(true)
+                .redirectOutput(printed.toFile())
+                .start();
+        try {
+            OperatorSession.soon().until(() -> Files.readString(printed).contains("/jobs/job-1"));
+            Browser browser = open(Pattern.compile("http://\\S+")
+                    .matcher(Files.readString(printed))
+                    .results()
+                    .findFirst()
+                    .orElseThrow()
+                    .group());
+            browser.sees("main", "job-1", "Graph");
+            assertThat(run.waitFor()).as(Files.readString(printed)).isZero();
+            browser.open(report.toUri().toString());
+            browser.sees("h1", "succeeded in");
+            assertThat(browser.errors()).isEmpty();
+        } finally {
+            run.destroy();
+        }
+    }
+}

@@ -1,0 +1,285 @@
+package dev.jangada.worker.inspect;
+
+import dev.jangada.api.internal.JobLabels;
+import dev.jangada.protocol.CallTree;
+import dev.jangada.protocol.v1.AttemptProfile;
+import dev.jangada.protocol.v1.AttemptRef;
+import dev.jangada.protocol.v1.JobDescription;
+import dev.jangada.protocol.v1.Profile;
+import dev.jangada.protocol.v1.TaskStage;
+import java.lang.management.ManagementFactory;
+import java.lang.management.ThreadInfo;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Profiles the running attempts of an executor. Thread-safe.
+ *
+ * <p>It reads the stack of each attempt's thread 20 times a second. That costs almost nothing and also sees waiting
+ * threads, but the JVM can stop a running thread only at certain points. Java Flight Recorder has no such bias, but takes a
+ * second of CPU time to start. It is therefore started once a job has used a minute of task time here, or if the job asks
+ * for it. Its samples then replace those of running code. See decision 123.
+ */
+public final class Profiler implements AutoCloseable {
+    private static final long PERIOD_MILLIS = 50;
+    /** Other threads stand still while a sample waits for a safepoint. After such a long wait, samples become rare. */
+    private static final long LONG_WAIT_MILLIS = 500;
+
+    private static final long MAX_PERIOD_MILLIS = 60_000;
+    private static final long REPORT_INTERVAL_MILLIS = 2_000;
+    private static final long RECORDER_AFTER_MILLIS = 60_000;
+    private static final long RECORDER_IDLE_MILLIS = 10_000;
+
+    /** How long a sample of running code waits for the recorder to replace it. */
+    private static final long MAX_RECORDER_DELAY_MILLIS = 3_000;
+
+    private static final int MAX_STACK_DEPTH = 256;
+    private static final int MAX_REPORTED_FRAMES = 1_000;
+    private static final int MAX_RECORDED_SAMPLES = 1_000;
+    private static final int MAX_JOBS = 64;
+
+    private final Consumer<AttemptProfile> reports;
+    private final Map<Long, Watch> watches = new ConcurrentHashMap<>();
+
+    /** The sampled time of recent jobs. Owned by the sampling thread, like {@link #recording}. */
+    private final Map<String, Long> taskMillis = new LinkedHashMap<>();
+
+    private @Nullable FlightRecording recording;
+    private long recorderWantedMillis;
+    private long sleepMillis = PERIOD_MILLIS;
+
+    private final Object wakeUp = new Object();
+    private boolean isStarted; // Guarded by wakeUp.
+    private volatile boolean isClosed;
+
+    /** Creates a profiler that passes the samples of each attempt to {@code reports}, before the attempt's watch closes. */
+    public Profiler(Consumer<AttemptProfile> reports) {
+        this.reports = reports;
+    }
+
+    /** Deletes the files of Java Flight Recorder, just before the JVM is halted. */
+    public static void beforeHalt() {
+        if (System.getProperty("jdk.jfr.repository") != null) {
+            FlightRecording.deleteRepository();
+        }
+    }
+
+    /** Starts to sample the calling thread, which runs an attempt of the given step. */
+    public Watch watch(JobDescription step, AttemptRef attempt) {
+        Watch watch = new Watch(step, attempt);
+        watches.put(watch.threadId, watch);
+        synchronized (wakeUp) {
+            if (!isStarted) {
+                isStarted = true;
+                Thread thread = new Thread(null, this::run, "executor-profiler", 0, false);
+                thread.setDaemon(true);
+                thread.start();
+            }
+            wakeUp.notifyAll();
+        }
+        return watch;
+    }
+
+    private void run() {
+        try {
+            while (!isClosed) {
+                synchronized (wakeUp) {
+                    while (watches.isEmpty() && recording == null && !isClosed) {
+                        sleepMillis = PERIOD_MILLIS;
+                        wakeUp.wait();
+                    }
+                }
+                long began = System.nanoTime();
+                Thread.sleep(sleepMillis);
+                sample(began);
+            }
+        } catch (InterruptedException | OutOfMemoryError e) {
+            // Profiling ends. An attempt reports a full heap itself.
+        } finally {
+            stopRecording();
+        }
+    }
+
+    /** Takes a sample that stands for the time since {@code beganNanos}. */
+    private void sample(long beganNanos) {
+        List<Watch> current = List.copyOf(watches.values());
+        long now = System.currentTimeMillis();
+        if (!current.isEmpty()) {
+            long[] ids = current.stream().mapToLong(watch -> watch.threadId).toArray();
+            long askedNanos = System.nanoTime();
+            ThreadInfo[] threads = ManagementFactory.getThreadMXBean().getThreadInfo(ids, MAX_STACK_DEPTH);
+            long waited = TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - askedNanos);
+            sleepMillis = waited < LONG_WAIT_MILLIS ? PERIOD_MILLIS : Math.min(MAX_PERIOD_MILLIS, 20 * waited);
+            long interval = TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - beganNanos);
+            for (int i = 0; i < threads.length; i++) {
+                if (threads[i] != null && threads[i].getStackTrace().length > 0) {
+                    long age = now + waited - current.get(i).beganMillis;
+                    long millis = Math.min(interval, Math.max(2 * PERIOD_MILLIS, age));
+                    current.get(i).add(threads[i], now, millis, recording != null);
+                    noteTaskTime(current.get(i), now, millis);
+                }
+            }
+        }
+        if (now - recorderWantedMillis > RECORDER_IDLE_MILLIS) {
+            stopRecording();
+        } else if (recording == null) {
+            recording = FlightRecording.start(new RecorderListener());
+        }
+    }
+
+    private void noteTaskTime(Watch watch, long now, long millis) {
+        if (taskMillis.merge(watch.job, millis, Long::sum) >= RECORDER_AFTER_MILLIS || watch.asksForRecorder) {
+            recorderWantedMillis = now;
+        }
+        if (taskMillis.size() > MAX_JOBS) {
+            taskMillis.remove(taskMillis.keySet().iterator().next());
+        }
+    }
+
+    private void stopRecording() {
+        if (recording != null) {
+            recording.close();
+            recording = null;
+        }
+    }
+
+    @Override
+    public void close() {
+        synchronized (wakeUp) {
+            isClosed = true;
+            wakeUp.notifyAll();
+        }
+    }
+
+    private final class RecorderListener implements FlightRecording.Listener {
+        @Override
+        public void sampled(long threadId, long atMillis, Supplier<List<CallTree.Frame>> stack) {
+            Watch watch = watches.get(threadId);
+            if (watch != null && atMillis >= watch.beganMillis) {
+                watch.addRecorded(new Sample(atMillis, 0, Frames.ofTask(watch.attempt.getStage(), stack.get())));
+            }
+        }
+
+        @Override
+        public void flushed() {
+            watches.values().forEach(Watch::replaceProvisional);
+        }
+    }
+
+    private record Sample(long atMillis, long millis, List<CallTree.Frame> stack) {}
+
+    /** The samples of one attempt. Its monitor guards them. */
+    public final class Watch implements AutoCloseable {
+        @SuppressWarnings("deprecation") // Java 17 has no threadId().
+        private final long threadId = Thread.currentThread().getId();
+
+        private final long beganMillis = System.currentTimeMillis();
+        private final AttemptRef attempt;
+        private final String job;
+        private final int entry;
+        private final boolean asksForRecorder;
+
+        /** Samples of running code that the recorder may still replace, oldest first. */
+        private final Deque<Sample> provisional = new ArrayDeque<>();
+
+        private final List<Sample> recorded = new ArrayList<>();
+        private CallTree tree = new CallTree();
+        private long reportedMillis = beganMillis;
+        private boolean hasEnded;
+
+        private Watch(JobDescription step, AttemptRef attempt) {
+            this.attempt = attempt;
+            this.job = step.hasStep() ? step.getStep().getFirstJob() : step.getJob();
+            boolean isOfStep = attempt.getStage() == TaskStage.MAP || attempt.getStage() == TaskStage.REDUCE;
+            this.entry = isOfStep ? step.getPlan().getOutline().getEntry() : 0;
+            this.asksForRecorder =
+                    step.getRequest().getLabelsOrDefault(JobLabels.PROFILE, "").equals("true");
+        }
+
+        private synchronized void add(ThreadInfo thread, long now, long millis, boolean isRecording) {
+            if (hasEnded) {
+                return;
+            }
+            StackTraceElement[] trace = thread.getStackTrace();
+            List<CallTree.Frame> frames = new ArrayList<>(trace.length);
+            for (StackTraceElement frame : trace) {
+                Frames.add(
+                        frames,
+                        frame.getClassLoaderName(),
+                        frame.getClassName(),
+                        frame.getMethodName(),
+                        frame.getLineNumber());
+            }
+            List<CallTree.Frame> stack = Frames.ofTask(attempt.getStage(), frames);
+            if (isRecording && thread.getThreadState() == Thread.State.RUNNABLE && !trace[0].isNativeMethod()) {
+                provisional.add(new Sample(now, millis, stack));
+            } else {
+                tree.add(stack, millis, false);
+            }
+            settle(now - MAX_RECORDER_DELAY_MILLIS);
+            if (now - reportedMillis >= REPORT_INTERVAL_MILLIS) {
+                reportedMillis = now;
+                report();
+            }
+        }
+
+        private synchronized void addRecorded(Sample sample) {
+            if (recorded.size() < MAX_RECORDED_SAMPLES) {
+                recorded.add(sample);
+            }
+        }
+
+        /** Divides the time of the provisional samples among the recorder's, which skips threads when it is busy. */
+        private synchronized void replaceProvisional() {
+            long until = recorded.stream().mapToLong(Sample::atMillis).max().orElse(Long.MIN_VALUE);
+            long millis = 0;
+            while (!provisional.isEmpty() && provisional.getFirst().atMillis() <= until) {
+                millis += provisional.removeFirst().millis();
+            }
+            for (int i = 0; i < recorded.size(); i++) {
+                long share = millis * (i + 1) / recorded.size() - millis * i / recorded.size();
+                if (share > 0) {
+                    tree.add(recorded.get(i).stack(), share, true);
+                }
+            }
+            recorded.clear();
+        }
+
+        private void settle(long untilMillis) {
+            while (!provisional.isEmpty() && provisional.getFirst().atMillis() <= untilMillis) {
+                Sample sample = provisional.removeFirst();
+                tree.add(sample.stack(), sample.millis(), false);
+            }
+        }
+
+        private void report() {
+            if (tree.size() > 0) {
+                Profile profile = tree.toProfile(MAX_REPORTED_FRAMES);
+                tree = new CallTree();
+                reports.accept(AttemptProfile.newBuilder()
+                        .setAttempt(attempt)
+                        .setEntry(entry)
+                        .setProfile(profile)
+                        .build());
+            }
+        }
+
+        /** Stops sampling, and reports the remaining samples. */
+        @Override
+        public synchronized void close() {
+            hasEnded = true;
+            watches.remove(threadId, this);
+            settle(Long.MAX_VALUE);
+            report();
+        }
+    }
+}

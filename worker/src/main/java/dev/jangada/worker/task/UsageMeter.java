@@ -1,0 +1,52 @@
+package dev.jangada.worker.task;
+
+import dev.jangada.engine.run.DiskTime;
+import dev.jangada.engine.run.RunFile;
+import dev.jangada.protocol.v1.TaskUsage;
+import java.lang.management.GarbageCollectorMXBean;
+import java.lang.management.ManagementFactory;
+import java.lang.management.ThreadMXBean;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+
+/** Measures the CPU, garbage collection and disk time of one attempt. Owned by the attempt's thread. */
+final class UsageMeter {
+    private static final ThreadMXBean THREADS = ManagementFactory.getThreadMXBean();
+
+    /** The other beans of concurrent collectors report time in which the job keeps running. */
+    private static final List<GarbageCollectorMXBean> PAUSES = ManagementFactory.getGarbageCollectorMXBeans().stream()
+            .filter(bean -> !bean.getName().endsWith("Cycles"))
+            .toList();
+
+    private final long cpuNanos = cpuNanos();
+    private final long gcMillis = gcMillis();
+    private final long diskNanos = DiskTime.nanos();
+    private long resultRecords;
+
+    private static long cpuNanos() {
+        return THREADS.isCurrentThreadCpuTimeSupported() ? THREADS.getCurrentThreadCpuTime() : 0;
+    }
+
+    private static long gcMillis() {
+        long millis = 0;
+        for (GarbageCollectorMXBean bean : PAUSES) {
+            millis += bean.getCollectionTime();
+        }
+        return millis;
+    }
+
+    /** Notes the run file that the attempt keeps. */
+    void kept(RunFile run) {
+        resultRecords = run.records();
+    }
+
+    /** Returns the usage since this meter was created. */
+    TaskUsage read() {
+        return TaskUsage.newBuilder()
+                .setCpuMillis(TimeUnit.NANOSECONDS.toMillis(Math.max(0, cpuNanos() - cpuNanos)))
+                .setGcMillis(gcMillis() - gcMillis)
+                .setDiskMillis(TimeUnit.NANOSECONDS.toMillis(DiskTime.nanos() - diskNanos))
+                .setResultRecords(resultRecords)
+                .build();
+    }
+}

@@ -1,0 +1,81 @@
+package dev.jangada.worker.inspect;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import dev.jangada.protocol.v1.AttemptProfile;
+import dev.jangada.protocol.v1.AttemptRef;
+import dev.jangada.protocol.v1.JobDescription;
+import dev.jangada.protocol.v1.ProfileFrame;
+import dev.jangada.protocol.v1.ProfileQuery;
+import dev.jangada.protocol.v1.TaskStage;
+import java.time.Duration;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+class ProfilesTest {
+
+    private final ProfileStore store = new ProfileStore();
+    private final JobDescription job = JobDescription.newBuilder()
+            .setJob("job-1")
+            .setClusterIncarnation("one")
+            .build();
+    private final AttemptRef attempt =
+            AttemptRef.newBuilder().setJob("job-1").setStage(TaskStage.MAP).build();
+
+    private List<String> frames(String incarnation, int entry) {
+        return store
+                .find(ProfileQuery.newBuilder()
+                        .setJob("job-1")
+                        .setClusterIncarnation(incarnation)
+                        .setEntry(entry)
+                        .setMaxFrames(5_000)
+                        .build())
+                .getFramesList()
+                .stream()
+                .map(ProfileFrame::getName)
+                .toList();
+    }
+
+    @Test
+    void runningAttemptReportsWhereItWaits() {
+        store.accept(List.of(job));
+        try (Profiler profiler = new Profiler(store::add)) {
+            Profiler.Watch watch = profiler.watch(job, attempt);
+            await().pollInSameThread()
+                    .atMost(Duration.ofMinutes(1))
+                    .until(() -> !frames("one", 0).isEmpty());
+            watch.close();
+        }
+        assertThat(frames("one", 0)).anyMatch(name -> name.contains("runningAttemptReportsWhereItWaits"));
+        assertThat(frames("another", 0)).isEmpty();
+    }
+
+    @Test
+    void storeIsBoundedAndKeepsTheNewestStepsAndTheLongestFrames() {
+        store.accept(List.of(job));
+        for (int report = 0; report < 600; report++) {
+            AttemptProfile.Builder samples =
+                    AttemptProfile.newBuilder().setAttempt(attempt).setEntry(1 + report / 6);
+            samples.getProfileBuilder().addFramesBuilder().setName("hot").setMillis(1_000);
+            samples.getProfileBuilder()
+                    .addFramesBuilder()
+                    .setName("no caller")
+                    .setDepth(7)
+                    .setMillis(Long.MAX_VALUE);
+            for (int frame = 0; frame < 900; frame++) {
+                samples.getProfileBuilder()
+                        .addFramesBuilder()
+                        .setName(report + "." + frame)
+                        .setMillis(1);
+            }
+            store.add(samples.build());
+            assertThat(store.frames()).isLessThanOrEqualTo(ProfileStore.MAX_FRAMES);
+        }
+        assertThat(frames("one", 1)).isEmpty();
+        assertThat(frames("one", 100))
+                .startsWith("hot")
+                .doesNotContain("no caller")
+                .hasSizeLessThanOrEqualTo(ProfileStore.MAX_FRAMES_PER_STEP);
+    }
+}
