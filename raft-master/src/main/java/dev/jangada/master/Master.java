@@ -161,16 +161,14 @@ public final class Master implements AutoCloseable {
         MembershipChanges changes = new MembershipChanges(replica, replica, peers, workers::broadcastMasters);
         MetricHistory history = new MetricHistory();
         ClientService clients = new ClientService(guard, peers, artifacts, watches, changes, workers.logs(), history);
+        PeerService peer =
+                new PeerService(guard, peers::describeSelf, artifacts, replica.identityCheck()::accept, history);
         parts.push(ApiServer.start(
                 self.id(),
                 configuration.listenAt(self.apiAddress()),
                 callers,
                 refusals,
-                List.of(
-                        clients,
-                        workers,
-                        new PeerService(
-                                guard, peers::describeSelf, artifacts, replica.identityCheck()::accept, history))));
+                List.of(clients, workers, peer)));
         parts.push(workers);
         ClusterMonitor monitor = new ClusterMonitor(replica, currentLeadership, peers);
         parts.push(monitor);

@@ -8,9 +8,9 @@ import dev.jangada.protocol.v1.JobDescription;
 import dev.jangada.protocol.v1.Profile;
 import dev.jangada.protocol.v1.TaskStage;
 import java.lang.management.ManagementFactory;
-import java.lang.management.ThreadInfo;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Deque;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -30,8 +30,11 @@ import org.jspecify.annotations.Nullable;
  * for it. Its samples then replace those of running code. See decision 123.
  */
 public final class Profiler implements AutoCloseable {
+    /** Whether this JVM stops all threads to read the stack of one. */
+    public static final boolean STOPS_ALL_THREADS = Runtime.version().feature() < 21;
+
     private static final long PERIOD_MILLIS = 50;
-    /** Other threads stand still while a sample waits for a safepoint. After such a long wait, samples become rare. */
+    /** If a sample has stopped all threads for this long, samples become rare. */
     private static final long LONG_WAIT_MILLIS = 500;
 
     private static final long MAX_PERIOD_MILLIS = 60_000;
@@ -113,20 +116,19 @@ public final class Profiler implements AutoCloseable {
     private void sample(long beganNanos) {
         List<Watch> current = List.copyOf(watches.values());
         long now = System.currentTimeMillis();
-        if (!current.isEmpty()) {
-            long[] ids = current.stream().mapToLong(watch -> watch.threadId).toArray();
-            long askedNanos = System.nanoTime();
-            ThreadInfo[] threads = ManagementFactory.getThreadMXBean().getThreadInfo(ids, MAX_STACK_DEPTH);
-            long waited = TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - askedNanos);
-            sleepMillis = waited < LONG_WAIT_MILLIS ? PERIOD_MILLIS : Math.min(MAX_PERIOD_MILLIS, 20 * waited);
-            long interval = TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - beganNanos);
-            for (int i = 0; i < threads.length; i++) {
-                if (threads[i] != null && threads[i].getStackTrace().length > 0) {
-                    long age = now + waited - current.get(i).beganMillis;
-                    long millis = Math.min(interval, Math.max(2 * PERIOD_MILLIS, age));
-                    current.get(i).add(threads[i], now, millis, recording != null);
-                    noteTaskTime(current.get(i), now, millis);
-                }
+        long askedNanos = System.nanoTime();
+        List<Stack> stacks = stacks(current);
+        long waited = TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - askedNanos);
+        long interval = TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - beganNanos);
+        sleepMillis = STOPS_ALL_THREADS && waited >= LONG_WAIT_MILLIS
+                ? Math.min(MAX_PERIOD_MILLIS, 20 * waited)
+                : PERIOD_MILLIS;
+        for (int i = 0; i < current.size(); i++) {
+            Watch watch = current.get(i);
+            if (!stacks.get(i).frames().isEmpty()) {
+                long millis = Math.min(interval, Math.max(2 * PERIOD_MILLIS, now + waited - watch.beganMillis));
+                watch.add(stacks.get(i), now, millis, recording != null);
+                noteTaskTime(watch, now, millis);
             }
         }
         if (now - recorderWantedMillis > RECORDER_IDLE_MILLIS) {
@@ -134,6 +136,23 @@ public final class Profiler implements AutoCloseable {
         } else if (recording == null) {
             recording = FlightRecording.start(new RecorderListener());
         }
+    }
+
+    /** A thread's state, and its frames from the innermost. */
+    private record Stack(Thread.State state, List<StackTraceElement> frames) {}
+
+    private static List<Stack> stacks(List<Watch> of) {
+        if (!STOPS_ALL_THREADS || of.isEmpty()) {
+            return of.stream()
+                    .map(watch -> new Stack(watch.thread.getState(), List.of(watch.thread.getStackTrace())))
+                    .toList();
+        }
+        long[] ids = of.stream().mapToLong(watch -> watch.threadId).toArray(); // One safepoint serves all.
+        return Arrays.stream(ManagementFactory.getThreadMXBean().getThreadInfo(ids, MAX_STACK_DEPTH))
+                .map(thread -> thread == null
+                        ? new Stack(Thread.State.TERMINATED, List.of())
+                        : new Stack(thread.getThreadState(), List.of(thread.getStackTrace())))
+                .toList();
     }
 
     private void noteTaskTime(Watch watch, long now, long millis) {
@@ -179,8 +198,10 @@ public final class Profiler implements AutoCloseable {
 
     /** The samples of one attempt. Its monitor guards them. */
     public final class Watch implements AutoCloseable {
+        private final Thread thread = Thread.currentThread();
+
         @SuppressWarnings("deprecation") // Java 17 has no threadId().
-        private final long threadId = Thread.currentThread().getId();
+        private final long threadId = thread.getId();
 
         private final long beganMillis = System.currentTimeMillis();
         private final AttemptRef attempt;
@@ -205,12 +226,12 @@ public final class Profiler implements AutoCloseable {
                     step.getRequest().getLabelsOrDefault(JobLabels.PROFILE, "").equals("true");
         }
 
-        private synchronized void add(ThreadInfo thread, long now, long millis, boolean isRecording) {
+        private synchronized void add(Stack sampled, long now, long millis, boolean isRecording) {
             if (hasEnded) {
                 return;
             }
-            StackTraceElement[] trace = thread.getStackTrace();
-            List<CallTree.Frame> frames = new ArrayList<>(trace.length);
+            List<StackTraceElement> trace = sampled.frames();
+            List<CallTree.Frame> frames = new ArrayList<>(trace.size());
             for (StackTraceElement frame : trace) {
                 Frames.add(
                         frames,
@@ -220,7 +241,9 @@ public final class Profiler implements AutoCloseable {
                         frame.getLineNumber());
             }
             List<CallTree.Frame> stack = Frames.ofTask(attempt.getStage(), frames);
-            if (isRecording && thread.getThreadState() == Thread.State.RUNNABLE && !trace[0].isNativeMethod()) {
+            if (isRecording
+                    && sampled.state() == Thread.State.RUNNABLE
+                    && !trace.get(0).isNativeMethod()) {
                 provisional.add(new Sample(now, millis, stack));
             } else {
                 tree.add(stack, millis, false);

@@ -286,6 +286,7 @@ class ConsoleIT {
                         400);
             }
         }
+        IncidentJobs.release(cluster, "described"); // The route "rerun" has submitted it again.
         JsonNode any = api.at("/paths/~1v1~1jobs/get");
         assertFits(api, any, OPERATOR.send("GET", base + "/v1/jobs/job-999"), 404);
         assertFits(api, any, OPERATOR.send("GET", base + "/v1/jobs?state=lost"), 400);

@@ -138,7 +138,7 @@ class JobViewsIT {
         String id = browser.script("return location.hash.split('/')[2]");
         assertThat(OPERATOR.jangada("jobs", "profile", id).out()).contains("Names.normalize");
         browser.click("Output");
-        browser.sees("td", "Customer <b>7");
+        browser.sees("td", "Customer <b>10");
     }
 
     @Test

@@ -3,6 +3,7 @@ package dev.jangada.worker.executor.process;
 import dev.jangada.storage.MountNamespace;
 import dev.jangada.worker.executor.child.CommonPoolThreadFactory;
 import dev.jangada.worker.executor.child.ExecutorMain;
+import dev.jangada.worker.inspect.Profiler;
 import dev.jangada.worker.job.ExecutorContext;
 import dev.jangada.worker.local.SandboxDirectory;
 import java.io.IOException;
@@ -168,9 +169,9 @@ public record ChildCommandBuilder(
         command.add("-XX:MaxHeapFreeRatio=" + (heapBytes < LARGE_HEAP ? 20 : 70));
         command.add("-XX:-ShrinkHeapInSteps");
         command.add(slots <= 2 ? "-XX:+UseSerialGC" : "-XX:+UseParallelGC");
-        // With these collectors, a long loop would have no safepoint, and the profiler would stop all other tasks.
-        command.add("-XX:+UseCountedLoopSafepoints");
-        command.add("-XX:LoopStripMiningIter=1000");
+        if (Profiler.STOPS_ALL_THREADS) { // With these collectors, a long loop would otherwise have no safepoint.
+            command.addAll(List.of("-XX:+UseCountedLoopSafepoints", "-XX:LoopStripMiningIter=1000"));
+        }
         // Larger compiled methods are not inlined, and on some processors emit() exceeds the default of 2,500 bytes.
         command.add("-XX:InlineSmallCode=5000");
         command.addAll(COMPILER_THRESHOLDS);
