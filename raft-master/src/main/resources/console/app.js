@@ -92,7 +92,7 @@ function App() {
           ${[...PAGES].filter(([, page]) => page !== Data || may('ListDataSets')).map(([at, page]) => html`<a href=${to(at)} aria-current=${at === path.split('/')[0] ? 'page' : null}>${page.name}</a>`)}
         </nav>
         <a class="pulse tone ${isLost ? 'DOWN' : health}" href=${to('')} aria-live="polite">${healthLabel}</a>
-        ${caller?.name && html`<span id="caller">${caller.name} <span class="quiet">(${caller.role})</span></span>`}`}
+        ${caller?.name && html`<span id="caller">${caller.name} <span class="quiet wide">(${caller.role})</span></span>`}`}
       <button onClick=${switchTheme}>Theme</button>
     </header>
     <main tabindex="-1">

@@ -40,7 +40,7 @@ export function Data({ filters: { id } }) {
   if (!data) return html`<${Pending} error=${error} />`;
   const { dataSets, warehouse, more } = data;
   const verdict = warehouse
-    ? { sentence: `${count(dataSets.length + more, 'data set')} in ${warehouse}.`, ...(!dataSets.length && { remedy: 'A job creates one with --output data:NAME. To store files as one:', command: 'jangada data put NAME FILE' }) }
+    ? { sentence: `The warehouse has ${count(dataSets.length + more, 'data set')}.`, ...(!dataSets.length && { remedy: 'A job creates one with --output data:NAME. To store files as one:', command: 'jangada data put NAME FILE' }) }
     : { sentence: 'This cluster has no warehouse for data sets.', remedy: "Start the masters with --warehouse. The output of a job is on that job's page." };
   const chosen = dataSets.find((each) => each.name === id);
   return html`
@@ -48,6 +48,7 @@ export function Data({ filters: { id } }) {
     ${id && html`<${Preview} key=${id} title="First records of ${id}" path="data/${encodeURIComponent(id)}" version=${chosen?.version} facts=${[['version', chosen?.version]]} />`}
     ${dataSets.length > 0 && html`
       <${Card} title="Data sets">
+        <${Facts} of=${[['location', warehouse]]} />
         <${Table} rows=${dataSets} id=${(each) => each.name} columns=${[
           ['name', (each) => (each.mayPreview ? html`<a href=${to('data', { id: each.name })}>${each.name}</a>` : each.name), 'plain long'],
           ['keys', (each) => each.keyType, 'long'],

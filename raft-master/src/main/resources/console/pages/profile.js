@@ -8,6 +8,8 @@ import { Card, Choice, Command, Gaps, Table, Waiting, useWidth, whileLive } from
 
 const ROW_PIXELS = 20;
 const MIN_PIXELS = 2;
+/** Narrower stacks do not make the picture taller. Zooming in shows them. */
+const MIN_DEEP_PIXELS = 16;
 
 const origin = (frame) => (frame.user ? 'own' : /^(java|javax|jdk|sun|com\.sun)\./.test(frame.name) ? 'jdk' : 'engine');
 export const withoutPackage = (name) => name.replace(/^([a-z_][\w$]*\.)+(?=[^.]+\.[^.]+$)/, '');
@@ -33,7 +35,9 @@ function Flames({ profile }) {
   const [pointed, point] = useState(null);
   const focus = root.find((node) => node.data.path === path) ?? root;
   const x = (at) => Math.min(width, Math.max(0, ((at - focus.x0) / (focus.x1 - focus.x0)) * width));
-  const shown = [...focus.ancestors().slice(1), ...focus.descendants().filter((node) => x(node.x1) - x(node.x0) >= MIN_PIXELS)];
+  const atLeast = (pixels) => focus.descendants().filter((node) => x(node.x1) - x(node.x0) >= pixels);
+  const deepest = Math.max(0, ...atLeast(MIN_DEEP_PIXELS).map((node) => node.depth)) + 2;
+  const shown = [...focus.ancestors().slice(1), ...atLeast(MIN_PIXELS).filter((node) => node.depth <= deepest)];
   const describe = (node) => `${node.data.name}: ${duration(node.value)}, ${share(node.value, root.value)}`;
   return html`
     <div ref=${element} class="flames" role="img" aria-label="flame graph; the table above lists the slowest lines"
@@ -62,7 +66,7 @@ export function FlameGraph({ job, entry, aside }) {
     <${Card} title="Flame graph" aside=${aside}>
       ${total > 0 ? html`
         <${Table} rows=${functions.slice(0, 5)} id=${(each) => each.name} none="No sample was taken in the job's own code." columns=${[
-          ["slowest lines of the job's code", (each) => html`<code>${each.name}</code>`, 'plain long'],
+          ["slowest lines of the job's code", (each) => html`<code title=${each.name}>${withoutPackage(each.name)}</code>`, 'plain long'],
           ['time', (each) => duration(each.millis), 'number'],
           ['share', (each) => html`<progress class="hot" value=${each.millis / total} aria-label="share of the time" />${share(each.millis, total)}`, 'plain bar'],
         ]} />

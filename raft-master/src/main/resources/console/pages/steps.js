@@ -17,6 +17,7 @@ const MEASURES = {
 };
 const QUANTILES = { min: 'min', p25: '25 %', median: 'median', p75: '75 %', p95: '95 %', max: 'max', sum: 'total' };
 
+const quantileClass = (quantile) => (['median', 'max'].includes(quantile) ? 'number' : 'number wide');
 const toStep = (job, node) => to(`jobs/${job.id}/steps/${node.step.entry}`);
 const stepId = (job, step) => (step.number === 1 ? job.id : `${job.id}-${step.number}`);
 
@@ -127,9 +128,9 @@ function StageDetails({ stage, id }) {
     <${Card} title="${stage.stage === 'MAP' ? 'Map' : 'Reduce'} tasks: ${number(stage.finished)} of ${number(stage.tasks)} finished">
       <div class="sheet plain" tabindex="0" role="region" aria-label="quantiles of the ${kind} tasks">
         <table>
-          <thead><tr><th>per task</th>${Object.values(QUANTILES).map((heading) => html`<th class="number">${heading}</th>`)}</tr></thead>
+          <thead><tr><th>per task</th>${Object.entries(QUANTILES).map(([quantile, heading]) => html`<th class=${quantileClass(quantile)}>${heading}</th>`)}</tr></thead>
           <tbody>${rows.map((name) => html`
-            <tr><td>${MEASURES[name][0]}</td>${Object.keys(QUANTILES).map((quantile) => html`<td class="number">${stage.measures[name]?.[quantile] ? MEASURES[name][1](stage.measures[name][quantile]) : 0}</td>`)}</tr>`)}
+            <tr><td>${MEASURES[name][0]}</td>${Object.keys(QUANTILES).map((quantile) => html`<td class=${quantileClass(quantile)}>${stage.measures[name]?.[quantile] ? MEASURES[name][1](stage.measures[name][quantile]) : 0}</td>`)}</tr>`)}
           </tbody>
         </table>
       </div>

@@ -20,6 +20,11 @@ public final class Phrases {
         return Step.first(task.job()).equals(task.job()) ? label : label + " of " + task.job();
     }
 
+    /** Ends a text with a period, unless it has one. */
+    public static String sentence(String text) {
+        return text.endsWith(".") ? text : text + ".";
+    }
+
     public static String seconds(long millis) {
         return String.format(Locale.ROOT, "%.2f s", millis / 1000.0);
     }

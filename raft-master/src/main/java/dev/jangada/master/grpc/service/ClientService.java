@@ -372,7 +372,9 @@ public final class ClientService extends ClientGrpc.ClientImplBase {
             }
             String reason = queries.readApplied(leader, at -> {
                 Authorization.requireOwner(caller, at.job(id));
-                return (caller.map(who -> "(" + who.name() + ") ").orElse("") + request.getReason()).strip();
+                String given = request.getReason().strip();
+                return caller.map(who -> "(" + who.name() + ") " + (given.isEmpty() ? "no reason was given" : given))
+                        .orElse(given);
             });
             return leader.submit(new Command.CancelJob(id, reason, request.getForce()))
                     .thenApply(Responses::accepted)

@@ -58,7 +58,7 @@ public final class HistoryText implements JobHistoryEvent.Visitor<HistoryText.Li
         return new Line(
                 "ATTEMPT_" + event.state(),
                 "Attempt " + event.attempt() + " on " + event.worker() + " is " + event.state() + kind + ": "
-                        + event.reason() + ".");
+                        + Phrases.sentence(event.reason()));
     }
 
     @Override

@@ -88,7 +88,7 @@ final class JobFindings {
                 : PublicationStatus.isUnknown(job)
                         ? "The job's outcome is unknown: "
                         : "The job ends without a result: ";
-        job.failureCause().ifPresent(verdict -> findings.add(end + verdict.describe() + "."));
+        job.failureCause().ifPresent(verdict -> findings.add(Phrases.sentence(end + verdict.describe())));
         return findings;
     }
 
@@ -400,6 +400,6 @@ final class JobFindings {
                 .orElse("");
         return "Task " + Phrases.task(task) + " failed "
                 + (failures.size() == 1 ? "once" : failures.size() + " times") + ", last on " + last.worker() + ": "
-                + last.reason() + outcome + ".";
+                + Phrases.sentence(last.reason() + outcome);
     }
 }

@@ -20,7 +20,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
-import java.util.UUID;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterAll;
@@ -28,21 +27,23 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.api.io.TempDir;
 
 /** Tests the views of a job in a browser: its graph, steps, charts, flame graph, output and report. */
 @Tag("processes")
 class JobViewsIT {
 
     private static final int MAX_CLICKS = 3;
-    private static final Path WAREHOUSE =
-            Path.of("target", "warehouse-" + UUID.randomUUID()).toAbsolutePath();
+
+    @TempDir
+    static Path warehouse;
 
     @RegisterExtension
     static final JangadaCluster cluster = JangadaCluster.of(3, 2)
             .slots(2)
             .inProcess()
             .secured()
-            .launchedWith(options -> options.withVariable("JANGADA_WAREHOUSE", WAREHOUSE.toString()));
+            .launchedWith(options -> options.withVariable("JANGADA_WAREHOUSE", warehouse.toString()));
 
     private static final OperatorSession OPERATOR = new OperatorSession(cluster);
 
