@@ -88,25 +88,34 @@ class JobViewsIT {
 
     @Test
     void slowStepIsFoundAndTheReportShowsItWithoutACluster() throws IOException {
-        Browser browser = run(job(SlowJobs.Orders.class, "orders").reducers(2));
-        browser.sees("li", "mapGroups (SlowJobs.java:");
-        browser.inspect("slow-step");
+        gated = "orders";
+        String id = cluster.client()
+                .submit(job(SlowJobs.Orders.class, gated)
+                        .reducers(2)
+                        .withoutSpeculation()
+                        .arg("gate", cluster.data().resolve("orders.gate").toString()))
+                .id();
+        Browser browser = open(OPERATOR.link(cluster.leader()));
+        browser.click(id);
+        browser.sees("li", "slowest step so far is step 2, mapGroups (SlowJobs.java:");
+        browser.sees(".picture .slowest", "mapGroups");
         browser.clickOn(".picture .slowest");
-        browser.sees("main", "mapGroups", "Reduce tasks: 2 of 2 finished", "median", "askCreditService");
+        browser.sees("main", "Step 2: mapGroups", "askCreditService");
         assertThat(browser.clicks()).isLessThanOrEqualTo(MAX_CLICKS);
+        IncidentJobs.release(cluster, gated);
+        browser.sees("main", "succeeded in", "Reduce tasks: 2 of 2 finished", "median");
         browser.inspect("step");
         browser.click("Output");
         browser.sees("td", "region-6");
         browser.inspect("output");
 
         Path report = cluster.data().resolve("report.html");
-        String id = browser.script("return location.hash.split('/')[2]");
         ExternalCommand written = OPERATOR.jangada("jobs", "report", id, "--output", report.toString());
         assertThat(written.code()).as(written.out()).isZero();
         browser.open(report.toUri().toString());
-        browser.sees("main", "succeeded in", "mapGroups (SlowJobs.java:", "critical path");
+        browser.sees("main", "succeeded in", "2. mapGroups", "critical path");
         browser.inspect("report");
-        browser.clickOn(".picture .slowest");
+        browser.click("2. mapGroups");
         browser.sees("main", "median", "askCreditService");
         assertThat(
                         browser.script(

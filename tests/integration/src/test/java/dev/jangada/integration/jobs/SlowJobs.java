@@ -14,10 +14,11 @@ public final class SlowJobs {
 
     private SlowJobs() {}
 
-    /** Has four steps and a join. The second step waits for a slow service. */
+    /** Has four steps and a join. The second step waits for a slow service, which answers once the file {@code gate} exists. */
     public static final class Orders implements JobDefinition {
         @Override
         public void define(JobBuilder job) {
+            Path gate = Path.of(job.arguments().string("gate"));
             KeyedDataSet<Long, String> regions = job.generate(1)
                     .flatMap(task -> LongStream.range(0, 7).boxed().toList())
                     .keyBy(region -> region)
@@ -28,7 +29,7 @@ public final class SlowJobs {
                     .sum()
                     .values()
                     .keyBy(total -> total % 100)
-                    .mapGroups((customer, totals) -> askCreditService(customer))
+                    .mapGroups((customer, totals) -> askCreditService(customer, gate))
                     .values()
                     .keyBy(score -> score % 7)
                     .sum()
@@ -36,8 +37,10 @@ public final class SlowJobs {
                     .writeText();
         }
 
-        private static long askCreditService(long customer) {
-            LockSupport.parkNanos(100_000_000);
+        private static long askCreditService(long customer, Path gate) {
+            while (!Files.exists(gate) && !Thread.currentThread().isInterrupted()) {
+                LockSupport.parkNanos(50_000_000);
+            }
             return customer;
         }
     }
