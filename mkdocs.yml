@@ -42,6 +42,7 @@ nav:
   - Home: index.md
   - Tutorials:
       - tutorials/first-job.md
+      - tutorials/python.md
       - tutorials/csv-to-parquet.md
       - tutorials/joins-and-iteration.md
       - tutorials/failover.md
@@ -55,6 +56,9 @@ nav:
           - guides/tables.md
           - guides/joins.md
           - guides/iteration.md
+      - Other languages:
+          - guides/streaming.md
+          - guides/node.md
       - Solving problems:
           - guides/slow-jobs.md
           - guides/skew.md
@@ -97,6 +101,7 @@ nav:
       - concepts/glossary.md
   - Reference:
       - reference/operators.md
+      - reference/python.md
       - reference/types.md
       - reference/inputs-and-outputs.md
       - Formats:
@@ -136,4 +141,5 @@ nav:
           - internals/formats/output.md
           - internals/formats/output-s3.md
           - internals/formats/data-set.md
+          - internals/formats/scripts.md
       - decisions/README.md

@@ -18,6 +18,7 @@
   <modules>
     <module>api</module>
     <module>lib/formats</module>
+    <module>lib/pipe</module>
     <module>lib/planner</module>
     <module>lib/testing</module>
     <module>lib/security</module>
@@ -29,6 +30,7 @@
     <module>plugins/storage-s3</module>
     <module>plugins/storage-hadoop</module>
     <module>plugins/tables</module>
+    <module>plugins/scripts</module>
     <module>raft-master</module>
     <module>worker</module>
     <module>client</module>
@@ -204,6 +206,11 @@
       </dependency>
       <dependency>
         <groupId>dev.jangada</groupId>
+        <artifactId>jangada-pipe</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>dev.jangada</groupId>
         <artifactId>jangada-planner</artifactId>
         <version>${project.version}</version>
       </dependency>
@@ -257,6 +264,11 @@
       <dependency>
         <groupId>dev.jangada</groupId>
         <artifactId>jangada-tables</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>dev.jangada</groupId>
+        <artifactId>jangada-scripts</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>

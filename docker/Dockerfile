@@ -18,6 +18,11 @@ FROM ${BASE}
 COPY --from=build /out/ /
 RUN command -v bwrap || ! command -v apt-get \
  || { apt-get update -q && apt-get install -q -y --no-install-recommends bubblewrap && rm -rf /var/lib/apt/lists/*; }
+# Further Debian packages, such as "python3 nodejs" for script jobs. BASE must contain apt-get.
+ARG PACKAGES=
+RUN [ -z "$PACKAGES" ] \
+ || { apt-get update -q && apt-get install -q -y --no-install-recommends $PACKAGES && rm -rf /var/lib/apt/lists/*; }
+ENV PYTHONPATH=/opt/jangada/python NODE_PATH=/opt/jangada/node_modules
 RUN echo 'jangada:x:7100:' >>/etc/group \
  && echo 'jangada:x:7100:7100::/var/lib/jangada:/bin/bash' >>/etc/passwd \
  && mkdir -p /var/lib/jangada /data && chown 7100:7100 /var/lib/jangada /data \

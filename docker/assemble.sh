@@ -21,6 +21,10 @@ mkdir -p "$out"/opt/jangada/{bin,examples} "$out"/usr/{bin,local/bin} "$out/usr/
 cp bin/jangada docker/health.sh docker/certificates.sh "$out/opt/jangada/bin/"
 cp -r cli/target/dist/lib "$out/opt/jangada/lib"
 cp -r examples/data "$out/opt/jangada/examples/data"
+cp -r examples/{python,streaming} "$out/opt/jangada/examples"
+release/copy-packages.sh "$out/opt/jangada"
+mkdir "$out/opt/jangada/node_modules"
+ln -s ../node "$out/opt/jangada/node_modules/jangada-mr"
 ln -s /opt/jangada/bin/jangada "$out/usr/local/bin/jangada"
 ln -s /opt/jangada/bin/health.sh "$out/usr/local/bin/jangada-health"
 

@@ -5,6 +5,7 @@
 #   jangada-base    the runtime base: Debian with bash and coreutils, without Java or a package manager
 #   jangada-build   the build environment: a JDK (for jlink) and tini
 #
+# JANGADA_BASE_PACKAGES adds Debian packages to the runtime base, separated by commas.
 # Existing images are kept. To rebuild them, first run "docker rmi jangada-base jangada-build".
 set -euo pipefail
 
@@ -46,9 +47,11 @@ import() { tar -C "$work/$1" -c . | docker import --change 'CMD ["/bin/bash"]' -
 
 if ! exists "$base"; then
   echo "base-image: bootstrapping $suite for $base (half a minute)"
-  bootstrap base bubblewrap
+  bootstrap base "bubblewrap${JANGADA_BASE_PACKAGES:+,$JANGADA_BASE_PACKAGES}"
+  cp "$work/base/usr/bin/setsid" "$work/setsid" # It gives the commands of jobs their own process groups.
   # shellcheck disable=SC2086 # a list of words
   chroot "$work/base" dpkg --purge --force-all $unneeded >"$work/log" 2>&1 || true # the next line checks the result
+  cp "$work/setsid" "$work/base/usr/bin/setsid"
   chroot "$work/base" bash -c 'ls / | head -n 1 && date | grep -q : && sed s/a/b/ </dev/null && timeout 1 true' \
     >/dev/null || { tail -n 20 "$work/log" >&2; fail "basic commands fail in $suite after removing the unneeded packages"; }
   import base "$base"

@@ -17,7 +17,8 @@ normalize() {
 rm -rf "$work" "$out"
 mkdir -p "$work/$name"/{docker,examples} "$out"
 cp -r bin cli/target/dist/lib docs README.md CHANGELOG.md LICENSE "$work/$name"
-cp -r examples/data "$work/$name/examples"
+cp -r examples/{data,python,streaming} "$work/$name/examples"
+release/copy-packages.sh "$work/$name"
 cp release/target/bom.json "$out/$name.cdx.json"
 cp -r docker/monitoring "$work/$name/docker"
 normalize "$work"
@@ -41,6 +42,7 @@ fi
 
 if docker info >/dev/null 2>&1; then
   JANGADA_IMAGE=jangada:$version docker/build.sh
+  JANGADA_IMAGE=jangada:$version-scripts docker/build.sh --scripts
 else
   echo "SKIPPED: the image, because no Docker engine is running"
 fi

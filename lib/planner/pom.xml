@@ -22,5 +22,9 @@
       <groupId>dev.jangada</groupId>
       <artifactId>jangada-formats</artifactId>
     </dependency>
+    <dependency>
+      <groupId>dev.jangada</groupId>
+      <artifactId>jangada-pipe</artifactId>
+    </dependency>
   </dependencies>
 </project>

@@ -9,6 +9,7 @@ import dev.jangada.api.function.MapFunction;
 import dev.jangada.api.function.MergeFunction;
 import dev.jangada.api.function.Operator;
 import dev.jangada.api.function.PairFlatMapFunction;
+import dev.jangada.api.text.Utf8;
 import dev.jangada.api.type.Type;
 import java.util.List;
 import java.util.Optional;
@@ -151,6 +152,38 @@ public interface DataSet<T> {
      * @throws JobDefinitionException if this data set belongs to the body of a loop that has ended
      */
     <R> DataSet<R> transform(Type<R> type, Supplier<? extends Operator<? super T, R>> factory);
+
+    /**
+     * Passes the records through an external program. This is short for {@code pipe(Command.of(words))}.
+     *
+     * <pre>{@code
+     * DataSet<Utf8> cleaned = job.readText().pipe("python3", "clean.py");
+     * }</pre>
+     *
+     * @param words the program and its arguments; no shell interprets them
+     * @return one record for each line that the program prints
+     * @throws JobDefinitionException if the command is empty, or the records have no text form
+     */
+    DataSet<Utf8> pipe(String... words);
+
+    /**
+     * Passes the records through an external command, like {@code pipe} in Spark. Each task attempt starts the command
+     * when it has its first record. The command reads the lines that {@link #writeText()} would write from its standard
+     * input. Its standard error goes to the attempt's log.
+     *
+     * <pre>{@code
+     * DataSet<Utf8> errors = job.readText().pipe(Command.shell("grep ERROR | cut -f2").okExit(1));
+     * }</pre>
+     *
+     * <p>The attempt fails unless the command reads all input, ends its output and exits with code 0. An output line may
+     * have at most 64 MiB. Processes that the command leaves behind are killed. The rules of {@link Operator} apply, so
+     * the result must not depend on how the records are divided among tasks.
+     *
+     * @param command the command; submit its scripts with {@code Job.file} or {@code --file}
+     * @return one record for each line that the command prints, without its LF
+     * @throws JobDefinitionException if the records have no text form
+     */
+    DataSet<Utf8> pipe(Command command);
 
     /**
      * Combines the records of two data sets. Duplicates are kept, and the order of the two data sets is unspecified.

@@ -8,6 +8,7 @@ import dev.jangada.api.function.MergeFunction;
 import dev.jangada.api.function.Partitioner;
 import dev.jangada.api.function.ReduceFunction;
 import dev.jangada.api.function.Values;
+import dev.jangada.api.text.Utf8;
 import dev.jangada.api.type.Type;
 import java.util.List;
 import java.util.Map;
@@ -132,6 +133,33 @@ public interface KeyedDataSet<K, V> {
      *     loop that has ended
      */
     DataSet<V> values();
+
+    /**
+     * Passes the pairs through an external program. This is short for {@code pipe(Command.of(words))}.
+     *
+     * <pre>{@code
+     * DataSet<Utf8> report = counts.pipe("python3", "report.py");
+     * }</pre>
+     *
+     * @param words the program and its arguments; no shell interprets them
+     * @return one record for each line that the program prints
+     * @throws JobDefinitionException if the command is empty, or the keys or values have no text form
+     */
+    DataSet<Utf8> pipe(String... words);
+
+    /**
+     * Passes the pairs through an external command, as lines of key, tab and value; see {@link DataSet#pipe(Command)}.
+     * After {@link #sorted}, one process receives all pairs of a key, and receives its keys in ascending order.
+     *
+     * <pre>{@code
+     * DataSet<Utf8> totals = counts.sorted().pipe(Command.of("./reduce").env("MIN_COUNT", "3"));
+     * }</pre>
+     *
+     * @param command the command
+     * @return one record for each line that the command prints, without its LF
+     * @throws JobDefinitionException if the keys or values have no text form
+     */
+    DataSet<Utf8> pipe(Command command);
 
     /**
      * Combines the pairs of two data sets. Duplicates are kept, and the order of the two data sets is unspecified.

@@ -4,6 +4,7 @@ import dev.jangada.api.JobDefinition;
 import dev.jangada.api.format.Codec;
 import dev.jangada.api.internal.JobLabels;
 import dev.jangada.data.Warehouse;
+import dev.jangada.pipe.ShippedFiles;
 import dev.jangada.planner.graph.OutputOptions;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -37,6 +38,7 @@ public final class Job {
     private String definition;
     private String name;
     private List<Path> libraries = List.of();
+    private Map<String, Path> files = Map.of();
     private List<String> inputs = List.of();
     private List<String> inputNames = List.of();
     private @Nullable String output;
@@ -70,6 +72,7 @@ public final class Job {
         definition = from.definition;
         name = from.name;
         libraries = from.libraries;
+        files = from.files;
         inputs = from.inputs;
         inputNames = from.inputNames;
         output = from.output;
@@ -395,6 +398,37 @@ public final class Job {
      */
     public Job library(Path path) {
         return with(job -> job.libraries = append(libraries, path));
+    }
+
+    /**
+     * Ships a file or directory to the commands that the job runs with {@code pipe}, under its last name.
+     *
+     * @param path a local path; all shipped files together may have 256 MiB after compression
+     * @return the modified copy
+     */
+    public Job file(Path path) {
+        return file(path, ShippedFiles.nameOf(path));
+    }
+
+    /**
+     * Ships a file or directory under another name.
+     *
+     * @param path a local path
+     * @param shippedName its path in a command's working directory, such as {@code lib/words.txt}
+     * @return the modified copy
+     * @throws IllegalArgumentException if the name is absolute, contains {@code ..}, or is in use
+     */
+    public Job file(Path path, String shippedName) {
+        return with(job -> job.files = ShippedFiles.with(files, shippedName, path));
+    }
+
+    /**
+     * Returns the shipped files.
+     *
+     * @return an unmodifiable map from each name to its local path
+     */
+    public Map<String, Path> files() {
+        return files;
     }
 
     /**

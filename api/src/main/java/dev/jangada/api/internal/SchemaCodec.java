@@ -40,6 +40,9 @@ public final class SchemaCodec {
      * @throws JobDefinitionException if the type is a custom type
      */
     public static SchemaCodec of(Type<?> type) {
+        if (type instanceof SchemaType classless) {
+            return new SchemaCodec(classless.schema());
+        }
         return type == Type.STRING ? TEXT : new SchemaCodec(Schema.of(type));
     }
 

@@ -2,6 +2,7 @@ package dev.jangada.cli.job;
 
 import dev.jangada.api.internal.text.ByteSizes;
 import dev.jangada.cli.terminal.CommandException;
+import dev.jangada.cli.terminal.Terminal;
 import dev.jangada.client.Job;
 import dev.jangada.client.internal.shipping.BuiltInJobs;
 import dev.jangada.client.internal.shipping.BuiltInJobs.BuiltInJob;
@@ -10,7 +11,10 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
@@ -21,12 +25,15 @@ final class JobCommandLine {
             paramLabel = "[JOB] INPUT...",
             hideParamSyntax = true,
             description = {
-                "JOB: a built-in job, a Java source file, or a class in the --jar file. Omit it if you use --class.",
+                "JOB: a built-in job, a Java source file, or a class in the --jar file. Omit it with --class, --mapper or --reducer.",
                 "INPUT: a file, directory, quoted glob pattern or data:NAME. Write NAME=INPUT for a named input."
             })
     private List<String> positionals = new ArrayList<>();
 
-    @Option(names = "--reducers", paramLabel = "N", description = "number of reduce tasks, and thus of output parts")
+    @Option(
+            names = "--reducers",
+            paramLabel = "N",
+            description = "number of reduce tasks, and thus of output parts; 0 runs only the --mapper")
     private @Nullable Integer reducers;
 
     @Option(
@@ -50,14 +57,25 @@ final class JobCommandLine {
     @Option(names = "--class", paramLabel = "NAME", description = "the job's class in the --jar file, instead of JOB")
     private @Nullable String className;
 
+    @Mixin
+    private ScriptOptions scripts = new ScriptOptions();
+
+    /** Returns whether the job consists of scripts, which read ahead and therefore cannot skip a record. */
+    boolean isScript() {
+        return scripts.definesJob();
+    }
+
     /**
      * Builds the job from the parsed arguments.
      *
      * @param command the name of the calling command, for error messages
+     * @param schemas finds the key schema and the value schema of a data set, if it exists
      */
-    Job job(String command) {
-        Job job = definition(command);
-        for (String input : className == null ? positionals.subList(1, positionals.size()) : positionals) {
+    Job job(String command, Terminal terminal, Function<String, Optional<List<String>>> schemas) {
+        scripts.check();
+        Job job = scripts.ship(isScript() ? scriptJob(schemas) : definition(command), terminal::printMessage);
+        boolean namesJob = className == null && !isScript();
+        for (String input : namesJob ? positionals.subList(1, positionals.size()) : positionals) {
             job = job.input(input);
         }
         for (Map.Entry<String, String> argument : arguments.entrySet()) {
@@ -69,7 +87,16 @@ final class JobCommandLine {
         if (splitSize != null) {
             job = job.splitSize(ByteSizes.parse("--split-size", splitSize));
         }
-        return reducers == null ? job : job.reducers(atLeastOne("--reducers", reducers));
+        return reducers == null || (reducers == 0 && scripts.isStreaming())
+                ? job
+                : job.reducers(atLeastOne("--reducers", reducers));
+    }
+
+    private Job scriptJob(Function<String, Optional<List<String>>> schemas) {
+        if (jar != null || className != null || !libraries.isEmpty()) {
+            throw CommandException.usage("a job of scripts has no jar: remove --jar, --class and --library");
+        }
+        return scripts.isStreaming() ? scripts.streamingJob(reducers) : scripts.planJob(schemas);
     }
 
     /** With {@code --class}, every positional argument is an input. Otherwise the first one names the job. */

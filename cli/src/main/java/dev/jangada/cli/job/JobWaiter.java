@@ -35,7 +35,7 @@ final class JobWaiter {
     private final Optional<String> commandSuffix;
     private Consumer<JobStatus> successReport;
     private boolean mustConverge;
-    private Runnable successCheck = () -> {};
+    private Consumer<JobStatus> successCheck = end -> {};
     private volatile boolean isWaiting;
 
     /**
@@ -64,9 +64,9 @@ final class JobWaiter {
         return this;
     }
 
-    /** Sets a check to run before success is reported. The check throws to make the command fail. */
-    JobWaiter onSuccess(Runnable check) {
-        successCheck = check;
+    /** Adds a check to run before success is reported. The check throws to make the command fail. */
+    JobWaiter onSuccess(Consumer<JobStatus> check) {
+        successCheck = successCheck.andThen(check);
         return this;
     }
 
@@ -146,7 +146,7 @@ final class JobWaiter {
     private int report(JobInfo info, OutputOption form, boolean verbose) {
         JobStatus end = StatusDecoder.job(info);
         if (end.state() == dev.jangada.client.JobState.SUCCEEDED) {
-            successCheck.run();
+            successCheck.accept(end);
         }
         form.print(terminal, info, () -> {
             if (end.state() == dev.jangada.client.JobState.SUCCEEDED) {

@@ -82,7 +82,8 @@ public final class PlanCommand implements Callable<Integer> {
         }
         Job job;
         try {
-            job = jobCommandLine.job("plan");
+            job = jobCommandLine.job(
+                    "plan", terminal, name -> warehouse.schemas(terminal, cluster.masters(terminal), name));
         } catch (IllegalArgumentException e) {
             throw new CommandException(ExitCode.USAGE, String.valueOf(e.getMessage()), e);
         }

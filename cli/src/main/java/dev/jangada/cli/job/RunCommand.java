@@ -2,6 +2,8 @@ package dev.jangada.cli.job;
 
 import dev.jangada.api.format.Codec;
 import dev.jangada.api.internal.ElementTypes;
+import dev.jangada.api.text.Utf8;
+import dev.jangada.api.type.Type;
 import dev.jangada.cli.options.ClusterOptions;
 import dev.jangada.cli.options.OutputOption;
 import dev.jangada.cli.options.WarehouseOption;
@@ -28,9 +30,11 @@ import dev.jangada.embedded.EmbeddedStartException;
 import dev.jangada.planner.loader.ClassLoaderHandoff;
 import dev.jangada.protocol.v1.JobInfo;
 import dev.jangada.protocol.v1.JobPhase;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
@@ -55,6 +59,7 @@ import picocli.CommandLine.Option;
             "  jangada run com.example.TopUsers visits --jar jobs.jar --output top --masters PROFILE",
             "  jangada run --jar jobs.jar --class com.example.TopUsers visits --name top-users --output top",
             "  jangada run visits-by-country visits=visits.tsv users=users.tsv --output places",
+            "  jangada run books --mapper ./map.py --reducer sum --file map.py --output counts",
             "%nExit codes: 0 succeeded, 1 failed, 2 invalid command line, 3 no leader reachable,"
                     + " 4 cancelled, 5 wait timed out, 6 a loop did not converge (with"
                     + " --require-convergence), 130 interrupted. On a cluster, the job keeps running after"
@@ -76,6 +81,13 @@ public final class RunCommand implements Callable<Integer> {
             description =
                     "output directory or data:NAME; must not exist, unless you use --overwrite or --append. Without it, the first records are printed")
     private @Nullable String output;
+
+    @Option(
+            names = "--collect",
+            paramLabel = "FILE",
+            description =
+                    "instead of --output, bring the records back and write them to this local file; at most 64 MiB")
+    private @Nullable Path collected;
 
     @Option(names = "--overwrite", description = "replace an existing output when the job succeeds")
     private boolean overwrite;
@@ -240,6 +252,9 @@ public final class RunCommand implements Callable<Integer> {
             JobInspection.checkWritable(report);
         }
         Supplier<Warehouse> storage = () -> warehouse.find(terminal, masters);
+        if (collected != null && shown == null) {
+            return collect(job, collected, masters.isEmpty(), storage);
+        }
         if (stateDirectory != null) {
             if (masters.isPresent()) {
                 throw CommandException.usage(
@@ -265,6 +280,18 @@ public final class RunCommand implements Callable<Integer> {
         return masters.isPresent() ? runOnCluster(masters.get(), job, submission) : runEmbedded(submission);
     }
 
+    private int collect(Job job, Path file, boolean isEmbedded, Supplier<Warehouse> storage) throws Exception {
+        if (output != null || detach || overwrite || append || compress != null || stateDirectory != null) {
+            throw CommandException.usage("--collect waits for the records and writes no output: remove --output,"
+                    + " --detach, --overwrite, --append, --compress and --state-dir");
+        }
+        JobInspection.checkWritable(file);
+        try (ReturnedOutput returned = ReturnedOutput.create(isEmbedded, storage)) {
+            shown = returned;
+            return run(returned.redirect(job, Long.MAX_VALUE));
+        }
+    }
+
     /** Makes a waiter print the first records of a job that has no output path. */
     private JobWaiter showingResult(JobWaiter waiter, MasterClient client, JobSubmission submission) {
         ReturnedOutput returned = shown;
@@ -272,9 +299,23 @@ public final class RunCommand implements Callable<Integer> {
             return waiter;
         }
         ElementTypes types = submission.resultTypes().orElseThrow();
+        Path file = collected;
+        if (file != null) {
+            return waiter.onSuccess(
+                            end -> CollectedFile.write(types, returned.fetch(client, end, Long.MAX_VALUE), file))
+                    .reportingSuccess(end -> JobReport.notes(end, terminal.err()));
+        }
         return waiter.reportingSuccess(end -> {
             long wanted = SHOWN_RECORDS * (types.keyType().isPresent() ? 2L : 1L);
-            ResultTable.print(types, returned.fetch(client, end, wanted), SHOWN_RECORDS, terminal.out());
+            List<Utf8> first = returned.fetch(client, end, wanted);
+            if (jobCommandLine.isScript() && Type.TEXT.equals(types.valueType())) { // A script has formatted its lines.
+                first.stream()
+                        .limit(SHOWN_RECORDS)
+                        .forEach(line -> terminal.out().println(line.toString(StandardCharsets.UTF_8)));
+            } else {
+                ResultTable.print(types, first, SHOWN_RECORDS, terminal.out());
+            }
+            JobReport.counters(end, terminal.err());
             JobReport.notes(end, terminal.err());
             terminal.printMessage((end.outputRecords() > SHOWN_RECORDS ? "the first " + SHOWN_RECORDS + " of " : "")
                     + Format.count(end.outputRecords(), "record") + "; add --output DIR to write the result");
@@ -292,7 +333,7 @@ public final class RunCommand implements Callable<Integer> {
             announce(id);
             JobWaiter wait = new JobWaiter(terminal, client, id, Optional.of(" --masters " + masters))
                     .requireConvergence(requireConvergence || formerRequireConvergence)
-                    .onSuccess(shared::verifyOutput);
+                    .onSuccess(end -> shared.verifyOutput());
             try (InterruptHook hook = new InterruptHook(() -> {
                 terminal.err().println();
                 terminal.printMessage(id + " is still running" + wait.resumeHint(" --masters " + masters));
@@ -406,7 +447,8 @@ public final class RunCommand implements Callable<Integer> {
     }
 
     private Job job() {
-        Job job = jobCommandLine.job("run");
+        Job job = jobCommandLine.job(
+                "run", terminal, name -> warehouse.schemas(terminal, cluster.masters(terminal), name));
         if (output != null) {
             job = job.output(output);
         }
@@ -453,7 +495,10 @@ public final class RunCommand implements Callable<Integer> {
             result = result.deadline(deadline);
         }
         if (skippableRecords != null) {
-            if (skippableRecords < 0) {
+            if (jobCommandLine.isScript()) {
+                throw CommandException.usage("--skip-records cannot skip a record of a script, which reads ahead:"
+                        + " catch the error in the script, and count it with a counter");
+            } else if (skippableRecords < 0) {
                 throw CommandException.usage("--skip-records must be at least 0, not " + skippableRecords);
             }
             result = result.skippableRecords(skippableRecords);

@@ -1,5 +1,6 @@
 package dev.jangada.cli.options;
 
+import dev.jangada.api.error.JobDefinitionException;
 import dev.jangada.cli.terminal.CommandException;
 import dev.jangada.cli.terminal.ExitCode;
 import dev.jangada.cli.terminal.Terminal;
@@ -7,8 +8,11 @@ import dev.jangada.client.Jangada;
 import dev.jangada.client.address.MasterAddresses;
 import dev.jangada.client.internal.rpc.MasterClient;
 import dev.jangada.client.internal.shipping.WarehouseAccess;
+import dev.jangada.data.Version;
 import dev.jangada.data.Warehouse;
 import dev.jangada.storage.StorageException;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
@@ -52,6 +56,23 @@ public final class WarehouseOption {
         try (MasterClient client = new MasterClient(masters.get(), Jangada.CALL_TIMEOUT)) {
             reader.read(WarehouseAccess.forReading(client, found, dataSet, isExplicit));
         }
+    }
+
+    /** Returns the key schema and the value schema of a data set as text, or empty if it does not exist. */
+    public Optional<List<String>> schemas(Terminal terminal, Optional<MasterAddresses> masters, String dataSet) {
+        List<String> schemas = new ArrayList<>();
+        try {
+            read(terminal, masters, Optional.of(dataSet), warehouse -> {
+                Version latest = warehouse.versions(dataSet).latest();
+                if (latest.exists()) {
+                    schemas.add(latest.schemas().keys().toString());
+                    schemas.add(latest.schemas().values().toString());
+                }
+            });
+        } catch (StorageException | JobDefinitionException e) {
+            throw new CommandException(ExitCode.FAILED, String.valueOf(e.getMessage()), e);
+        }
+        return schemas.isEmpty() ? Optional.empty() : Optional.of(schemas);
     }
 
     public Warehouse find(Terminal terminal, Optional<MasterAddresses> masters) {

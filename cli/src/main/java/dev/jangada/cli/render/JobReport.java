@@ -5,6 +5,7 @@ import dev.jangada.cli.terminal.Terminal;
 import dev.jangada.client.JobStatus;
 import dev.jangada.client.Stage;
 import dev.jangada.client.StageProgress;
+import dev.jangada.planner.graph.CounterNames;
 import dev.jangada.protocol.RemovalJob;
 import java.io.PrintStream;
 import java.time.temporal.ChronoUnit;
@@ -13,6 +14,8 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.TreeMap;
+import java.util.regex.Pattern;
 
 /** Formats the state and the final report of a job. */
 public final class JobReport {
@@ -26,6 +29,11 @@ public final class JobReport {
     private static final String JOB_FRAME = "at job//";
 
     private static final int MAX_JOB_FRAMES = 3;
+
+    /** A frame of Node has a space before its parenthesis, and is shown. */
+    private static final Pattern JAVA_FRAME = Pattern.compile("at \\S+\\([^()]*\\).*|\\.\\.\\. .* more");
+
+    private static final String SCRIPT_JOBS = "dev.jangada.scripts.";
 
     private JobReport() {}
 
@@ -82,12 +90,23 @@ public final class JobReport {
         }
         to.println("  read    " + (read.isEmpty() ? "nothing" : String.join(", ", read)));
         notes(job, to);
+        counters(job, to);
         if (job.output().isPresent()) {
             to.println("  wrote   " + Format.count(job.parts().size(), "part") + ", " + Format.bytes(job.outputBytes())
                     + ", " + Format.count(job.outputRecords(), "record"));
             to.println("  output  " + job.output().get());
         }
         to.flush();
+    }
+
+    /** Prints the counters of a script. As in Hadoop, they are how a script reports to its user. */
+    public static void counters(JobStatus job, PrintStream to) {
+        new TreeMap<>(job.counters()).forEach((name, count) -> {
+            if (job.definition().startsWith(SCRIPT_JOBS)
+                    && CounterNames.rejectionReason(name, 0).isEmpty()) {
+                to.println("  counter " + PrintableText.ofLine(name) + " = " + count);
+            }
+        });
     }
 
     /** Prints what a successful job has left out or left unfinished. */
@@ -195,7 +214,6 @@ public final class JobReport {
     }
 
     private static boolean isTrace(String line) {
-        String text = line.strip();
-        return text.startsWith("at ") || (text.startsWith("... ") && text.endsWith(" more"));
+        return JAVA_FRAME.matcher(line.strip()).matches();
     }
 }

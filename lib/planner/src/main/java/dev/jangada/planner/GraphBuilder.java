@@ -54,6 +54,7 @@ import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 
 /**
  * The {@link JobBuilder} that is passed to {@code define}. It records the nodes, sinks and broadcast variables of the
@@ -177,14 +178,13 @@ final class GraphBuilder implements JobBuilder {
     @Override
     public <K, V> KeyedDataSet<K, V> load(
             String name, Class<K> keyClass, Class<V> valueClass, Collection<? extends K> keys) {
-        Type<K> keyType = Type.of(keyClass).asKey();
-        SortedSet<Utf8> encoded = new TreeSet<>();
-        keys.forEach(key -> encoded.add(Encoding.encode(keyType, key)));
-        return stored(name, keyType, Type.of(valueClass), Optional.of(encoded));
+        return stored(name, Type.of(keyClass).asKey(), Type.of(valueClass), Optional.of(List.copyOf(keys)));
     }
 
-    private <K, V> KeyedDataSet<K, V> stored(
-            String name, Type<K> keyType, Type<V> valueType, Optional<SortedSet<Utf8>> keys) {
+    <K, V> KeyedDataSet<K, V> stored(String name, Type<K> keyType, Type<V> valueType, Optional<List<K>> selected) {
+        Optional<SortedSet<Utf8>> keys = selected.map(all -> all.stream()
+                .map(each -> Encoding.encode(keyType, each))
+                .collect(Collectors.toCollection(TreeSet::new)));
         LazyType key = LazyType.of(keyType);
         LazyType value = LazyType.of(valueType);
         var source = new SourceKind.Stored(

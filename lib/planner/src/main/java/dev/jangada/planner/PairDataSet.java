@@ -4,6 +4,7 @@ import static dev.jangada.planner.transform.Erasure.erase;
 
 import dev.jangada.api.Aggregates;
 import dev.jangada.api.Broadcast;
+import dev.jangada.api.Command;
 import dev.jangada.api.DataSet;
 import dev.jangada.api.Iteration;
 import dev.jangada.api.KeyedDataSet;
@@ -18,6 +19,7 @@ import dev.jangada.api.function.Values;
 import dev.jangada.api.internal.ElementTypes;
 import dev.jangada.api.internal.Encoding;
 import dev.jangada.api.internal.codec.EncodedKeyMap;
+import dev.jangada.api.text.Utf8;
 import dev.jangada.api.type.RecordType;
 import dev.jangada.api.type.Type;
 import dev.jangada.planner.aggregate.AggregateColumn;
@@ -43,6 +45,7 @@ import dev.jangada.planner.transform.Erasure;
 import dev.jangada.planner.transform.FunctionResults;
 import dev.jangada.planner.transform.LazyType;
 import dev.jangada.planner.transform.Pair;
+import dev.jangada.planner.transform.PipeTransforms;
 import dev.jangada.planner.transform.TaggedValue;
 import dev.jangada.planner.transform.Transform;
 import dev.jangada.planner.transform.TypeSignature;
@@ -160,6 +163,19 @@ final class PairDataSet<K, V> implements KeyedDataSet<K, V> {
     @Override
     public DataSet<V> values() {
         return thenRecords(Pair.VALUES, valueType);
+    }
+
+    @Override
+    public DataSet<Utf8> pipe(String... words) {
+        return pipe(Command.of(words));
+    }
+
+    @Override
+    public DataSet<Utf8> pipe(Command command) {
+        checkText();
+        String callSite = CallSite.current().toString();
+        return thenRecords(
+                PipeTransforms.ofPairs(command, keyType.type(), valueType.type(), callSite), LazyType.of(Type.TEXT));
     }
 
     @Override

@@ -4,6 +4,7 @@ import static dev.jangada.planner.transform.Erasure.erase;
 
 import dev.jangada.api.Aggregates;
 import dev.jangada.api.Broadcast;
+import dev.jangada.api.Command;
 import dev.jangada.api.DataSet;
 import dev.jangada.api.Iteration;
 import dev.jangada.api.Joined;
@@ -19,6 +20,7 @@ import dev.jangada.api.function.MergeFunction;
 import dev.jangada.api.function.Operator;
 import dev.jangada.api.function.PairFlatMapFunction;
 import dev.jangada.api.internal.ElementTypes;
+import dev.jangada.api.text.Utf8;
 import dev.jangada.api.type.Type;
 import dev.jangada.formats.TextWriteFormat;
 import dev.jangada.planner.graph.BroadcastValue;
@@ -35,6 +37,7 @@ import dev.jangada.planner.transform.FunctionResults;
 import dev.jangada.planner.transform.LazyType;
 import dev.jangada.planner.transform.NamedOutputRecord;
 import dev.jangada.planner.transform.Pair;
+import dev.jangada.planner.transform.PipeTransforms;
 import dev.jangada.planner.transform.Sampler;
 import dev.jangada.planner.transform.TaggedValue;
 import dev.jangada.planner.transform.Transform;
@@ -131,6 +134,20 @@ final class RecordDataSet<T> implements DataSet<T> {
     @Override
     public <R> DataSet<R> transform(Type<R> result, Supplier<? extends Operator<? super T, R>> factory) {
         return then(new Transform.UserDefined(erase(factory), CallSite.current().toString()), LazyType.of(result));
+    }
+
+    @Override
+    public DataSet<Utf8> pipe(String... words) {
+        return pipe(Command.of(words));
+    }
+
+    @Override
+    public DataSet<Utf8> pipe(Command command) {
+        type.checkText(true);
+        return then(
+                PipeTransforms.ofRecords(
+                        command, type.type(), CallSite.current().toString()),
+                LazyType.of(Type.TEXT));
     }
 
     @Override

@@ -162,20 +162,20 @@ final class InputReader {
         try (ReadFormat.Reader<?> reader = source.format().open(range)) {
             while (reader.next()) {
                 InputLocation location = new InputLocation(range.fileName(), reader.offset(), reader.lineNumber());
-                records.add(new InputRecord(location, capture(source.format(), reader, isView), isView));
+                records.add(new InputRecord(location, capture(source.format(), reader), isView));
             }
         }
         return records;
     }
 
     /** Takes the current record. A bad record fails only when a task processes it, as on a cluster. */
-    private static Supplier<Object> capture(ReadFormat<?> format, ReadFormat.Reader<?> reader, boolean isView) {
+    private static Supplier<Object> capture(ReadFormat<?> format, ReadFormat.Reader<?> reader) {
         try {
             Object record = reader.record();
             if (record == null) {
                 throw new IllegalStateException("the format '" + format.id() + "' returned null for a record");
             }
-            Object retained = isView ? copyOfView(record) : record;
+            Object retained = copyIfView(record);
             return () -> retained;
         } catch (RuntimeException e) {
             return () -> {
@@ -184,9 +184,11 @@ final class InputReader {
         }
     }
 
-    private static Object copyOfView(Object view) {
-        return view instanceof Document document
-                ? new Document(document.name(), document.content().copy())
-                : ((Utf8) view).copy();
+    /** Any format may return a view of its buffer, which the next record overwrites. */
+    private static Object copyIfView(Object record) {
+        if (record instanceof Document document) {
+            return new Document(document.name(), document.content().copy());
+        }
+        return record instanceof Utf8 text ? text.copy() : record;
     }
 }

@@ -4,8 +4,12 @@ import dev.jangada.api.JobDefinition;
 import dev.jangada.api.error.JobDefinitionException;
 import dev.jangada.api.internal.EngineAccess;
 import dev.jangada.api.text.Utf8;
+import dev.jangada.pipe.CommandScope;
+import dev.jangada.pipe.ShippedFiles;
 import dev.jangada.planner.graph.InputNames;
+import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -50,6 +54,7 @@ public final class LocalRun {
 
     private final Map<String, Map<?, ?>> dataSets = new TreeMap<>();
 
+    private Map<String, Path> shippedFiles = Map.of();
     private boolean allowsRounding;
 
     private LocalRun(JobDefinition definition) {
@@ -158,6 +163,19 @@ public final class LocalRun {
     }
 
     /**
+     * Ships a file or directory to the job's {@linkplain dev.jangada.api.DataSet#pipe(dev.jangada.api.Command) commands},
+     * like {@code --file}. The commands really run, on this machine.
+     *
+     * @param path a local file or directory; commands find it under its last name
+     * @return this run
+     * @throws IllegalArgumentException if another shipped file has that name
+     */
+    public LocalRun ship(Path path) {
+        shippedFiles = ShippedFiles.with(shippedFiles, ShippedFiles.nameOf(path), path);
+        return this;
+    }
+
+    /**
      * Accepts floating-point numbers that differ between the two runs by a relative error of at most 10<sup>-9</sup>.
      * The output on a cluster may then differ in its last digits. Anything that the job derives from such numbers, such
      * as a ranking, must still be identical.
@@ -177,6 +195,16 @@ public final class LocalRun {
      * @throws LocalRunException if the job fails, or if its result depends on how it is executed
      */
     public LocalResult run() {
+        try (CommandScope unused = shippedFiles.isEmpty()
+                ? null
+                : ShippedFiles.localScope(shippedFiles).enter()) {
+            return runTwice();
+        } catch (IOException e) {
+            throw new LocalRunException(String.valueOf(e.getMessage()), e);
+        }
+    }
+
+    private LocalResult runTwice() {
         ProgramGraph program = new ProgramGraph(definition, arguments);
         checkInputs(program.inputNames());
         EngineAccess.takeMisuse(); // Discard any misuse from an earlier run.

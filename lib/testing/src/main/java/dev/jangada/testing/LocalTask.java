@@ -123,7 +123,7 @@ final class LocalTask implements TaskContext {
             Optional<TaskOperators.Failure> inOperator = operators.failure();
             Throwable cause = inOperator.map(TaskOperators.Failure::cause).orElse(e);
             String prefix = inOperator
-                    .map(each -> each.description() + (currentLocation == null ? "" : " at " + currentLocation))
+                    .map(each -> currentLocation == null ? each.description() : each.describeAt(currentLocation))
                     .orElseGet(failed);
             Object what = cause instanceof JobDefinitionException || cause instanceof BadRecordException
                     ? cause.getMessage()

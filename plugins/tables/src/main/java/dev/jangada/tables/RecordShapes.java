@@ -2,6 +2,7 @@ package dev.jangada.tables;
 
 import dev.jangada.api.error.JobDefinitionException;
 import dev.jangada.api.internal.EngineAccess;
+import dev.jangada.api.internal.SchemaType;
 import dev.jangada.api.type.RecordType;
 import dev.jangada.api.type.Schema;
 import dev.jangada.api.type.Schema.Primitive;
@@ -41,6 +42,8 @@ final class RecordShapes {
     static Shape.Struct ofRows(Type<?> type) {
         if (type instanceof RecordType<?> records) {
             return of(records.recordClass());
+        } else if (type instanceof SchemaType classless) {
+            return (Shape.Struct) Shape.of(classless.schema());
         }
         Shape value = Shape.Scalar.of(Schema.of(type) instanceof Primitive kind ? kind : Primitive.STRING);
         return new Shape.Struct(

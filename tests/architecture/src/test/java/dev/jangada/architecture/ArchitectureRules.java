@@ -27,9 +27,11 @@ final class ArchitectureRules {
     private static final String DEPENDENCIES = """
             api:
             formats:    api
-            planner:    api formats
-            testing:    api formats planner
+            pipe:       api
+            planner:    api formats pipe
+            testing:    api formats pipe planner
             tables:     api formats
+            scripts:    api formats pipe planner tables
             security:
             protocol:   api security
             core:       api
@@ -37,10 +39,10 @@ final class ArchitectureRules {
             data:       api storage
             engine:     api formats planner data storage
             master:     api core protocol security
-            worker:     api formats planner data engine protocol security storage
-            client:     api planner data protocol security storage
+            worker:     api formats pipe planner data engine protocol security storage
+            client:     api pipe planner data protocol security storage
             embedded:   client master security storage worker
-            cli:        api planner client data embedded engine master protocol security storage tables worker
+            cli:        api formats pipe planner client data embedded engine master protocol scripts security storage tables worker
             simulator:  api core master protocol worker
             examples:   api tables
             chaos:      api cli client core engine examples master protocol security simulator storage worker

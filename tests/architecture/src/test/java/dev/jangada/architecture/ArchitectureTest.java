@@ -51,6 +51,8 @@ class ArchitectureTest {
                     api has no dependencies               | api.BringsALibrary
                     formats uses only its dependencies    | formats.KnowsTheEngine
                     tables uses only its dependencies     | tables.KnowsTheEngine
+                    pipe uses only its dependencies       | pipe.KnowsTheEngine
+                    scripts uses only its dependencies    | scripts.KnowsTheEngine
                     planner uses only its dependencies    | planner.KnowsTheEngine
                     no package cycles                     | chaos.KnowsBenchmarks
                     testing uses only its dependencies    | testing.KnowsTheEngine

@@ -8,6 +8,7 @@ import dev.jangada.benchmarks.suite.DataSetBenchmark;
 import dev.jangada.benchmarks.suite.IterationBenchmark;
 import dev.jangada.benchmarks.suite.ProgramBenchmark;
 import dev.jangada.benchmarks.suite.Programs;
+import dev.jangada.benchmarks.suite.ScriptBenchmark;
 import dev.jangada.benchmarks.suite.StorageBenchmark;
 import dev.jangada.benchmarks.suite.Suite;
 import dev.jangada.benchmarks.support.DataGenerator;
@@ -149,6 +150,24 @@ public final class Benchmarks implements Callable<Integer> {
         ProgramBenchmark.Tpch tpch = new ProgramBenchmark.Tpch(quick ? List.of("0.1") : scales, formats, numbers);
         Path script = Path.of(System.getProperty("jangada.benchmarks", "tests/benchmarks"), "chart");
         return new ProgramBenchmark(workDirectory(directory), out, setup).run(tpch, script, chart) ? 0 : 1;
+    }
+
+    @Command(
+            name = "scripts",
+            description = "Measure word counts in Python, with --peers beside Hadoop Streaming and PySpark. The options"
+                    + " before the subcommand apply.")
+    int scripts(
+            @Option(
+                            names = "--python",
+                            defaultValue = "python3",
+                            description = "the interpreter; with --peers, it needs PySpark (default: ${DEFAULT-VALUE})")
+                    String python)
+            throws Exception {
+        Suite.Setup setup = setup(only, contestants);
+        return new ScriptBenchmark(workDirectory(directory), out, ownPrograms(), python)
+                        .run(setup.megabytes(), setup.rounds(), peers)
+                ? 0
+                : 1;
     }
 
     /** Locates the programs of another build. Older builds have the benchmarks module at the top level. */

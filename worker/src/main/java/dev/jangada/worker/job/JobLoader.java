@@ -42,8 +42,9 @@ public final class JobLoader {
     static Class<?> load(JobRequest request, ClassLoader loader) {
         String definition = request.getDefinition();
         String name = definition.startsWith(BUILT_IN) ? builtIn(definition.substring(BUILT_IN.length())) : definition;
-        String where = request.getArtifactsCount() == 0 ? "on the worker's class path" : "in the job's jar";
-        Optional<Class<?>> local = request.getArtifactsCount() == 0 ? LocalClassRegistry.find(name) : Optional.empty();
+        boolean hasJar = JobPaths.jarCount(request) > 0;
+        String where = hasJar ? "in the job's jar" : "on the worker's class path";
+        Optional<Class<?>> local = hasJar ? Optional.empty() : LocalClassRegistry.find(name);
         try {
             return local.isPresent() ? local.get() : Class.forName(name, false, loader);
         } catch (ClassNotFoundException e) {

@@ -1,5 +1,6 @@
 package dev.jangada.worker.job;
 
+import dev.jangada.pipe.ShippedFiles;
 import dev.jangada.planner.JobGraph;
 import dev.jangada.planner.physical.PlanCursor;
 import dev.jangada.protocol.v1.CheckedInputs;
@@ -24,20 +25,28 @@ public final class JobPaths {
     private volatile boolean areInputsChecked;
 
     JobPaths(JobRequest request, ArtifactPaths artifacts) {
-        int jars = jarCount(request);
         UploadedFiles.Artifacts upload = () -> {
             List<Path> all = artifacts.paths(request.getArtifactsList());
-            return all.subList(jars, all.size());
+            return all.subList(all.size() - InputUpload.ARTIFACTS, all.size());
         };
-        this.storage =
-                jars == request.getArtifactsCount() ? Storages.byPath() : new UploadedFiles(upload, Storages.byPath());
+        this.storage = hasUpload(request) ? new UploadedFiles(upload, Storages.byPath()) : Storages.byPath();
     }
 
-    /** Returns how many of a job's artifacts are jars. The others, at the end, hold its uploaded inputs. */
+    /** Returns how many of a job's artifacts are jars. Its shipped files follow, and then its uploaded inputs. */
     static int jarCount(JobRequest request) {
-        boolean hasUpload = request.getArtifactsCount() >= InputUpload.ARTIFACTS
+        int others = (hasShippedFiles(request) ? 1 : 0) + (hasUpload(request) ? InputUpload.ARTIFACTS : 0);
+        return Math.max(0, request.getArtifactsCount() - others);
+    }
+
+    static boolean hasShippedFiles(JobRequest request) {
+        return request.getArgumentsList().stream()
+                .anyMatch(each -> each.getKey().equals(ShippedFiles.ARGUMENT)
+                        && request.getArtifactsList().contains(each.getValue()));
+    }
+
+    private static boolean hasUpload(JobRequest request) {
+        return request.getArtifactsCount() >= InputUpload.ARTIFACTS
                 && request.getInputsList().stream().anyMatch(input -> UploadedFiles.isUploaded(input.getPath()));
-        return request.getArtifactsCount() - (hasUpload ? InputUpload.ARTIFACTS : 0);
     }
 
     public Storage storage() {

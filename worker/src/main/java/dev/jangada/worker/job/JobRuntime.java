@@ -3,6 +3,7 @@ package dev.jangada.worker.job;
 import com.google.protobuf.InvalidProtocolBufferException;
 import dev.jangada.engine.collect.KeyRanges;
 import dev.jangada.engine.task.StepCache;
+import dev.jangada.pipe.ShippedFiles;
 import dev.jangada.planner.graph.JobTraits;
 import dev.jangada.planner.physical.PlanCursor;
 import dev.jangada.protocol.v1.AttemptRef;
@@ -26,6 +27,8 @@ import dev.jangada.worker.shuffle.SegmentFetcher;
 import dev.jangada.worker.shuffle.ShuffleClientTls;
 import java.io.Closeable;
 import java.io.IOException;
+import java.io.InputStream;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.Optional;
@@ -50,6 +53,7 @@ public final class JobRuntime implements Closeable {
     private volatile StepPlan stepPlan = new StepPlan(KeyRanges.NONE, PlanCursor.START);
     private final JobClasses classes;
     private final StepCache cache = new StepCache();
+    private final Object unpacking = new Object();
     private volatile JobPaths paths;
     private volatile @Nullable StoredFiles storedFiles;
 
@@ -251,6 +255,25 @@ public final class JobRuntime implements Closeable {
     /** Returns the values that the tasks of this step share. */
     public StepCache cache() {
         return cache;
+    }
+
+    /** Returns the directory with the job's shipped files, if it has any. The first call in a step unpacks them. */
+    public Optional<Path> shippedFiles() throws IOException {
+        JobRequest request = request();
+        if (!JobPaths.hasShippedFiles(request)) {
+            return Optional.empty();
+        }
+        Path files = directory.shippedFiles();
+        synchronized (unpacking) {
+            if (!Files.isDirectory(files)) {
+                Path archive =
+                        shared.artifacts().paths(request.getArtifactsList()).get(JobPaths.jarCount(request));
+                try (InputStream in = Files.newInputStream(archive)) {
+                    ShippedFiles.unpack(in, files);
+                }
+            }
+        }
+        return Optional.of(files);
     }
 
     /** Returns the job's classes. */

@@ -43,6 +43,11 @@ public record JobDirectory(Path path) {
         return Files.createDirectories(path.resolve("work").resolve(AttemptNames.fileName(attempt)));
     }
 
+    /** Returns the directory into which the job's shipped files are unpacked. */
+    public Path shippedFiles() {
+        return path.resolve("files");
+    }
+
     /** Returns the file in which an attempt stores its current record. */
     public Path mark(AttemptRef attempt) {
         return path.resolve("marks").resolve(AttemptNames.fileName(attempt));

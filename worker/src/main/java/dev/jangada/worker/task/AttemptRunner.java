@@ -8,6 +8,8 @@ import dev.jangada.engine.task.TaskCancelledException;
 import dev.jangada.engine.task.TaskEnvironment;
 import dev.jangada.engine.task.TaskException;
 import dev.jangada.engine.task.UserCodeException;
+import dev.jangada.pipe.CommandException;
+import dev.jangada.pipe.CommandScope;
 import dev.jangada.planner.JobGraph;
 import dev.jangada.planner.PhysicalStep;
 import dev.jangada.planner.physical.PlanCursor;
@@ -30,6 +32,7 @@ import dev.jangada.worker.attempt.AttemptControl;
 import dev.jangada.worker.attempt.AttemptListener;
 import dev.jangada.worker.attempt.FullStorageBackoff;
 import dev.jangada.worker.attempt.Outcomes;
+import dev.jangada.worker.job.AttemptCommands;
 import dev.jangada.worker.job.JobClasses;
 import dev.jangada.worker.job.JobInputs;
 import dev.jangada.worker.job.JobRuntime;
@@ -65,6 +68,7 @@ public final class AttemptRunner {
     private final AttemptListener listener;
     private final AttemptLog log;
     private final AttemptSegments sources;
+    private final AttemptCommands commands;
     private final UsageMeter usage = new UsageMeter();
 
     /** Creates a runner for an assignment, in the thread that will run it. */
@@ -76,6 +80,7 @@ public final class AttemptRunner {
         this.listener = listener;
         this.log = new AttemptLog(job.context().logs().attempt(attempt));
         this.sources = new AttemptSegments(job, attempt, control, listener);
+        this.commands = new AttemptCommands(job, attempt, control);
     }
 
     /**
@@ -141,7 +146,8 @@ public final class AttemptRunner {
         control.check();
         boolean needsFiles = !graph.isMapOnly() && (!graph.isOneStep() || attempt.getStage() != TaskStage.PLAN);
         Path work = needsFiles ? job.makeWork(attempt) : job.directory().makeIdleWork();
-        try (RecordSkipping skips = RecordSkipping.of(job, assignment)) {
+        try (RecordSkipping skips = RecordSkipping.of(job, assignment);
+                CommandScope unused = commands.enter()) {
             TaskEnvironment environment = new TaskEnvironment(
                     work,
                     job.context().attemptMemoryBytes(),
@@ -194,7 +200,7 @@ public final class AttemptRunner {
                 job.paths().checkInputs(job, graph, attempt.getStage());
             }
             return attempt.getStage() == TaskStage.MAP
-                    ? new MapAttempt(job, assignment).run(plan, environment, usage)
+                    ? new MapAttempt(job, assignment, commands).run(plan, environment, usage)
                     : new ReduceAttempt(job, assignment, sources).run(plan, environment, usage);
         } catch (TaskException | RuntimeException e) {
             if (shared.failure().isPresent()) {
@@ -285,7 +291,7 @@ public final class AttemptRunner {
             return failed(FailureKind.FETCH, String.valueOf(thrown.getMessage()));
         }
         FailureClassifier.FailureCause verdict = FailureClassifier.classify(thrown, job.context(), maySkip());
-        if (verdict.kind() != FailureKind.PERMANENT) {
+        if (verdict.kind() != FailureKind.PERMANENT && !(thrown.getCause() instanceof CommandException)) {
             Throwable reported =
                     thrown instanceof UserCodeException && thrown.getCause() != null ? thrown.getCause() : thrown;
             byte[] trace = trace(reported).getBytes(StandardCharsets.UTF_8);

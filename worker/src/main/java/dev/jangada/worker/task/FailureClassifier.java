@@ -4,6 +4,8 @@ import dev.jangada.api.error.JobDefinitionException;
 import dev.jangada.api.format.BadRecordException;
 import dev.jangada.engine.task.TaskException;
 import dev.jangada.engine.task.UserCodeException;
+import dev.jangada.pipe.CommandException;
+import dev.jangada.pipe.CommandSetupException;
 import dev.jangada.planner.loader.LinkageAdvice;
 import dev.jangada.planner.transform.Throwables;
 import dev.jangada.protocol.v1.FailureKind;
@@ -45,6 +47,12 @@ final class FailureClassifier {
         }
         if (thrown instanceof JobDefinitionException) {
             return new FailureCause(FailureKind.PERMANENT, message(thrown) + advice(thrown));
+        }
+        if (thrown.getCause() instanceof CommandException command) {
+            return new FailureCause(
+                    command.isPermanent() ? FailureKind.PERMANENT : FailureKind.USER_CODE, message(thrown));
+        } else if (thrown.getCause() instanceof CommandSetupException setup) {
+            return classify(setup.getCause(), context, maySkip);
         }
         if (thrown instanceof UserCodeException) {
             boolean isRepeatable = thrown.getCause() instanceof JobDefinitionException

@@ -12,6 +12,7 @@ import dev.jangada.protocol.v1.Assignment;
 import dev.jangada.protocol.v1.AttemptOutcome;
 import dev.jangada.protocol.v1.AttemptRef;
 import dev.jangada.protocol.v1.MapOutcome;
+import dev.jangada.worker.job.AttemptCommands;
 import dev.jangada.worker.job.JobRuntime;
 import java.io.IOException;
 
@@ -20,10 +21,12 @@ final class MapAttempt {
 
     private final JobRuntime job;
     private final Assignment assignment;
+    private final AttemptCommands commands;
 
-    MapAttempt(JobRuntime job, Assignment assignment) {
+    MapAttempt(JobRuntime job, Assignment assignment, AttemptCommands commands) {
         this.job = job;
         this.assignment = assignment;
+        this.commands = commands;
     }
 
     AttemptOutcome run(PhysicalStep plan, TaskEnvironment environment, UsageMeter usage)
@@ -31,6 +34,7 @@ final class MapAttempt {
         AttemptRef attempt = assignment.getAttempt();
         Split split = RepairedFiles.in(job.checkedInputs(), job.job())
                 .applyTo(SplitStore.resolve(assignment.getSplit().toByteArray(), environment.output()));
+        commands.reads(split);
         MapTask task = new MapTask(
                 attempt.getIndex(),
                 job.privateNumber(attempt.getNumber()),

@@ -5,6 +5,7 @@ import dev.jangada.client.JobHandle.ResumeOptions;
 import dev.jangada.client.RefusedException;
 import dev.jangada.client.internal.rpc.JobWatch;
 import dev.jangada.client.internal.rpc.MasterClient;
+import dev.jangada.pipe.ShippedFiles;
 import dev.jangada.protocol.v1.JobInfo;
 import dev.jangada.protocol.v1.JobPhase;
 import dev.jangada.protocol.v1.ResumeChanges;
@@ -73,7 +74,7 @@ public final class JobResumption {
         return contents;
     }
 
-    /** Returns the new artifacts of a job: its jar, its libraries, and its uploaded inputs. */
+    /** Returns the new artifacts of a job: its jar, its libraries, its shipped files, and its uploaded inputs. */
     private static List<String> artifacts(JobInfo job, Set<String> jar, Set<String> libraries) {
         if (!job.hasSuspension()) {
             throw new RefusedException(
@@ -83,7 +84,9 @@ public final class JobResumption {
         }
         List<String> old = job.getSuspension().getArtifactsList();
         boolean hasUpload = job.getInputsList().stream().anyMatch(input -> UploadedFiles.isUploaded(input.getPath()));
-        int jars = old.size() - (hasUpload ? InputUpload.ARTIFACTS : 0);
+        boolean hasFiles =
+                job.getArgumentsList().stream().anyMatch(each -> each.getKey().equals(ShippedFiles.ARGUMENT));
+        int jars = old.size() - (hasFiles ? 1 : 0) - (hasUpload ? InputUpload.ARTIFACTS : 0);
         if (jars < 1) {
             throw new InvalidJobException(
                     InvalidJobException.Fault.REQUEST,

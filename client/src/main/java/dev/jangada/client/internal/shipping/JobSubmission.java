@@ -9,6 +9,7 @@ import dev.jangada.client.Job;
 import dev.jangada.client.internal.classpath.ClassDirectoryJar;
 import dev.jangada.client.internal.classpath.ClassLocations;
 import dev.jangada.data.Warehouse;
+import dev.jangada.pipe.ShippedFiles;
 import dev.jangada.planner.JobGraph;
 import dev.jangada.planner.PhysicalStep;
 import dev.jangada.planner.graph.ResultFormat;
@@ -37,7 +38,7 @@ import java.util.function.Supplier;
  * are packed.
  *
  * @param request the request to submit
- * @param artifacts jars and uploaded inputs, by digest
+ * @param artifacts jars, shipped files and uploaded inputs, by digest
  * @param places the path of each input of the request, as the user gave it
  * @param resultTypes the types of the output, if the job returns it to the client
  */
@@ -60,7 +61,10 @@ public record JobSubmission(
         Map<String, byte[]> artifacts = artifacts(job, embedded);
         PhysicalStep plan = plan(job, artifacts, embedded);
         try {
-            JobRequest request = withPlaces(request(job, artifacts, embedded), job, plan, warehouse, true);
+            Map<String, byte[]> uploads = new LinkedHashMap<>(artifacts);
+            JobRequest.Builder builder = request(job, artifacts, embedded);
+            addShippedFiles(job, builder, uploads);
+            JobRequest request = withPlaces(builder, job, plan, warehouse, true);
             List<String> places = request.getInputsList().stream()
                     .map(input -> plan.graph()
                             .inputNames()
@@ -69,7 +73,7 @@ public record JobSubmission(
                     .toList();
             return new JobSubmission(
                     request,
-                    artifacts,
+                    uploads,
                     places,
                     plan.graph().output().format() instanceof ResultFormat result
                             ? Optional.of(result.types())
@@ -181,6 +185,25 @@ public record JobSubmission(
             artifacts.put(digest(bytes), bytes);
         } catch (IOException e) {
             throw unreadable(location, e);
+        }
+    }
+
+    private static void addShippedFiles(Job job, JobRequest.Builder request, Map<String, byte[]> uploads) {
+        if (job.arguments().containsKey(ShippedFiles.ARGUMENT)) {
+            throw new InvalidJobException(
+                    Fault.REQUEST, "the argument " + ShippedFiles.ARGUMENT + " is reserved: use --file", null);
+        } else if (job.files().isEmpty()) {
+            return;
+        }
+        try {
+            byte[] archive = ShippedFiles.pack(job.files());
+            String digest = digest(archive);
+            uploads.put(digest, archive);
+            request.addArtifacts(digest)
+                    .addArguments(
+                            Argument.newBuilder().setKey(ShippedFiles.ARGUMENT).setValue(digest));
+        } catch (IOException e) {
+            throw new InvalidJobException(Fault.REQUEST, String.valueOf(e.getMessage()), e);
         }
     }
 

@@ -117,8 +117,7 @@ public final class Pipeline implements AutoCloseable {
         Optional<TaskOperators.Failure> failure = operators.failure();
         if (failure.isPresent()) {
             throw UserCodeException.of(
-                    failure.get().description() + " at " + current,
-                    failure.get().cause());
+                    failure.get().describeAt(current), failure.get().cause());
         }
     }
 

@@ -3,6 +3,8 @@ package dev.jangada.planner.graph;
 import java.lang.StackWalker.StackFrame;
 import java.util.Iterator;
 import java.util.Optional;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The location in user code of a call to the API. Step labels and error messages refer to it.
@@ -17,6 +19,7 @@ public record CallSite(
     private static final String OURS = "dev.jangada.planner.";
 
     private static final String EXEC = "dev.jangada.api.Exec";
+    private static final ThreadLocal<@Nullable CallSite> FOREIGN = new ThreadLocal<>();
 
     /**
      * A position in the bytecode of a class.
@@ -33,8 +36,23 @@ public record CallSite(
 
     /** Returns the API call that is in progress on this thread. */
     public static CallSite current() {
+        CallSite foreign = FOREIGN.get();
+        if (foreign != null) {
+            return foreign;
+        }
         return StackWalker.getInstance(StackWalker.Option.RETAIN_CLASS_REFERENCE)
                 .walk(frames -> of(frames.iterator()));
+    }
+
+    /** Attributes the API calls that {@code calls} makes to a place outside Java code, such as a line of a script. */
+    public static <T> T as(String method, String line, Supplier<T> calls) {
+        CallSite enclosing = FOREIGN.get();
+        FOREIGN.set(new CallSite(method, line, Optional.empty(), Optional.empty()));
+        try {
+            return calls.get();
+        } finally {
+            FOREIGN.set(enclosing);
+        }
     }
 
     private static CallSite of(Iterator<StackFrame> frames) {

@@ -4,6 +4,7 @@ import dev.jangada.api.Arguments;
 import dev.jangada.api.error.JobDefinitionException;
 import dev.jangada.api.format.Codec;
 import dev.jangada.api.internal.ElementTypes;
+import dev.jangada.pipe.ShippedFiles;
 import dev.jangada.planner.transform.LazyType;
 import dev.jangada.planner.transform.Transform;
 import java.util.List;
@@ -44,10 +45,10 @@ public record OutputOptions(Optional<Codec> codec, OptionalLong resultLimit) {
         }
     }
 
-    /** Returns the arguments without these options. */
+    /** Returns the arguments without these options and the other reserved ones. */
     public static Arguments remove(Arguments arguments) {
         Map<String, String> own = new TreeMap<>(arguments.asMap());
-        return own.keySet().removeAll(Set.of(COMPRESS, RESULT)) ? Arguments.of(own) : arguments;
+        return own.keySet().removeAll(Set.of(COMPRESS, RESULT, ShippedFiles.ARGUMENT)) ? Arguments.of(own) : arguments;
     }
 
     /** Returns the sinks as these options change them. New nodes are added to {@code nodes}. */

@@ -89,7 +89,9 @@ public final class UserClassLoader extends URLClassLoader {
      * needs libraries that the job must not see. */
     private static boolean isShared(String name) {
         return name.startsWith("dev.jangada.api.")
+                || name.startsWith("dev.jangada.pipe.")
                 || name.startsWith("dev.jangada.planner.")
+                || name.startsWith("dev.jangada.scripts.")
                 || name.startsWith("dev.jangada.tables.");
     }
 

@@ -3,6 +3,7 @@ package dev.jangada.planner.transform;
 import dev.jangada.api.function.Collector;
 import dev.jangada.api.function.Operator;
 import dev.jangada.api.function.TaskContext;
+import dev.jangada.pipe.CommandException;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
@@ -28,7 +29,12 @@ public final class TaskOperators {
      * @param description the start of an error message, such as {@code transform (Job.java:17) failed during finish()}
      * @param cause the exception that user code threw
      */
-    public record Failure(String description, Throwable cause) {}
+    public record Failure(String description, Throwable cause) {
+        /** Adds the current record or key to the description. A command reads ahead, so it names its own input. */
+        public String describeAt(Object current) {
+            return cause instanceof CommandException ? description : description + " at " + current;
+        }
+    }
 
     /** Creates the operator of a transform. No user code runs until it is opened. */
     public Operator<Object, Object> create(Transform transform, Operator<Object, Object> next) {

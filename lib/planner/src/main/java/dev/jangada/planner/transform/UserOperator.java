@@ -3,6 +3,7 @@ package dev.jangada.planner.transform;
 import dev.jangada.api.function.Collector;
 import dev.jangada.api.function.Operator;
 import dev.jangada.api.function.TaskContext;
+import dev.jangada.pipe.CommandException;
 import java.util.Locale;
 import java.util.Objects;
 import java.util.Optional;
@@ -99,9 +100,12 @@ final class UserOperator implements Operator<Object, Object> {
 
     private void fail(String prefix, Throwable cause) {
         if (failure == null) {
-            String method = phase.name().toLowerCase(Locale.ROOT);
-            failure =
-                    new TaskOperators.Failure(prefix + transform.callSite() + " failed during " + method + "()", cause);
+            String during = " during " + phase.name().toLowerCase(Locale.ROOT) + "()";
+            failure = new TaskOperators.Failure(
+                    cause instanceof CommandException
+                            ? transform.callSite() + " failed"
+                            : prefix + transform.callSite() + " failed" + during,
+                    cause);
         }
     }
 

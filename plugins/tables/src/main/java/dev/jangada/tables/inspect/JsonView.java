@@ -20,6 +20,7 @@ import dev.jangada.tables.model.Shape;
 import dev.jangada.tables.model.TableReader;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.io.Reader;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
@@ -63,7 +64,7 @@ public record JsonView(DetectedFormat formats, Optional<FileFormat> given) imple
     }
 
     /** Returns the format of a file, or empty for plain text. */
-    Optional<FileFormat> formatOf(InputRange file) throws IOException {
+    public Optional<FileFormat> formatOf(InputRange file) throws IOException {
         return given.isPresent() ? given : formats.detect(file);
     }
 

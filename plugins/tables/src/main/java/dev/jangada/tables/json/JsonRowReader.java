@@ -47,9 +47,13 @@ final class JsonRowReader extends RowReader {
     private record Slot(Shape shape, String column, ValueReader reader) {}
 
     JsonRowReader(Scan scan) throws IOException {
+        this(scan, TextFormat.LINES.open(scan.range()));
+    }
+
+    JsonRowReader(Scan scan, ReadFormat.Reader<Utf8> lines) throws FormatException {
         this.scan = scan;
         this.root = new Members(scan.shape(), "", scan.constants().keySet());
-        this.lines = TextFormat.LINES.open(scan.range());
+        this.lines = lines;
     }
 
     @Override

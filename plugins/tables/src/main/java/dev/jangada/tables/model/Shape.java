@@ -1,7 +1,9 @@
 package dev.jangada.tables.model;
 
+import dev.jangada.api.type.Schema;
 import dev.jangada.api.type.Schema.Primitive;
 import java.lang.invoke.MethodType;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.BiFunction;
@@ -9,6 +11,27 @@ import java.util.function.Function;
 
 /** Describes the values that a reader creates or a writer receives. Shapes are immutable. */
 public sealed interface Shape {
+
+    /** Returns the shape of the values of a {@link dev.jangada.api.internal.SchemaType}. */
+    static Shape of(Schema schema) {
+        if (schema instanceof Primitive kind) {
+            return Scalar.of(kind);
+        } else if (schema instanceof Schema.Enumeration enumeration) {
+            Map<String, Object> constants = new LinkedHashMap<>();
+            enumeration.constants().forEach(name -> constants.put(name, name));
+            return new Scalar(Primitive.STRING, constants, 0, 0);
+        } else if (schema instanceof Schema.ListOf list) {
+            return new ListOf(of(list.element()));
+        } else if (schema instanceof Schema.MapOf map) {
+            return new MapOf(of(map.key()), of(map.value()));
+        } else if (schema instanceof Schema.OptionalOf optional) {
+            return new Maybe(of(optional.element()));
+        }
+        return Struct.ofArrays(((Schema.Struct) schema)
+                .fields().stream()
+                        .map(field -> Field.of(field.name(), of(field.schema())))
+                        .toList());
+    }
 
     /** Returns the shape of a value that is present. */
     default Shape content() {

@@ -10,7 +10,6 @@ final class HadoopContestant implements Contestant {
     private static final String HEAP = "-Xmx6g";
 
     private final Programs programs;
-    private final int cores = Runtime.getRuntime().availableProcessors();
 
     HadoopContestant(Programs programs) {
         this.programs = programs;
@@ -31,15 +30,23 @@ final class HadoopContestant implements Contestant {
         if (example.isEmpty()) {
             return Optional.empty();
         }
-        List<String> command = new ArrayList<>(List.of(Programs.java(), HEAP, "-XX:+UseParallelGC"));
-        command.addAll(List.of("-cp", programs.peersClassPath(), "org.apache.hadoop.examples.ExampleDriver", example));
+        List<String> command = localRunner(programs, output, "org.apache.hadoop.examples.ExampleDriver", example);
+        command.addAll(List.of(input.toString(), output.toString()));
+        return Optional.of(command);
+    }
+
+    /** Returns a modifiable command that starts a main class, with its first arguments, in the local runner. */
+    static List<String> localRunner(Programs programs, Path output, String... main) {
+        int cores = Runtime.getRuntime().availableProcessors();
+        List<String> command =
+                new ArrayList<>(List.of(Programs.java(), HEAP, "-XX:+UseParallelGC", "-cp", programs.peersClassPath()));
+        command.addAll(List.of(main));
         command.addAll(List.of(
                 "-Dmapreduce.framework.name=local",
                 "-Dmapreduce.local.map.tasks.maximum=" + cores,
                 "-Dmapreduce.local.reduce.tasks.maximum=" + cores,
                 "-Dmapreduce.job.reduces=" + cores,
                 "-Dhadoop.tmp.dir=" + output.resolveSibling("hadoop-tmp")));
-        command.addAll(List.of(input.toString(), output.toString()));
-        return Optional.of(command);
+        return command;
     }
 }

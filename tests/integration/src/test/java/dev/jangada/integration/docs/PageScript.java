@@ -18,6 +18,9 @@ import java.util.regex.Pattern;
 final class PageScript {
     private static final Pattern PUBLIC_CLASS = Pattern.compile("(?m)^public (?:final )?class (\\w+)");
 
+    /** The start of an HTML comment above a block that is saved under the following name. */
+    private static final String FILE = "file:";
+
     private final StringBuilder script = new StringBuilder();
 
     /** Appends commands that are not on a page. */
@@ -34,6 +37,8 @@ final class PageScript {
             Matcher publicClass = PUBLIC_CLASS.matcher(block.code());
             if (block.language().equals("java") && publicClass.find()) {
                 add("cat >" + publicClass.group(1) + ".java" + hereDocument(block));
+            } else if (block.comment().startsWith(FILE)) {
+                add("cat >" + block.comment().substring(FILE.length()).strip() + hereDocument(block));
             } else if (block.language().equals("sh")) {
                 boolean hasExpectedOutput = i + 1 < blocks.size() && isExpectedOutput(blocks.get(i + 1));
                 add(

@@ -1,5 +1,6 @@
 package dev.jangada.integration.docs;
 
+import dev.jangada.integration.support.ExternalCommand;
 import dev.jangada.s3server.S3Server;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -22,7 +23,7 @@ class TutorialsIT {
     @BeforeEach
     void linkClone() throws IOException {
         Files.createDirectory(clonePath());
-        for (String name : List.of("bin", "cli")) {
+        for (String name : List.of("bin", "cli", "plugins")) {
             Files.createSymbolicLink(clonePath().resolve(name), CodeBlock.PROJECT.resolve(name));
         }
     }
@@ -34,6 +35,12 @@ class TutorialsIT {
                 .follow("docs/tutorials/csv-to-parquet.md")
                 .follow("docs/tutorials/joins-and-iteration.md")
                 .run(clonePath(), Map.of());
+    }
+
+    @Test
+    void pythonTutorialPrintsTheOutputThatItShows() throws Exception {
+        ExternalCommand.require("python3");
+        new PageScript().follow("docs/tutorials/python.md").run(clonePath(), Map.of("PYTHONDONTWRITEBYTECODE", "1"));
     }
 
     @Test

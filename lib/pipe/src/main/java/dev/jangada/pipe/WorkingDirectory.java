@@ -1,0 +1,130 @@
+package dev.jangada.pipe;
+
+import dev.jangada.api.Command;
+import dev.jangada.api.internal.text.PrintableText;
+import java.io.File;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+
+/**
+ * The private directory of one command, with links to the shipped files, and the environment that refers to it.
+ *
+ * @param path the directory
+ */
+record WorkingDirectory(Path path) {
+    /** {@code JANGADA_EXECUTOR} lets a worker find the processes of a dead executor. */
+    private static final List<String> INHERITED =
+            List.of("HOME", "USER", "LOGNAME", "TZ", "LD_LIBRARY_PATH", "JANGADA_EXECUTOR");
+
+    /** These make a command behave in the same way on every worker and in every attempt. */
+    private static final Map<String, String> FIXED = Map.of(
+            "LC_ALL", "C.UTF-8",
+            "LANG", "C.UTF-8",
+            "PYTHONHASHSEED", "0",
+            "PYTHONUTF8", "1",
+            "PYTHONFAULTHANDLER", "1");
+
+    private static final String TEMPORARY = ".tmp";
+    private static final String NODE_PRELOAD = ".blocking-output.cjs";
+
+    /** Node queues its writes to a full pipe, and {@code process.exit} discards that queue without an error. */
+    private static final String BLOCKING_OUTPUT = """
+            for (const stream of [process.stdout, process.stderr]) {
+              if (stream._handle && stream._handle.setBlocking) stream._handle.setBlocking(true);
+            }
+            """;
+
+    static WorkingDirectory create(CommandScope scope) throws IOException {
+        Optional<Path> shipped = scope.shippedFiles();
+        Path path = Files.createTempDirectory(scope.scratchDirectory(), "jangada-command-")
+                .toAbsolutePath();
+        if (shipped.isPresent()) {
+            try (Stream<Path> files = Files.list(shipped.get().toAbsolutePath())) {
+                for (Path file : files.toList()) {
+                    Files.createSymbolicLink(path.resolve(file.getFileName()), file);
+                }
+            }
+        }
+        Files.createDirectories(path.resolve(TEMPORARY));
+        Files.writeString(path.resolve(NODE_PRELOAD), BLOCKING_OUTPUT, StandardOpenOption.CREATE_NEW);
+        return new WorkingDirectory(path);
+    }
+
+    /** Returns the complete environment of a command. */
+    Map<String, String> environment(Command command, String host) {
+        Map<String, String> environment = new TreeMap<>(FIXED);
+        INHERITED.forEach(name -> environment.compute(name, (same, unset) -> System.getenv(name)));
+        environment.put("PATH", systemPath());
+        environment.put("TMPDIR", path.resolve(TEMPORARY).toString());
+        command.variables()
+                .forEach((name, value) -> environment.put(
+                        name,
+                        value.or(() -> Optional.ofNullable(System.getenv(name)))
+                                .orElseThrow(() -> CommandException.permanent("the variable " + name
+                                        + " is not set on " + host + ": give it a value, or set it there;"
+                                        + " a worker of a cluster must also list it in --executor-environment"))));
+        environment.put("PATH", path + File.pathSeparator + environment.get("PATH"));
+        String preload = path.resolve(NODE_PRELOAD).toString().replaceAll("[\"\\\\]", "\\\\$0");
+        environment.merge("NODE_OPTIONS", "--require \"" + preload + "\"", (given, ours) -> given + " " + ours);
+        return environment;
+    }
+
+    static String systemPath() {
+        return System.getenv().getOrDefault("PATH", "/usr/local/bin:/usr/bin:/bin");
+    }
+
+    /** Looks up a program as a shell would that runs in this directory. */
+    Optional<Path> find(String program, String searchPath) {
+        Stream<String> directories =
+                program.contains("/") ? Stream.of("") : Stream.of(searchPath.split(File.pathSeparator));
+        return directories
+                .map(directory -> path.resolve(directory).resolve(program))
+                .filter(file -> Files.isRegularFile(file) && Files.isExecutable(file))
+                .findFirst();
+    }
+
+    /**
+     * Returns the file of a program, after checking that it and its interpreter exist.
+     *
+     * @throws CommandException if it cannot be run
+     */
+    Path requireProgram(String program, String searchPath, String host) throws IOException {
+        Path file = find(program, searchPath)
+                .orElseThrow(() -> CommandException.permanent("the program " + PrintableText.quoted(program)
+                        + " was not found on " + host + ": install it on every worker, or ship it with --file"
+                        + (program.contains(" ") ? "; pass each argument as a word of its own" : "")));
+        if (!Files.isReadable(file)) {
+            return file;
+        }
+        Optional<String> firstLine = InterpreterLine.of(file);
+        if (firstLine.isPresent()) {
+            InterpreterLine.checkEnding(program, firstLine.get());
+            String interpreter = firstLine.get().strip().split("\\s+", -1)[0];
+            if (!interpreter.isEmpty() && !Files.exists(path.resolve(interpreter))) {
+                throw CommandException.permanent("the script " + program + " needs the interpreter " + interpreter
+                        + ", which was not found on " + host + ": install it on every worker, or change the #! line");
+            }
+        }
+        return file;
+    }
+
+    /** Deletes a tree as far as possible, without following links. */
+    static void delete(Path root) {
+        try (Stream<Path> tree = Files.walk(root)) {
+            for (Path path : tree.sorted(Comparator.reverseOrder()).toList()) {
+                Files.deleteIfExists(path);
+            }
+        } catch (IOException | UncheckedIOException e) {
+            // The worker deletes what remains with the other files of the job.
+        }
+    }
+}

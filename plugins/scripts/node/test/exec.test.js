@@ -1,0 +1,58 @@
+'use strict';
+// Tests that run jobs with the command jangada.
+
+const assert = require('node:assert/strict');
+const fs = require('node:fs');
+const os = require('node:os');
+const path = require('node:path');
+const {test} = require('node:test');
+const {group, JobError} = require('..');
+
+const warehouse = fs.mkdtempSync(path.join(os.tmpdir(), 'jangada-test-'));
+process.on('exit', () => fs.rmSync(warehouse, {recursive: true}));
+const books = group('books', {warehouse});
+
+test('the store keeps any JSON', async () => {
+  await books.store.putAll({'a\tb': 'to be or __proto__', 'é': 'not to be'});
+  await group('other', {warehouse}).store.put({list: [1, null]}, 'key');
+  assert.deepEqual(await books.store.get(null), ['a\tb', 'é']);
+  assert.deepEqual(await group('other', {warehouse}).store.get('key'), {list: [1, null]});
+  await assert.rejects(books.store.get('missing'), /missing/);
+});
+
+test('methods, promises, compact, context and counters work', async () => {
+  const counts = await books.mr.exec({
+    context: {weight: 2},
+    async map(name, text) {
+      console.log('this goes to the log');
+      setInterval(() => {}, 1000);
+      count('books');
+      return text.split(' ').map((word, i) => i % 2 ? {[word]: context.weight} : [word, context.weight]);
+    },
+    compact: async (word, weights) => weights.reduce((a, b) => a + b),
+    reduce: (word, weights) => ({[word]: weights.reduce((a, b) => a + b)}),
+  });
+  assert.equal(JSON.stringify(counts), '[{"__proto__":2},{"be":4},{"not":2},{"or":2},{"to":4}]');
+  assert.equal(counts.counters.books, 2);
+});
+
+test('each round reads the result of the previous one, and a large group arrives whole', async () => {
+  const results = await books.mr.exec({
+    keys: ['é'],
+    map: (key, value) => Array.from({length: typeof value === 'string' ? 50000 : value + 1}, () => [key, 'x']),
+    reduce: (key, all) => all.length,
+    rounds: 3,
+    out: 'sizes',
+  });
+  assert.deepEqual(results, [{'é': 50002}]);
+});
+
+test('mistakes in functions fail the job', async () => {
+  const captured = 1;
+  const fails = (map, message) => assert.rejects(books.mr.exec({map}), (error) => error instanceof JobError && message.test(error.message));
+  await fails((key) => ({[key]: captured}), /captured is not defined.*pass them in context/);
+  await fails((key, text) => ({[key]: parseInt(text)}), /JSON cannot carry NaN.*on the key/);
+  await fails(() => process.exit(0), /exited before it had/);
+  await fails(() => new Promise(() => {}), /never settled/);
+  await fails((key) => [key, 1], /must return/);
+});

@@ -1,0 +1,225 @@
+'use strict';
+// The process that runs a job's functions in a task. The engine starts it, and talks to it on descriptors 3 and 4.
+
+const fs = require('node:fs');
+const path = require('node:path');
+const vm = require('node:vm');
+const {createRequire} = require('node:module');
+const values = require('./values.js');
+
+const MAX_BATCH_RECORDS = 1000;
+const MAX_BATCH_LENGTH = 64 << 10;
+// The table of compact is emptied when it has this many values.
+const MAX_COMPACT_VALUES = 200000;
+const PROGRESS_MILLIS = 500;
+
+function* readLines() {
+  const decoder = new TextDecoder('utf-8', {fatal: true});
+  const buffer = Buffer.alloc(64 << 10);
+  let pending = '';
+  for (let count; (count = fs.readSync(3, buffer)) > 0;) {
+    let text;
+    try {
+      text = decoder.decode(buffer.subarray(0, count), {stream: true});
+    } catch {
+      throw new TypeError('a key or a value is not UTF-8, so it cannot be a JavaScript string: convert the data');
+    }
+    const lines = text.split('\n');
+    lines[0] = pending + lines[0];
+    pending = lines.pop();
+    yield* lines;
+  }
+}
+
+function writeLine(text) {
+  const bytes = Buffer.from(text + '\n');
+  for (let done = 0; done < bytes.length;) done += fs.writeSync(4, bytes, done);
+}
+
+/** The last stage. It converts each record at once, so that a function may reuse its objects. */
+class Output {
+  batch = [];
+  length = 0;
+  count = 0;
+
+  accept(record) {
+    const json = values.stringify(record);
+    this.batch.push(json);
+    this.length += json.length;
+    if (this.batch.length === MAX_BATCH_RECORDS || this.length >= MAX_BATCH_LENGTH) this.finish();
+  }
+
+  finish() {
+    if (this.batch.length > 0) writeLine(`[${this.batch.join(',')}]`);
+    this.count += this.batch.length;
+    this.batch = [];
+    this.length = 0;
+  }
+}
+
+/** Returns the pairs in a function's result: an object, or an array of objects and [key, value] arrays. */
+function pairsOf(name, result) {
+  if (result === undefined || result === null) return [];
+  const pairs = [];
+  for (const item of Array.isArray(result) ? result : [result]) {
+    if (values.isPlainObject(item)) {
+      for (const key of Object.keys(item)) pairs.push([key, item[key]]);
+    } else if (Array.isArray(item) && item.length === 2) {
+      pairs.push(item);
+    } else {
+      throw new TypeError(`${name} must return {[key]: value}, or an array of such objects or of [key, value] arrays,` +
+          ` but returned ${values.describe(result)}`);
+    }
+  }
+  return pairs;
+}
+
+/** Calls a function and passes on its pairs. It returns a promise only if some function does, because awaiting is slow. */
+function call(name, fn, key, value, next) {
+  const emit = (result) => {
+    const isValue = name !== 'map' && result !== null && result !== undefined && typeof result !== 'object';
+    return emitAll(isValue ? [[key, result]] : pairsOf(name, result), 0, next);
+  };
+  const result = fn(key, value);
+  return typeof result?.then === 'function' ? Promise.resolve(result).then(emit) : emit(result);
+}
+
+function emitAll(pairs, start, next) {
+  for (let i = start; i < pairs.length; i++) {
+    const pending = next.accept(pairs[i]);
+    if (pending) return pending.then(() => emitAll(pairs, i + 1, next));
+  }
+  return undefined;
+}
+
+/** Creates the stage for each kind of function. A stage has accept(record) and finish(), which may return a promise. */
+const STAGES = {
+  map: (functions, next) => ({
+    accept: ([key, value]) => call('map', functions.map, key, value, next),
+    finish: () => next.finish(),
+  }),
+
+  compact(functions, next) {
+    let table = new Map();
+    let count = 0;
+    const flush = async () => {
+      const full = table;
+      table = new Map();
+      count = 0;
+      for (const [key, all] of full) await call('compact', functions.compact, JSON.parse(key), all, next);
+    };
+    return {
+      accept([key, value]) {
+        const identity = values.stringify(key);
+        if (!table.has(identity)) table.set(identity, []);
+        table.get(identity).push(JSON.parse(values.stringify(value)));
+        return ++count < MAX_COMPACT_VALUES ? undefined : flush();
+      },
+      finish: () => flush().then(() => next.finish()),
+    };
+  },
+
+  reduce(functions, next) {
+    let all = [];
+    return {
+      accept([key, piece, continues]) {
+        for (const value of piece) all.push(value);
+        if (continues) return undefined;
+        const group = all;
+        all = [];
+        return call('reduce', functions.reduce, key, group, next);
+      },
+      finish: () => next.finish(),
+    };
+  },
+
+  // The keys of a data set are strings, like those of an object.
+  stringKeys: (functions, next) => ({
+    accept: ([key, value]) => next.accept([typeof key === 'string' ? key : values.stringify(key), value]),
+    finish: () => next.finish(),
+  }),
+
+  entries: (functions, next) => ({
+    accept: (row) => next.accept([row.key, row.value]),
+    finish: () => next.finish(),
+  }),
+};
+
+/** Turns the source text of a function into a function. The text of a method is not an expression, so it needs an object. */
+function compile(name, source, scope) {
+  const evaluate = (expression) =>
+    vm.compileFunction(`return ${expression}`, Object.keys(scope), {filename: name})(...Object.values(scope));
+  try {
+    return evaluate(`(${source}\n)`);
+  } catch (error) {
+    if (!(error instanceof SyntaxError)) throw error;
+    return Object.values(evaluate(`({${source}\n})`))[0];
+  }
+}
+
+const state = {record: -1, key: undefined, isBusy: false, counters: new Map()};
+
+function count(name, amount = 1) {
+  if (typeof name !== 'string' || !Number.isSafeInteger(amount)) {
+    throw new TypeError(`count takes a name and an integer, not ${values.describe([name, amount])}`);
+  }
+  state.counters.set(name, (state.counters.get(name) ?? 0) + amount);
+}
+
+function load(header) {
+  const job = JSON.parse(fs.readFileSync(path.join(__dirname, 'job.json'), 'utf8'));
+  const scope = {require: createRequire(path.resolve('job.js')), context: job.context, count};
+  const functions = Object.fromEntries(Object.entries(job.sources).map(([name, text]) => [name, compile(name, text, scope)]));
+  const output = new Output();
+  return [header.functions.reduceRight((next, id) => STAGES[header.context[id]](functions, next), output), output];
+}
+
+async function main() {
+  const lines = readLines();
+  const [first, output] = load(JSON.parse(lines.next().value));
+  let reported = Date.now();
+  for (const line of lines) {
+    const message = values.parse(line);
+    if (!Array.isArray(message)) {
+      if (message.end !== state.record + 1) break;
+      await first.finish();
+      return {end: output.count, counters: Object.fromEntries(state.counters)};
+    }
+    for (const record of message) {
+      state.record++;
+      state.key = record[0];
+      state.isBusy = true;
+      const pending = first.accept(record);
+      if (pending) await pending;
+      state.isBusy = false;
+      if (Date.now() - reported > PROGRESS_MILLIS) { // Slow functions must not time out within a batch.
+        reported = Date.now();
+        process.stderr.write('\nreporter:status:\n');
+      }
+    }
+  }
+  throw new Error('the input from the engine is incomplete');
+}
+
+function end(last) {
+  writeLine(JSON.stringify(last));
+  process.exit(last.error ? 1 : 0); // Timers and sockets of user code must not keep the process alive.
+}
+
+function fail(error) {
+  const isError = error instanceof Error;
+  const isOurs = (line) => /^\s+at /.test(line) && (line.includes(__dirname) || line.includes('node:'));
+  console.error(isError ? String(error.stack).split('\n').filter((line) => !isOurs(line)).join('\n') : error);
+  let text = (isError ? `${error.name}: ${error.message.split('\n')[0]}` : values.describe(error)).slice(0, 1000);
+  if (error instanceof ReferenceError) {
+    text += ' (a function travels as its source text, and cannot use the variables around it: pass them in context)';
+  } else if (error?.code === 'MODULE_NOT_FOUND') {
+    text += ' (ship it with the option files)';
+  }
+  const place = state.isBusy && state.key !== undefined ? `, on the key ${values.describe(state.key)}` : '';
+  end({error: Buffer.from(text + place).toString()});
+}
+
+process.on('uncaughtException', fail);
+process.on('beforeExit', () => fail(new Error('a function returned a promise that is never settled')));
+main().then(end, fail);

@@ -1,0 +1,641 @@
+"""The API with which a script describes its job. It records a plan for the engine and the functions for the tasks."""
+
+from __future__ import annotations
+
+import datetime
+import decimal
+import hashlib
+import os
+import sys
+from typing import Any, Callable, Generic, Iterable, Iterator, Mapping, Sequence, TypeVar, overload
+
+from . import _functions, _values
+from ._errors import DefinitionError
+from ._functions import Function, Stage
+
+T = TypeVar("T")
+R = TypeVar("R")
+K = TypeVar("K")
+V = TypeVar("V")
+W = TypeVar("W")
+
+_PACKAGE = os.path.dirname(__file__)
+_REQUIRED: Any = object()
+_SCHEMAS = {
+    str: "string",
+    int: "long",
+    float: "double",
+    bool: "boolean",
+    bytes: "bytes",
+    decimal.Decimal: "decimal",
+    datetime.date: "date",
+    datetime.datetime: "date_time",
+}
+
+
+class Job:
+    """The argument of a job's ``define`` function. It provides the arguments, sources and counters.
+
+    ``define`` runs once when the job is submitted and again in each task, so no function is ever pickled. It must describe
+    the same job each time: it may depend only on `arg` and on shipped files.
+
+    A read method without names reads the unnamed inputs. With names, it reads the inputs that are given as ``NAME=PATH``.
+    """
+
+    def __init__(self, arguments: Mapping[str, str]) -> None:
+        self._arguments = dict(arguments)
+        self._known_arguments: set[str] = set()
+        self._nodes: list[dict[str, Any]] = []
+        self._functions: dict[int, Function] = {}
+        self._counters: dict[str, Counter] = {}
+        self._options: dict[str, bool] = {}
+        self._is_defined = False
+
+    @overload
+    def arg(self, name: str) -> str: ...
+
+    @overload
+    def arg(self, name: str, default: None) -> str | None: ...  # type: ignore
+
+    @overload
+    def arg(self, name: str, default: T) -> T: ...
+
+    def arg(self, name: str, default: Any = _REQUIRED) -> Any:
+        """Returns the value of ``--arg NAME=VALUE``. If the default is an int, float or bool, the value is converted.
+
+        A job is refused if it is given an argument that ``define`` does not read.
+
+        Raises:
+            DefinitionError: If the argument is missing and has no default, or cannot be converted.
+        """
+        self._known_arguments.add(name)
+        if name not in self._arguments:
+            if default is _REQUIRED:
+                raise DefinitionError(f"argument '{name}' is missing: give --arg {name}=VALUE")
+            return default
+        text = self._arguments[name]
+        try:
+            if type(default) is bool:
+                return {"true": True, "false": False}[text.lower()]
+            return type(default)(text) if type(default) in (int, float) else text
+        except (KeyError, ValueError):
+            raise DefinitionError(f"argument '{name}' is '{text}', but must be of type {type(default).__name__}") from None
+
+    def read_text(self, *inputs: str) -> DataSet[str]:
+        """Reads lines without their LF or CRLF. Bytes that are not UTF-8 become surrogate escapes, as in PEP 383."""
+        return DataSet(self, self._add("read", format="text", names=inputs))
+
+    def read_documents(self, *inputs: str) -> DataSet[tuple[str, str]]:
+        """Reads each file as one record of its name and its text. Each file must fit in memory."""
+        return DataSet[list](self, self._add("read", format="documents", names=inputs)).map(lambda file: (file[0], file[1]))
+
+    def read_csv(
+        self,
+        *inputs: str,
+        separator: str = ",",
+        columns: Sequence[str] = (),
+        encoding: str = "UTF-8",
+        backslash_escapes: bool = False,
+    ) -> DataSet[dict[str, Any]]:
+        """Reads each row of CSV files as a dict of strings.
+
+        Args:
+            columns: The names of the columns, for files without a header.
+            encoding: UTF-8, or an encoding with one byte for each character.
+            backslash_escapes: Whether a backslash escapes a quote, as in the files of Spark.
+        """
+        return self._read_rows(
+            "csv", inputs, separator=separator, columns=_names(columns), encoding=encoding,
+            backslash_escapes=backslash_escapes,
+        )
+
+    def read_json(self, *inputs: str) -> DataSet[dict[str, Any]]:
+        """Reads files with one JSON object on each line."""
+        return self._read_rows("json", inputs)
+
+    def read_parquet(self, *inputs: str) -> DataSet[dict[str, Any]]:
+        """Reads each row of Parquet files as a dict. Dates and times are ISO 8601 strings, and bytes are Base64."""
+        return self._read_rows("parquet", inputs)
+
+    def read_avro(self, *inputs: str) -> DataSet[dict[str, Any]]:
+        """Reads each row of Avro files as a dict, like `read_parquet`."""
+        return self._read_rows("avro", inputs)
+
+    def read_table(self, *inputs: str) -> DataSet[dict[str, Any]]:
+        """Reads CSV, JSON lines, Parquet and Avro, and recognizes the format of each file."""
+        return self._read_rows("table", inputs)
+
+    def _read_rows(self, kind: str, inputs: Sequence[str], **options: Any) -> DataSet[dict[str, Any]]:
+        rows = self._add("read", format=kind, names=inputs, **options)
+        return DataSet(self, self._call(rows, Function(iter, "records", _values.pack, has_tags=False)))
+
+    def load(self, name: str, keys: Iterable[Any] | None = None) -> KeyedDataSet[Any, Any]:
+        """Reads a named data set. A Java record becomes a dict.
+
+        Args:
+            keys: The keys to read, or None for all. The job fails if one of them is missing.
+        """
+        selected = None if keys is None else [_values.pack_key(key) for key in _names(keys)]
+        objects = self._add("load", name=name, keys=selected)
+        return KeyedDataSet(self, self._call(objects, Function(iter, "pairs", _values.pack_pair, has_tags=False), True))
+
+    def of(self, records: Iterable[T]) -> DataSet[T]:
+        """Creates a data set from a few records. They are part of the job's plan, which may have about 1 MB."""
+        return DataSet(self, self._add("of", records=[_values.pack(record) for record in records]))
+
+    def counter(self, name: str) -> Counter:
+        """Returns the counter with a name of 1 to 100 characters. A job may have 100 counters."""
+        if name not in self._counters:
+            self._counters[name] = Counter(self, name, self._add("counter", name=name))
+        return self._counters[name]
+
+    def non_deterministic(self) -> Job:
+        """Declares that functions may give other results when they run again, as with random numbers or web requests."""
+        self._options["non_deterministic"] = True
+        return self
+
+    def in_memory(self) -> Job:
+        """Asks workers to keep intermediate data in memory while they have room. This does not change the result."""
+        self._options["in_memory"] = True
+        return self
+
+    def _add(self, op: str, *inputs: int, **members: Any) -> int:
+        if self._is_defined:
+            raise DefinitionError("a function calls an operator or job.counter: call these only in define itself")
+        frame = sys._getframe(1)
+        method = op
+        while frame.f_back is not None and os.path.dirname(frame.f_code.co_filename) == _PACKAGE:
+            method, frame = frame.f_code.co_name, frame.f_back
+        line = f"{os.path.basename(frame.f_code.co_filename)}:{frame.f_lineno}"
+        self._nodes.append({"op": op, "inputs": list(inputs), **members, "method": method, "line": line})
+        return len(self._nodes) - 1
+
+    def _call(self, source: int, function: Function, gives_pairs: bool = False) -> int:
+        node = self._add("call", source, pairs=gives_pairs, side_inputs=[side for side, _ in function.side_inputs])
+        self._functions[node] = function
+        return node
+
+    def _digest(self) -> str:
+        """Hashes the plan. Line numbers are left out, because Python versions disagree about them."""
+        nodes = [{name: value for name, value in node.items() if name != "line"} for node in self._nodes]
+        return hashlib.sha256(_values.dumps([nodes, self._options])).hexdigest()[:16]
+
+
+def build(define: Callable[[Job], object], arguments: Mapping[str, str]) -> Job:
+    """Calls a definition, and checks that it has read all arguments."""
+    job = Job(arguments)
+    define(job)
+    job._is_defined = True
+    unknown = sorted(set(arguments) - job._known_arguments)
+    if unknown:
+        takes = ", ".join(f"'{name}'" for name in sorted(job._known_arguments)) or "none"
+        raise DefinitionError(f"unknown job argument '{unknown[0]}': the job takes {takes}")
+    if not any(node["op"] in ("write", "save", "discard") for node in job._nodes):
+        raise DefinitionError("the job has no output: call write_text(), another write method, save() or discard()")
+    return job
+
+
+class SideInput(Generic[T]):
+    """A small value that the job computes, also known as a broadcast variable. It may have 64 MiB.
+
+    Pass it after a function, which then receives the value as a further argument::
+
+        stop_words = job.read_text("stop").to_list()
+        words.filter(lambda word, stop: word not in stop, stop_words)
+    """
+
+    def __init__(self, node: int, convert: Callable[[Any], T]) -> None:
+        self._node = node
+        self._convert = convert
+
+    def then(self, function: Callable[[T], R]) -> SideInput[R]:
+        """Returns a side input whose value is computed from this one once in each task, as in ``to_list().then(set)``."""
+        return SideInput(self._node, lambda value: function(self._convert(value)))
+
+    def __bool__(self) -> bool:
+        raise DefinitionError("a side input has no value here: pass it after the function, as in map(function, side_input)")
+
+
+class Counter:
+    """A sum over all tasks that the job reports. Each task is counted once, however many attempts it needs."""
+
+    def __init__(self, job: Job, name: str, node: int) -> None:
+        self._job = job
+        self._name = name
+        self._node = node
+        self._count = 0
+
+    def add(self, amount: int = 1) -> None:
+        """Adds to the counter. Call this in a function of the job, in the thread that called the function."""
+        if not self._job._is_defined:
+            raise DefinitionError(f"counter '{self._name}' can be added to only in a function, and not in define itself")
+        if not isinstance(amount, int):
+            raise TypeError(f"counter '{self._name}' takes integers, not {_values.describe(amount)}")
+        self._count += amount
+
+
+class Loop:
+    """Controls a loop from within its body; see `DataSet.iterate`."""
+
+    def __init__(self, job: Job) -> None:
+        self._job = job
+
+    def number(self) -> SideInput[int]:
+        """Returns the number of the current iteration, starting at 1."""
+        return SideInput(self._job._add("iteration"), int)
+
+    def until(self, value: Counter | SideInput[Any], condition: Callable[[Any], object]) -> None:
+        """Ends the loop after the first iteration in which a condition holds.
+
+        Args:
+            value: A side input, or a counter, which then holds the count of this iteration only.
+        """
+        if not isinstance(value, (Counter, SideInput)):
+            raise DefinitionError("until takes a counter, or the result of to_list or to_dict")
+        convert: Callable[[Any], Any] = int
+        if isinstance(value, SideInput):
+            convert = value._convert
+        node = self._job._add("until", side_inputs=[value._node])
+        self._job._functions[node] = Function(lambda values: (bool(condition(convert(v))) for v in values), "records", bool)
+
+
+class _Elements:
+    """What records and pairs have in common."""
+
+    _FORM = "records"
+
+    def __init__(self, job: Job, node: int) -> None:
+        self._job = job
+        self._node = node
+
+    def _call(self, stage: Stage, pack: Callable[[Any], Any], sides: Sequence[Any] = (), gives_pairs: bool = False) -> int:
+        for side in sides:
+            if not isinstance(side, SideInput):
+                raise DefinitionError(
+                    f"{_values.describe(side)} follows a function, but is no side input: use to_list() or to_dict() for a"
+                    " data set, and a closure for any other value"
+                )
+        function = Function(stage, self._FORM, pack, tuple((side._node, side._convert) for side in sides))
+        return self._job._call(self._node, function, gives_pairs)
+
+    def _records(self, stage: Stage, sides: Sequence[Any] = ()) -> DataSet[Any]:
+        return DataSet(self._job, self._call(stage, _values.pack, sides))
+
+    def _pairs(self, stage: Stage, sides: Sequence[Any] = ()) -> KeyedDataSet[Any, Any]:
+        return KeyedDataSet(self._job, self._call(stage, _values.pack_pair, sides, True))
+
+    def _same(self, other: Any, method: str) -> int:
+        if type(other) is not type(self) or other._job is not self._job:
+            raise DefinitionError(f"{method} needs a {type(self).__name__} of this job, not a {type(other).__name__}")
+        return other._node
+
+    def _iterate(self, limit: int, body: Callable[[Any, Loop], Any]) -> Any:
+        if type(limit) is not int:
+            raise DefinitionError(f"the limit of iterate must be an int, not {_values.describe(limit)}")
+        current = type(self)(self._job, self._job._add("iterate", self._node, limit=limit))
+        result = self._same(body(current, Loop(self._job)), "the result of the body of iterate")
+        return type(self)(self._job, self._job._add("end", result))
+
+    def _write(self, kind: str, convert: Callable[[Any], Any], output: str | None, **options: Any) -> None:
+        self._job._add("write", self._call(iter, convert), format=kind, output=output, **options)
+
+    def discard(self) -> None:
+        """Computes the data set and writes nothing. Use it for a job that is run for its counters or side effects."""
+        self._job._add("discard", self._node)
+
+    def __iter__(self) -> Iterator[Any]:
+        raise DefinitionError("a data set only describes records, and has none here: use an operator such as map or to_list")
+
+
+class DataSet(_Elements, Generic[T]):
+    """A distributed collection of records. Each operator returns a new data set, and nothing is read until the job runs.
+
+    A record is a str, int, float, bool, None, bytes, or a list, tuple or dict of these. A dict has strings as keys. Other
+    values can pass from one function to the next, but fail the job when they reach a shuffle.
+
+    A function can be followed by side inputs, whose values it receives as further arguments.
+    """
+
+    def map(self, function: Callable[..., R], *side_inputs: SideInput[Any]) -> DataSet[R]:
+        """Transforms each record into one record."""
+        _check(function)
+        return self._records(lambda records, *sides: (function(record, *sides) for record in records), side_inputs)
+
+    def flat_map(self, function: Callable[..., Iterable[R]], *side_inputs: SideInput[Any]) -> DataSet[R]:
+        """Transforms each record into any number of records, which the function returns or yields."""
+        return self._records(_functions.flat_map(_check(function)), side_inputs)
+
+    def filter(self, condition: Callable[..., object], *side_inputs: SideInput[Any]) -> DataSet[T]:
+        """Keeps the records that satisfy a condition."""
+        _check(condition)
+        return self._records(lambda records, *sides: (r for r in records if condition(r, *sides)), side_inputs)
+
+    def map_partitions(self, function: Callable[..., Iterable[R]], *side_inputs: SideInput[Any]) -> DataSet[R]:
+        """Passes an iterator over the records of each task to a function, which returns or yields the output records.
+
+        Use it to load a model or open a connection once for each task. The result must not depend on how the records are
+        divided among tasks. A task without records may not call the function.
+        """
+        _check(function)
+
+        def stage(records: Iterator[Any], *sides: Any) -> Iterator[Any]:
+            yield from _functions.several("map_partitions", function(records, *sides))
+            for _ in records:  # Earlier functions may count their records.
+                pass
+
+        return self._records(stage, side_inputs)
+
+    def key_by(self, key: Callable[..., K], *side_inputs: SideInput[Any]) -> KeyedDataSet[K, T]:
+        """Gives each record a key, and keeps the record as the value."""
+        _check(key)
+        return self._pairs(lambda records, *sides: ((key(r, *sides), r) for r in records), side_inputs)
+
+    def as_pairs(self: DataSet[tuple[K, V]]) -> KeyedDataSet[K, V]:
+        """Takes each record, which must be a tuple of two elements, as a key and a value."""
+        return self._pairs(lambda records: (r if type(r) is tuple and len(r) == 2 else _functions.as_pair(r) for r in records))
+
+    def count(self) -> KeyedDataSet[T, int]:
+        """Counts the occurrences of each distinct record. The records must be valid keys."""
+        return KeyedDataSet(self._job, self._job._add("count", self._call(iter, _values.pack_key)))
+
+    def distinct(self) -> DataSet[T]:
+        """Removes duplicates. The records must be valid keys."""
+        return self.count().keys()
+
+    def union(self, other: DataSet[T]) -> DataSet[T]:
+        """Combines the records of two data sets, in no particular order."""
+        return DataSet(self._job, self._job._add("union", self._node, self._same(other, "union")))
+
+    def sort_by(self, key: Callable[[T], Any], reverse: bool = False, limit: int | None = None) -> DataSet[T]:
+        """Sorts all records, so that the output files are sorted when they are read in sequence.
+
+        Args:
+            key: Computes a valid key, such as a tuple, for a record.
+            limit: The number of records to keep from the start. Up to 100,000 are found without a full sort.
+        """
+        return DataSet(self._job, self._job._add("sort", self.key_by(key)._node, descending=bool(reverse), limit=limit))
+
+    def limit(self, count: int) -> DataSet[T]:
+        """Keeps the first records. The whole input is read in any case."""
+        return DataSet(self._job, self._job._add("limit", self._node, count=count))
+
+    def iterate(self, limit: int, body: Callable[[DataSet[T], Loop], DataSet[T]]) -> DataSet[T]:
+        """Applies a loop body up to `limit` times, each time to the result of the previous iteration.
+
+        The body only describes an iteration, so it is called once. `Loop.until` ends the loop earlier. Loops cannot be nested.
+        """
+        return self._iterate(limit, body)
+
+    def to_list(self) -> SideInput[list[T]]:
+        """Makes all records available to later functions as a list."""
+        return SideInput(self._job._add("collect", self._node), list)
+
+    def write_text(self, output: str | None = None) -> None:
+        """Writes each record as one line. The elements of a tuple or list are separated by tabs, and None is empty.
+
+        Args:
+            output: The name of a subdirectory of the job's output. A job with several outputs must name each.
+        """
+        self._write("text", _values.line, output)
+
+    def write_json(self, output: str | None = None) -> None:
+        """Writes each record as one line of JSON. A tuple becomes an array."""
+        self._write("json", _values.export, output)
+
+    def write_csv(
+        self, columns: Mapping[str, Any], output: str | None = None, separator: str = ",", partition_by: Sequence[str] = ()
+    ) -> None:
+        """Writes CSV files with a header; see `write_parquet`."""
+        self._write_table("csv", columns, output, partition_by, separator=separator)
+
+    def write_parquet(self, columns: Mapping[str, Any], output: str | None = None, partition_by: Sequence[str] = ()) -> None:
+        """Writes Parquet files. A record is a dict with exactly these columns, or a tuple in their order.
+
+        Args:
+            columns: The type of each column, such as ``{"word": str, "count": int}``. A type is str, int, float, bool,
+                bytes, Decimal, date, datetime, a list of one type, a dict of types, or the text of a Jangada schema. Any
+                column may be None.
+            partition_by: Columns whose values become directories such as ``country=BR``.
+        """
+        self._write_table("parquet", columns, output, partition_by)
+
+    def write_avro(self, columns: Mapping[str, Any], output: str | None = None, partition_by: Sequence[str] = ()) -> None:
+        """Writes Avro files; see `write_parquet`."""
+        self._write_table("avro", columns, output, partition_by)
+
+    def _write_table(
+        self, kind: str, columns: Mapping[str, Any], output: str | None, partition_by: Sequence[str], **options: Any
+    ) -> None:
+        if not isinstance(columns, Mapping) or not columns:
+            raise DefinitionError(f'write_{kind} needs the type of each column, such as {{"word": str, "count": int}}')
+        schema = _record_schema(columns, "optional({})")
+        self._write(
+            kind, lambda record: _typed(record, columns), output, schema=schema, partition_by=_names(partition_by), **options
+        )
+
+
+class KeyedDataSet(_Elements, Generic[K, V]):
+    """A distributed collection of pairs of a key and a value. A key can occur any number of times.
+
+    A key is a str, int, float, bool, None, or a tuple of these. Numbers are compared by value: 1.0 is the key 1, and comes
+    back from a shuffle as 1. True is not the key 1. The values of a key stay in input order.
+    """
+
+    _FORM = "pairs"
+
+    def map_values(self, function: Callable[..., W], *side_inputs: SideInput[Any]) -> KeyedDataSet[K, W]:
+        """Transforms the value of each pair."""
+        _check(function)
+        return self._pairs(lambda pairs, *sides: ((k, function(v, *sides)) for k, v in pairs), side_inputs)
+
+    def filter(self, condition: Callable[..., object], *side_inputs: SideInput[Any]) -> KeyedDataSet[K, V]:
+        """Keeps the pairs for which ``condition(key, value)`` holds."""
+        _check(condition)
+        return self._pairs(lambda pairs, *sides: ((k, v) for k, v in pairs if condition(k, v, *sides)), side_inputs)
+
+    def map(self, function: Callable[..., R], *side_inputs: SideInput[Any]) -> DataSet[R]:
+        """Transforms each pair into the record ``function(key, value)``."""
+        _check(function)
+        return self._records(lambda pairs, *sides: (function(k, v, *sides) for k, v in pairs), side_inputs)
+
+    def flat_map(self, function: Callable[..., Iterable[R]], *side_inputs: SideInput[Any]) -> DataSet[R]:
+        """Transforms each pair into the records that ``function(key, value)`` returns or yields."""
+        _check(function)
+        return self._records(_functions.flat_map(lambda pair, *sides: function(*pair, *sides)), side_inputs)
+
+    def keys(self) -> DataSet[K]:
+        """Returns the key of each pair."""
+        return self._records(lambda pairs: (key for key, _ in pairs))
+
+    def values(self) -> DataSet[V]:
+        """Returns the value of each pair."""
+        return self._records(lambda pairs: (value for _, value in pairs))
+
+    def items(self) -> DataSet[tuple[K, V]]:
+        """Returns each pair as a record, which is a tuple."""
+        return self._records(iter)
+
+    def count(self) -> KeyedDataSet[K, int]:
+        """Counts the pairs of each key."""
+        return self.keys().count()
+
+    def sum(self) -> KeyedDataSet[K, V]:
+        """Adds the values of each key, which must be ints of 64 bits or floats.
+
+        Floats are added exactly and rounded once, so the result does not depend on their order.
+        """
+        return KeyedDataSet(self._job, self._job._add("sum", self._node))
+
+    def min(self) -> KeyedDataSet[K, V]:
+        """Finds the smallest value of each key."""
+        return self.reduce(min)  # type: ignore[arg-type]
+
+    def max(self) -> KeyedDataSet[K, V]:
+        """Finds the largest value of each key."""
+        return self.reduce(max)  # type: ignore[arg-type]
+
+    def reduce(self, merge: Callable[[V, V], V]) -> KeyedDataSet[K, V]:
+        """Merges the values of each key into one. `merge` must be associative, because it also runs before the shuffle."""
+        return self._pairs(_functions.merge_early(_check(merge)))._grouped(_functions.merge_groups(merge), ())
+
+    def map_groups(self, function: Callable[..., R], *side_inputs: SideInput[Any]) -> KeyedDataSet[K, R]:
+        """Computes ``function(key, values)`` for each key. This is the reduce function of classic MapReduce.
+
+        The values are an iterator, so they need not fit in memory. They can be read once, during the call.
+        """
+        _check(function)
+        return self._grouped(lambda groups, *sides: ((k, function(k, v, *sides)) for k, v in groups), side_inputs)
+
+    def flat_map_groups(self, function: Callable[..., Iterable[R]], *side_inputs: SideInput[Any]) -> KeyedDataSet[K, R]:
+        """Like `map_groups`, but the function returns or yields any number of values for the key."""
+        _check(function)
+
+        def stage(groups: Iterator[tuple], *sides: Any) -> Iterator[tuple]:
+            for key, values in groups:
+                for result in _functions.several("flat_map_groups", function(key, values, *sides)):
+                    yield key, result
+
+        return self._grouped(stage, side_inputs)
+
+    def _grouped(self, stage: Stage, sides: Sequence[Any]) -> KeyedDataSet[Any, Any]:
+        return _Groups(self._job, self._job._add("group", self._node))._pairs(stage, sides)
+
+    def join(self, other: KeyedDataSet[K, W]) -> KeyedDataSet[K, tuple[V, W]]:
+        """Matches each value with each value of `other` that has the same key.
+
+        Pass the smaller data set as `other`. Its values for one key must fit into 64 MiB.
+        """
+        return self._join(other, "inner")
+
+    def left_join(self, other: KeyedDataSet[K, W]) -> KeyedDataSet[K, tuple[V, W | None]]:
+        """Like `join`, but a value without a match is kept once, with None."""
+        return self._join(other, "left")
+
+    def full_join(self, other: KeyedDataSet[K, W]) -> KeyedDataSet[K, tuple[V | None, W | None]]:
+        """Like `join`, but a value of either side without a match is kept once, with None."""
+        return self._join(other, "full")
+
+    def _join(self, other: Any, kind: str) -> KeyedDataSet[Any, Any]:
+        joined = self._job._add("join", self._node, self._same(other, "a join"), kind=kind)
+        return KeyedDataSet(self._job, joined).map_values(tuple)
+
+    def union(self, other: KeyedDataSet[K, V]) -> KeyedDataSet[K, V]:
+        """Combines the pairs of two data sets, in no particular order."""
+        return KeyedDataSet(self._job, self._job._add("union", self._node, self._same(other, "union")))
+
+    def iterate(self, limit: int, body: Callable[[KeyedDataSet[K, V], Loop], KeyedDataSet[K, V]]) -> KeyedDataSet[K, V]:
+        """Applies a loop body repeatedly; see `DataSet.iterate`."""
+        return self._iterate(limit, body)
+
+    def to_dict(self) -> SideInput[dict[K, V]]:
+        """Makes all pairs available to later functions as a dict. The job fails if a key has several values."""
+        return SideInput(self._job._add("collect", self._node), _as_dict)
+
+    def write_text(self, output: str | None = None) -> None:
+        """Writes each pair as a line of key, tab and value; see `DataSet.write_text`."""
+        self._write("text", _values.pair_line, output)
+
+    def write_json(self, output: str | None = None) -> None:
+        """Writes each pair as a line with a JSON array of the key and the value."""
+        self._write("json", _values.export, output)
+
+    def save(self, name: str, key: Any = None, value: Any = None) -> None:
+        """Replaces a named data set with these pairs when the job succeeds. Each key must occur once.
+
+        By default, keys are strings and values are stored as JSON, in which a tuple is an array.
+
+        Args:
+            key: The type of the keys, as for `DataSet.write_parquet`, or ``"json"`` for any key.
+            value: The type of the values. Give it if Java jobs will read the data set.
+        """
+        self._save(name, key, value, False)
+
+    def append(self, name: str, key: Any = None, value: Any = None) -> None:
+        """Like `save`, but adds to the data set and replaces only the values of these keys. It keeps its types."""
+        self._save(name, key, value, True)
+
+    def _save(self, name: str, key: Any, value: Any, appends: bool) -> None:
+        def convert(pair: tuple) -> list:
+            return [_values.pack_key(pair[0]), _values.export(pair[1]) if value is None else _typed(pair[1], value)]
+
+        schemas = {f"{part}_schema": kind and _schema(kind) for part, kind in (("key", key), ("value", value))}
+        self._job._add("save", self._call(iter, convert, gives_pairs=True), name=name, append=appends, **schemas)
+
+
+class _Groups(_Elements):
+    _FORM = "groups"
+
+
+def _check(function: Any) -> Any:
+    if not callable(function):
+        raise DefinitionError(f"an operator needs a function, but got {_values.describe(function)}")
+    return function
+
+
+def _names(names: Iterable[T]) -> list[T]:
+    return [names] if isinstance(names, str) else list(names)  # type: ignore[list-item]
+
+
+def _as_dict(pairs: list) -> dict:
+    result = {}
+    for key, value in pairs:
+        key = _values.unpack_key(key)
+        if key in result:
+            raise ValueError(f"to_dict has two values for the key {_values.describe(key)}: reduce them to one first")
+        result[key] = value
+    return result
+
+
+def _schema(kind: Any) -> str:
+    if isinstance(kind, str):
+        return kind
+    if isinstance(kind, Mapping):
+        return _record_schema(kind, "{}")
+    if isinstance(kind, list) and len(kind) == 1:
+        return f"list({_schema(kind[0])})"
+    if isinstance(kind, type) and kind in _SCHEMAS:
+        return _SCHEMAS[kind]
+    raise DefinitionError(f"{kind!r} is not a type that can be stored: use str, int, float, bool, [TYPE] or {{NAME: TYPE}}")
+
+
+def _record_schema(columns: Mapping[str, Any], wrapper: str) -> str:
+    fields = []
+    for name, kind in columns.items():
+        if not isinstance(name, str) or not name or set(name) & set("(),:"):
+            raise DefinitionError(f"{name!r} cannot be the name of a column: leave out parentheses, commas and colons")
+        schema = _schema(kind)
+        fields.append(f"{name}:{schema if schema.startswith('optional(') else wrapper.format(schema)}")
+    return f"record({','.join(fields)})"
+
+
+def _typed(value: Any, kind: Any) -> Any:
+    """Converts a value to JSON for a declared type. The engine would drop a member that the type does not have."""
+    if isinstance(kind, Mapping) and value is not None:
+        if isinstance(value, (tuple, list)) and len(value) == len(kind):
+            value = dict(zip(kind, value))
+        if not isinstance(value, dict) or value.keys() != kind.keys():
+            raise ValueError(f"{_values.describe(value)} does not have exactly the columns {list(kind)}")
+        return {name: _typed(item, kind[name]) for name, item in value.items()}
+    if isinstance(kind, list) and isinstance(value, (tuple, list)):
+        return [_typed(item, kind[0]) for item in value]
+    return _values.export(value, allows_text_forms=True)

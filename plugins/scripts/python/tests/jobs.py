@@ -1,0 +1,103 @@
+"""Jobs that the tests run both in the local runner and on the engine."""
+
+import datetime
+import decimal
+import os
+import sys
+
+VALUES = [None, True, 1, 1.0, -0.0, 10**30, "é\n\"", b"\x00\xff", (), (1, [2, (3,)]), {"$tuple": [1]}, {"a": {"$bytes": (1,)}}]
+KEYS = [None, False, True, -1.5, 1, 1.0, 9, 10, 1e300, "1", "a", (1, "a"), (True, "a"), ((),)]
+
+
+def operators(job):
+    """Uses every operator, with one named output for each."""
+    lines = job.read_text()
+    words = lines.flat_map(str.split)
+    counts = words.count()
+    counts.write_text("count")
+    words.distinct().sort_by(lambda word: (len(word), word), reverse=True, limit=2).write_text("top")
+    words.filter(lambda word, stop: word not in stop, job.of(["to"]).to_list().then(set)).count().write_json("side")
+    lengths = words.key_by(len)
+    lengths.reduce(lambda a, b: a + b).union(lengths.min()).union(lengths.max()).write_text("reduce")
+    lengths.flat_map_groups(lambda length, same: [next(same)]).write_text("first")
+    others = job.of([("be", 0.1), ("be", 0.2), ("be", 1), ("absent", 2)]).as_pairs().sum()
+    counts.full_join(others).map(lambda key, both: repr((key, both))).write_text("full")
+    counts.left_join(others).filter(lambda key, both, table: key in table, others.to_dict()).write_text("left")
+    job.of(VALUES).key_by(lambda value: 0).map_groups(lambda key, values: repr(list(values))).write_text("values")
+    job.of(KEYS).map(lambda key: (key, 1)).as_pairs().reduce(int.__add__).map(lambda *pair: repr(pair)).write_text("keys")
+    job.of(range(3)).flat_map(reused).map_partitions(lambda rows: rows).write_json("reused")
+    large = job.of([0]).flat_map(lambda _: ((i % 2, i) for i in range(60_000))).as_pairs()
+    large.map_groups(lambda key, values: sum(values) if key else next(values)).write_text("large")
+    halved = job.counter("halved")
+
+    def halve(number, iteration):
+        halved.add(number % 2 == 0)
+        return number // 2 if number % 2 == 0 else number + 100 * iteration
+
+    def body(numbers, loop):
+        loop.until(halved, lambda count: count == 0)
+        return numbers.map(halve, loop.number())
+
+    job.of([12, 6]).iterate(job.arg("limit", 5), body).write_text("loop")
+
+
+def reused(number):
+    row = {"number": number, "seen": []}
+    for step in range(2):
+        row["seen"].append(step)
+        yield row
+
+
+COLUMNS = {"id": int, "name": str, "price": decimal.Decimal, "day": datetime.date}
+
+
+def write_tables(job):
+    rows = job.of(range(2000)).map(lambda i: (i, None if i % 5 else f"a,\n\"{i}", decimal.Decimal(i) / 4, datetime.date(2026, 1, 1 + i % 2)))
+    typed = rows.map(lambda row: (row[0], row[1], str(row[2]), row[3].isoformat()))
+    typed.write_csv(COLUMNS, "csv")
+    typed.write_parquet(COLUMNS, "parquet", partition_by=["day"])
+    typed.write_avro(COLUMNS, "avro")
+    typed.map(lambda row: dict(zip(COLUMNS, row))).write_json("json")
+
+
+def read_tables(job):
+    for name, rows in (("csv", job.read_csv("csv")), ("parquet", job.read_parquet("parquet")), ("any", job.read_table("any"))):
+        rows.map(lambda row: (int(row["id"]), row["name"], float(row["price"]), row["day"])).write_json(name)
+
+
+def copy_text(job):
+    job.read_text().key_by(str).map_groups(lambda line, copies: len(list(copies))).keys().write_text()
+
+
+def save(job):
+    job.of([(1, ("ana", ["x"])), (2, ("bo", []))]).as_pairs().save("users", key=int, value={"name": str, "tags": [str]})
+
+
+def append(job):
+    job.load("users", keys=[2]).map(lambda key, user: (3, {**user, "name": "cy"})).as_pairs().append("users")
+
+
+def load(job):
+    job.load("users").write_json()
+
+
+def stop_iteration(record):
+    raise StopIteration
+
+
+FAILURES = {
+    "nan": lambda record: float("nan"),
+    "set": lambda record: {record},
+    "int-keys": lambda record: {1: record},
+    "stop": stop_iteration,
+    "exit": lambda record: sys.exit(0),
+    "hard-exit": lambda record: os._exit(0),
+}
+
+
+def failing(job):
+    job.read_text().map(FAILURES[job.arg("kind")]).key_by(lambda value: 0).map_groups(lambda key, values: 1).write_text()
+
+
+def changing(job):
+    job.of([os.getpid()]).map(str).write_text()

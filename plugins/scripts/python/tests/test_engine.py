@@ -1,0 +1,86 @@
+"""Tests that run jobs with the command jangada."""
+
+import json
+import os
+import pathlib
+import tempfile
+import unittest
+
+import jobs
+from jangada import JobFailed, submit
+from jangada.testing import run_local
+
+TEXT = "to be or\r\nnot to be\n"
+
+
+class EngineTest(unittest.TestCase):
+    def setUp(self):
+        directory = tempfile.TemporaryDirectory()
+        self.addCleanup(directory.cleanup)
+        self.root = pathlib.Path(directory.name)
+        self.input = self.root / "in"
+        self.input.write_bytes(TEXT.encode())
+        os.environ["JANGADA_WAREHOUSE"] = str(self.root / "warehouse")
+
+    def read(self, output):
+        """Returns the lines of an output. Those of JSON files are parsed."""
+        return [
+            json.loads(line) if part.suffix == ".jsonl" else line
+            for part in sorted((self.root / output).glob("part-*"))
+            for line in part.read_bytes().decode("utf-8", "surrogateescape").split("\n")[:-1]
+        ]
+
+
+class OperatorsTest(EngineTest):
+    def test_engine_agrees_with_the_local_runner(self):
+        expected = run_local(jobs.operators, TEXT)
+        result = submit(jobs.operators, self.input, output=self.root / "out", options=["--reducers", "1"])
+        for name, records in expected.outputs.items():
+            with self.subTest(name):
+                self.assertCountEqual(self.read(f"out/{name}"), records)
+        self.assertEqual(self.read("out/keys"), expected.outputs["keys"])
+        self.assertEqual(result.counters["halved"], expected.counters["halved"])
+
+
+class FilesTest(EngineTest):
+    def test_tables_come_back_from_every_format_even_in_small_splits(self):
+        submit(jobs.write_tables, output=self.root / "tables")
+        inputs = [f"{name}={self.root}/tables/{kind}" for name, kind in (("csv",) * 2, ("parquet",) * 2, ("any", "avro"), ("any", "json"))]
+        submit(jobs.read_tables, *inputs, output=self.root / "out", options=["--split-size", "20KiB"])
+        rows = [[i, None if i % 5 else f"a,\n\"{i}", i / 4, f"2026-01-0{1 + i % 2}"] for i in range(2000)]
+        for name, copies in (("csv", 1), ("parquet", 1), ("any", 2)):
+            expected = [[i, text or ("" if name == "csv" else None), *rest] for i, text, *rest in rows for _ in range(copies)]
+            with self.subTest(name):
+                self.assertEqual(sorted(self.read(f"out/{name}"), key=lambda row: row[0]), expected)
+
+    def test_bytes_that_are_not_utf_8_are_kept(self):
+        self.input.write_bytes(b"caf\xe9\n\x01\r\x1f\xf0\x9f\x98\x80\n")
+        submit(jobs.copy_text, self.input, output=self.root / "out")
+        self.assertCountEqual(self.read("out"), ["caf\udce9", "\x01\r\x1f\U0001f600"])
+
+    def test_data_set_keeps_its_types(self):
+        submit(jobs.save)
+        submit(jobs.append)
+        submit(jobs.load, output=self.root / "out")
+        self.assertCountEqual(
+            self.read("out"), [[1, {"name": "ana", "tags": ["x"]}], [2, {"name": "bo", "tags": []}], [3, {"name": "cy", "tags": []}]]
+        )
+
+
+class FailuresTest(EngineTest):
+    def test_no_mistake_gives_an_output(self):
+        for kind, message in [
+            ("nan", "NaN or infinite"),
+            ("set", "JSON cannot carry the set"),
+            ("int-keys", "only strings as keys"),
+            ("stop", "StopIteration"),
+            ("exit", r"called sys.exit\(0\)"),
+            ("hard-exit", "exited before it had"),
+        ]:
+            with self.subTest(kind), self.assertRaisesRegex(JobFailed, message):
+                submit(jobs.failing, self.input, output=self.root / "out", args={"kind": kind})
+        self.assertFalse((self.root / "out").exists())
+
+    def test_definition_that_changes_is_refused(self):
+        with self.assertRaisesRegex(JobFailed, "built a different job"):
+            submit(jobs.changing, output=self.root / "out")

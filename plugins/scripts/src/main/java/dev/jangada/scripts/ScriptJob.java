@@ -1,0 +1,24 @@
+package dev.jangada.scripts;
+
+import dev.jangada.api.JobBuilder;
+import dev.jangada.api.JobDefinition;
+import dev.jangada.api.error.JobDefinitionException;
+
+/** The job that {@code jangada run --plan FILE} submits. Its arguments come from {@link ScriptPlan#toArguments}. */
+public final class ScriptJob implements JobDefinition {
+    @Override
+    public void define(JobBuilder job) {
+        try {
+            ScriptPlan plan = ScriptPlan.of(job.arguments());
+            if (plan.flag("non_deterministic")) {
+                job.nonDeterministic();
+            }
+            if (plan.flag("in_memory")) {
+                job.inMemory();
+            }
+            new PlanInterpreter(job, plan).run();
+        } catch (IllegalArgumentException e) {
+            throw new JobDefinitionException("the plan is invalid: " + e.getMessage(), e);
+        }
+    }
+}

@@ -1,0 +1,137 @@
+package dev.jangada.scripts;
+
+import com.fasterxml.jackson.core.JsonParser;
+import dev.jangada.api.Arguments;
+import dev.jangada.api.Command;
+import dev.jangada.api.text.Utf8;
+import dev.jangada.scripts.json.JsonValue;
+import dev.jangada.scripts.streaming.CommandLines;
+import dev.jangada.tables.json.JsonFormat;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+
+/**
+ * The JSON plan that a language package has written. It travels in the arguments of a {@link ScriptJob}. Methods throw
+ * {@link IllegalArgumentException} if the plan is malformed. Immutable.
+ */
+public final class ScriptPlan {
+    /** The version of the plan and of the exchange with a package's process. */
+    static final int PROTOCOL = 1;
+
+    private static final String PIECE = "script.plan.";
+    private static final String SCHEMAS = "script.schemas.";
+    private static final String VARIABLE = "script.env.";
+
+    /** The masters limit the length of one argument. */
+    private static final int PIECE_CODE_POINTS = 32_000;
+
+    private final String text;
+    private final Map<String, JsonValue> members;
+    private final List<PlanNode> nodes = new ArrayList<>();
+
+    private ScriptPlan(String text) {
+        this.text = text;
+        this.members = JsonValue.parse(Utf8.of(text)).members();
+        if (member("protocol").integer() != PROTOCOL) {
+            throw new IllegalArgumentException(
+                    "the package speaks protocol " + member("protocol").integer() + ", and this Jangada speaks "
+                            + PROTOCOL + ": use the package from the same release");
+        }
+        for (JsonValue node : member("nodes").elements()) {
+            nodes.add(new PlanNode(nodes.size(), node.members()));
+        }
+    }
+
+    /** Parses and validates the content of a plan file. */
+    public static ScriptPlan parse(byte[] content) throws IOException {
+        Utf8 json = Utf8.wrap(content);
+        JsonFormat.parse(json, JsonParser::skipChildren).ifPresent(problem -> {
+            throw new IllegalArgumentException("the plan is invalid: " + problem);
+        });
+        // The protocol puts parts of the plan on one line. In valid JSON, a line break is only white space.
+        return new ScriptPlan(json.toString().strip().replace('\n', ' ').replace('\r', ' '));
+    }
+
+    static ScriptPlan of(Arguments arguments) {
+        StringBuilder text = new StringBuilder(arguments.required(PIECE + 0, "JSON"));
+        for (int i = 1; arguments.asMap().containsKey(PIECE + i); i++) {
+            text.append(arguments.string(PIECE + i));
+        }
+        return new ScriptPlan(text.toString());
+    }
+
+    /**
+     * Returns the arguments of the job.
+     *
+     * @param schemas the key schema and the value schema of each of the {@link #dataSets} that exists
+     * @param variables the values of {@code --env}
+     */
+    public Map<String, String> toArguments(Map<String, List<String>> schemas, List<String> variables) {
+        Map<String, String> arguments = new TreeMap<>();
+        for (int start = 0; start < text.length(); ) {
+            int count = Math.min(PIECE_CODE_POINTS, text.codePointCount(start, text.length()));
+            int end = text.offsetByCodePoints(start, count);
+            arguments.put(PIECE + arguments.size(), text.substring(start, end));
+            start = end;
+        }
+        schemas.forEach((name, both) -> arguments.put(SCHEMAS + name, String.join("\n", both)));
+        for (int i = 0; i < variables.size(); i++) {
+            arguments.put(VARIABLE + i, variables.get(i));
+        }
+        return arguments;
+    }
+
+    /** Returns the key schema and the value schema that a data set had at submission, or empty if it did not exist. */
+    static Optional<List<String>> schemas(Arguments arguments, String dataSet) {
+        return Optional.of(SCHEMAS + dataSet)
+                .filter(arguments::contains)
+                .map(name -> arguments.string(name).lines().toList());
+    }
+
+    /** Returns the command that runs the package's functions. */
+    Command command(Arguments arguments) {
+        Command command = Command.of(member("command").strings().toArray(String[]::new));
+        for (int i = 0; arguments.asMap().containsKey(VARIABLE + i); i++) {
+            command = CommandLines.withVariable(command, arguments.string(VARIABLE + i));
+        }
+        return command;
+    }
+
+    public String name() {
+        return member("name").string();
+    }
+
+    /** Returns the names of the data sets that the job loads or appends to. */
+    public List<String> dataSets() {
+        return nodes.stream()
+                .filter(node -> node.op().equals("load") || (node.op().equals("save") && node.flag("append")))
+                .map(node -> node.get("name").string())
+                .distinct()
+                .toList();
+    }
+
+    List<PlanNode> nodes() {
+        return nodes;
+    }
+
+    /** Returns the value that each process of the package receives. */
+    Utf8 context() {
+        return member("context").json();
+    }
+
+    boolean flag(String name) {
+        return members.containsKey(name) && member(name).isTrue();
+    }
+
+    private JsonValue member(String name) {
+        JsonValue value = members.get(name);
+        if (value == null) {
+            throw new IllegalArgumentException("the plan has no member '" + name + "'");
+        }
+        return value;
+    }
+}

@@ -1,0 +1,163 @@
+package dev.jangada.scripts.json;
+
+import dev.jangada.api.internal.text.ByteScan;
+import dev.jangada.api.internal.text.PrintableText;
+import dev.jangada.api.text.ByteSink;
+import dev.jangada.api.text.Utf8;
+import java.nio.charset.StandardCharsets;
+import java.util.HexFormat;
+
+/**
+ * Scans and writes JSON in byte arrays. Malformed text causes an {@link IllegalArgumentException} where it is noticed, but
+ * the contents of a skipped value are not validated. Thread-safe.
+ */
+public final class JsonText {
+    private static final String ESCAPED = "\"\\/bfnrt";
+    private static final String UNESCAPED = "\"\\/\b\f\n\r\t";
+    private static final int UNICODE_ESCAPE_BYTES = 6;
+
+    private JsonText() {}
+
+    /** Returns the index of the first byte from {@code at} on that is not white space. There must be one. */
+    static int skipSpace(byte[] json, int at, int end) {
+        int next = at;
+        while (next < end && isSpace(json[next])) {
+            next++;
+        }
+        if (next == end) {
+            throw malformed(json, at, end);
+        }
+        return next;
+    }
+
+    private static boolean isSpace(byte b) {
+        return b <= ' ' && b >= 0;
+    }
+
+    /** Returns the index after the value that starts at {@code at}. */
+    static int valueEnd(byte[] json, int at, int end) {
+        byte first = json[at];
+        if (first == '"') {
+            return stringEnd(json, at, end);
+        } else if (first == '[' || first == '{') {
+            return containerEnd(json, at, end);
+        }
+        int next = at;
+        while (next < end && json[next] != ',' && json[next] != ']' && json[next] != '}' && !isSpace(json[next])) {
+            next++;
+        }
+        if (next == at) {
+            throw malformed(json, at, end);
+        }
+        return next;
+    }
+
+    private static int stringEnd(byte[] json, int at, int end) {
+        for (int next = at + 1; next < end; next += json[next] == '\\' ? 2 : 1) {
+            if (json[next] == '"') {
+                return next + 1;
+            }
+        }
+        throw malformed(json, at, end);
+    }
+
+    private static int containerEnd(byte[] json, int at, int end) {
+        int depth = 0;
+        int next = at;
+        while (next < end) {
+            byte b = json[next];
+            next = b == '"' ? stringEnd(json, next, end) : next + 1;
+            if (b == '[' || b == '{') {
+                depth++;
+            } else if ((b == ']' || b == '}') && --depth == 0) {
+                return next;
+            }
+        }
+        throw malformed(json, at, end);
+    }
+
+    static IllegalArgumentException malformed(byte[] json, int at, int end) {
+        return new IllegalArgumentException("malformed JSON at " + PrintableText.quoted(json, at, end));
+    }
+
+    /** Appends any bytes as a JSON string. Only quotes, backslashes and control characters are escaped. */
+    public static void writeString(byte[] text, int from, int to, ByteSink out) {
+        out.write((byte) '"');
+        int plain = from;
+        for (int at = from; at < to; at++) {
+            byte b = text[at];
+            if (b == '"' || b == '\\' || (b < ' ' && b >= 0)) {
+                out.write(text, plain, at - plain);
+                plain = at + 1;
+                int index = UNESCAPED.indexOf(b);
+                out.write((byte) '\\');
+                if (index >= 0) {
+                    out.write((byte) ESCAPED.charAt(index));
+                } else {
+                    out.writeAscii("u00" + HexFormat.of().toHexDigits(b));
+                }
+            }
+        }
+        out.write(text, plain, to - plain);
+        out.write((byte) '"');
+    }
+
+    /** Appends a text as a JSON string. */
+    public static void writeString(Utf8 text, ByteSink out) {
+        writeString(text.bytes(), text.offset(), text.offset() + text.length(), out);
+    }
+
+    /** Appends the content of the JSON string in a range. */
+    static void readString(byte[] json, int from, int to, ByteSink out) {
+        int at = from + 1;
+        int end = to - 1;
+        while (true) {
+            int escape = ByteScan.find(json, at, end, (byte) '\\');
+            out.write(json, at, escape - at);
+            if (escape == end) {
+                return;
+            }
+            int index = ESCAPED.indexOf(json[escape + 1]);
+            if (index >= 0) {
+                out.write((byte) UNESCAPED.charAt(index));
+                at = escape + 2;
+            } else {
+                at = readUnicodeEscape(json, escape, end, out);
+            }
+        }
+    }
+
+    private static int readUnicodeEscape(byte[] json, int at, int end, ByteSink out) {
+        char first = codeUnit(json, at, end);
+        int next = at + UNICODE_ESCAPE_BYTES;
+        if (!Character.isSurrogate(first)) {
+            out.writeUtf8(String.valueOf(first));
+            return next;
+        } else if (next + 1 < end && json[next] == '\\' && json[next + 1] == 'u') {
+            char second = codeUnit(json, next, end);
+            if (Character.isSurrogatePair(first, second)) {
+                out.writeUtf8(new String(new char[] {first, second}));
+                return next + UNICODE_ESCAPE_BYTES;
+            }
+        }
+        throw new IllegalArgumentException("a string has the unpaired surrogate \\u" + Integer.toHexString(first)
+                + ", which UTF-8 cannot encode: split strings only between code points");
+    }
+
+    private static char codeUnit(byte[] json, int at, int end) {
+        if (at + UNICODE_ESCAPE_BYTES > end || json[at + 1] != 'u') {
+            throw malformed(json, at, end);
+        }
+        return (char) HexFormat.fromHexDigits(new String(json, at + 2, 4, StandardCharsets.US_ASCII));
+    }
+
+    /** Appends a text unchanged. */
+    public static void append(Utf8 text, ByteSink out) {
+        out.write(text.bytes(), text.offset(), text.length());
+    }
+
+    /** Returns a view of the content of a buffer. It is valid until the buffer changes. */
+    public static Utf8 view(ByteSink buffer) {
+        return Utf8.wrap(buffer.bytes(), 0, buffer.length());
+    }
+}

@@ -1,0 +1,5 @@
+/** The job behind {@code jangada run --mapper CMD --reducer CMD}, which follows the contract of Hadoop Streaming. */
+@NullMarked
+package dev.jangada.scripts.streaming;
+
+import org.jspecify.annotations.NullMarked;

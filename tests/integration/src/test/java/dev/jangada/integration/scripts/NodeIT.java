@@ -1,0 +1,81 @@
+package dev.jangada.integration.scripts;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.jangada.integration.support.ExternalCommand;
+import dev.jangada.integration.support.WebSite;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Tests the Node package: its own tests, and the programs of the course. */
+@Tag("processes")
+class NodeIT {
+    @TempDir
+    private Path directory;
+
+    private ScriptShell shell() {
+        return new ScriptShell(directory);
+    }
+
+    @BeforeEach
+    void requireNode() {
+        ExternalCommand.require("node");
+    }
+
+    @Test
+    void unitTestsPass() {
+        shell().succeed("node --test " + ScriptShell.PACKAGES.resolve("node/test/values.test.js"));
+    }
+
+    @Test
+    @Tag("nightly")
+    void jobsWorkOnTheEngine() {
+        shell().succeed("node --test " + ScriptShell.PACKAGES.resolve("node/test/exec.test.js"));
+    }
+
+    @Test
+    @Tag("nightly")
+    void declarationsDescribeTheApi() {
+        ExternalCommand.require("tsc");
+        shell().succeed("tsc --noEmit --strict --target es2020 --moduleResolution node "
+                + ScriptShell.PACKAGES.resolve("node/test/types.ts"));
+    }
+
+    @Test
+    void exampleOfTheCoursePageRunsAsWritten() throws IOException {
+        String page = Files.readString(ExternalCommand.PROJECT.resolve("docs/guides/course.md"));
+        int start = page.indexOf("```js\nncdc.mr.exec(") + "```js\n".length();
+        String example = page.substring(start, page.indexOf("```", start));
+        assertThat(Files.readString(ExternalCommand.PROJECT.resolve("examples/course/hottest-years.js")))
+                .endsWith(example);
+        assertThat(shell().succeed("""
+                jangada data put ncdc $EXAMPLES/data/ncdc.txt --key 1
+                node $EXAMPLES/course/hottest-years.js
+                jangada data get hottest
+                """)).contains("[ { '1949': 111 }, { '1950': 22 } ]", "1949\t111\n1950\t22\n");
+    }
+
+    @Test
+    @Tag("nightly")
+    void fiveWorkflowsOfTheCourseRun() throws IOException {
+        try (WebSite site = new WebSite(7, -1)) {
+            String printed = shell().succeed("node $EXAMPLES/course/workflows.js " + site.url(0) + " 'href=[35]' on");
+            assertThat(printed).endsWith(site.url(0) + "\n" + site.url(1) + "\n" + site.url(2) + "\n");
+            assertThat(site.requests()).hasSize(7).doesNotHaveDuplicates();
+            assertThat(shell().succeed("jangada data get pages --keys").lines())
+                    .containsExactlyInAnyOrderElementsOf(site.urls().toList());
+            assertThat(shell().succeed("jangada data get urls").lines())
+                    .hasSize(7)
+                    .contains(site.url(0) + "\t7", site.url(6) + "\t1");
+            assertThat(shell().succeed("jangada data get matches --keys").lines())
+                    .containsExactlyInAnyOrder(site.url(1), site.url(2));
+            assertThat(shell().succeed("jangada data get linked-from " + site.url(4)))
+                    .isEqualTo("[\"" + site.url(1) + "\"]\n");
+        }
+    }
+}

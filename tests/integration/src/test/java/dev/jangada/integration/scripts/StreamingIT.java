@@ -1,0 +1,93 @@
+package dev.jangada.integration.scripts;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import dev.jangada.integration.support.ExternalCommand;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.concurrent.ThreadLocalRandom;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Tests streaming jobs as a user runs them on a laptop. */
+@Tag("processes")
+class StreamingIT {
+    @TempDir
+    private Path directory;
+
+    private ScriptShell shell() {
+        return new ScriptShell(directory);
+    }
+
+    @Test
+    void failingScriptShowsItsCommandExitCodeAndTraceback() throws IOException {
+        ExternalCommand.require("python3");
+        shell().write("map.py", "import sys\nfor line in sys.stdin:\n    print(1 // int(line))\n");
+        assertThat(
+                        shell().fail(
+                                        "seq 0 300000 > in; jangada run in --output out --mapper 'python3 map.py' --file map.py"))
+                .contains(
+                        "`python3 map.py` exited with code 1 on file in",
+                        "| Traceback (most recent call last)",
+                        "ZeroDivisionError")
+                .doesNotContainIgnoringCase("broken pipe")
+                .doesNotContain("dev.jangada");
+        assertThat(directory.resolve("out")).doesNotExist();
+    }
+
+    @Test
+    void mistakesAreRefusedAtSubmission() throws IOException {
+        shell().write("crlf.sh", "#!/bin/sh\r\ncat\r\n");
+        assertThat(shell().fail("jangada run in --mapper ./crlf.sh --file crlf.sh"))
+                .contains("Windows line endings");
+        assertThat(shell().fail("jangada run in --mapper 'sh crlf.sh' --skip-records 1"))
+                .contains("add --file crlf.sh", "--skip-records cannot skip");
+        assertThat(shell().fail("jangada run wordcount in --sort -k1")).contains("--sort is for a streaming job");
+    }
+
+    @Test
+    @Tag("nightly")
+    void nodeScriptThatExitsAtOnceLosesNoOutput() throws IOException {
+        ExternalCommand.require("node");
+        shell().write("map.js", """
+                require('fs').readFileSync(0);
+                for (let i = 0; i < 300000; i++) console.log('line ' + i);
+                process.exit(0);
+                """);
+        shell().succeed("echo a > in; jangada run in --output out --mapper 'node map.js' --file map.js --reducers 0");
+        assertThat(shell().lines("out").size()).isEqualTo(300_000);
+        shell().succeed(
+                        "jangada run in --output words --mapper 'node map.js' --file $EXAMPLES/streaming/map.js --reducer sum");
+        assertThat(shell().lines("words")).containsExactly("a\t1");
+    }
+
+    @Test
+    @Tag("nightly")
+    void rowsOfTablesAreJson() {
+        shell().succeed(
+                        "printf 'a,b\\n1,\"x\\ny\"\\n' > in.csv; jangada run in.csv --output out --mapper cat --json-rows --reducers 0");
+        assertThat(shell().lines("out")).containsExactly("{\"a\":\"1\",\"b\":\"x\\ny\"}");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"TERM", "KILL"})
+    @EnabledOnOs(OS.LINUX)
+    void noProcessSurvivesTheEndOfAnEmbeddedRun(String signal) throws Exception {
+        String seconds = "600." + ThreadLocalRandom.current().nextInt(1_000_000_000);
+        Process run = shell().start("echo a > in; TMPDIR=$PWD exec jangada run in --output out --mapper '(setsid sleep "
+                + seconds + " &); sleep " + seconds + "'");
+        await().atMost(Duration.ofMinutes(3))
+                .until(() -> ScriptShell.processesWith(seconds).size() == 2);
+        shell().succeed("kill -" + signal + " " + run.pid());
+        assertThat(run.waitFor()).isNotZero();
+        await().atMost(Duration.ofMinutes(1))
+                .until(() -> ScriptShell.processesWith(seconds).isEmpty());
+    }
+}
