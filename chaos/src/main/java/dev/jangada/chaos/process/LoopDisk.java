@@ -46,11 +46,13 @@ public final class LoopDisk implements AutoCloseable {
     /**
      * Creates an empty file system and mounts it.
      *
-     * @param image the backing file, which is sparse
+     * @param image the backing file, which is sparse; an existing file is replaced
      * @param bytes the size of the file system
      * @param mountPoint the directory at which to mount it; it is created if necessary
      */
     public static LoopDisk mount(Path image, long bytes, Path mountPoint) throws IOException {
+        // If a sandbox still has an earlier file system in this file mounted, mount would reuse it, and not the new one.
+        Files.deleteIfExists(image);
         try (RandomAccessFile file = new RandomAccessFile(image.toFile(), "rw")) {
             file.setLength(bytes);
         }
