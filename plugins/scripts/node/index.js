@@ -173,6 +173,11 @@ function settle(promise, callback) {
 
 async function putAll(name, objects, settings) {
   const entries = objects instanceof Map ? [...objects] : Object.entries(objects);
+  for (const [key] of entries) {
+    if (typeof key !== 'string' && typeof key !== 'number') {
+      throw new TypeError(`a key of the store must be a string, not ${values.describe(key)}: call put(value, key)`);
+    }
+  }
   const plan = new Plan(`put-${name}`);
   plan.save(plan.call('entries', plan.add('read', null, {format: 'json'}), 'put'), name, true);
   await submit(plan, settings, {rows: entries.map(([key, value]) => values.stringify({key, value}) + '\n').join('') || '\n'});

@@ -12,6 +12,7 @@ const MAX_BATCH_LENGTH = 64 << 10;
 // The table of compact is emptied when it has this many values.
 const MAX_COMPACT_VALUES = 200000;
 const PROGRESS_MILLIS = 500;
+const MAX_UNAWAITED_MILLIS = 1000;
 
 function* readLines() {
   const decoder = new TextDecoder('utf-8', {fatal: true});
@@ -74,11 +75,22 @@ function pairsOf(name, result) {
   return pairs;
 }
 
+function checkCompacted(key, result, pairs) {
+  const identity = values.stringify(key);
+  if (result === undefined || pairs.some(([other]) => values.stringify(other) !== identity)) {
+    throw new TypeError(`compact must return a value for its key ${identity}, as in [[key, merged]],` +
+        ` but returned ${values.describe(result)}`);
+  }
+}
+
 /** Calls a function and passes on its pairs. It returns a promise only if some function does, because awaiting is slow. */
 function call(name, fn, key, value, next) {
   const emit = (result) => {
     const isValue = name !== 'map' && result !== null && result !== undefined && typeof result !== 'object';
-    return emitAll(isValue ? [[key, result]] : pairsOf(name, result), 0, next);
+    const pairs = isValue ? [[key, result]] : pairsOf(name, result);
+    if (name === 'compact') checkCompacted(key, result, pairs);
+    if (Array.isArray(result)) Object.preventExtensions(result); // A later push would be lost, so it must throw.
+    return emitAll(pairs, 0, next);
   };
   const result = fn(key, value);
   return typeof result?.then === 'function' ? Promise.resolve(result).then(emit) : emit(result);
@@ -158,6 +170,7 @@ function compile(name, source, scope) {
 }
 
 const state = {record: -1, key: undefined, isBusy: false, counters: new Map()};
+let onIdle = () => fail(new Error('a function returned a promise that is never settled'));
 
 function count(name, amount = 1) {
   if (typeof name !== 'string' || !Number.isSafeInteger(amount)) {
@@ -174,6 +187,14 @@ function load(header) {
   return [header.functions.reduceRight((next, id) => STAGES[header.context[id]](functions, next), output), output];
 }
 
+/** Gives work that a function has not awaited the chance to fail the task. */
+function unawaitedWork() {
+  return new Promise((resolve) => {
+    onIdle = resolve;
+    setTimeout(resolve, MAX_UNAWAITED_MILLIS).unref();
+  });
+}
+
 async function main() {
   const lines = readLines();
   const [first, output] = load(JSON.parse(lines.next().value));
@@ -183,6 +204,7 @@ async function main() {
     if (!Array.isArray(message)) {
       if (message.end !== state.record + 1) break;
       await first.finish();
+      await unawaitedWork();
       return {end: output.count, counters: Object.fromEntries(state.counters)};
     }
     for (const record of message) {
@@ -213,6 +235,8 @@ function fail(error) {
   let text = (isError ? `${error.name}: ${error.message.split('\n')[0]}` : values.describe(error)).slice(0, 1000);
   if (error instanceof ReferenceError) {
     text += ' (a function travels as its source text, and cannot use the variables around it: pass them in context)';
+  } else if (text.endsWith('object is not extensible')) {
+    text += ' (an array was changed after a function had returned it: await all work, and note that forEach does not)';
   } else if (error?.code === 'MODULE_NOT_FOUND') {
     text += ' (ship it with the option files)';
   }
@@ -221,5 +245,5 @@ function fail(error) {
 }
 
 process.on('uncaughtException', fail);
-process.on('beforeExit', () => fail(new Error('a function returned a promise that is never settled')));
+process.on('beforeExit', () => onIdle());
 main().then(end, fail);

@@ -55,4 +55,12 @@ test('mistakes in functions fail the job', async () => {
   await fails(() => process.exit(0), /exited before it had/);
   await fails(() => new Promise(() => {}), /never settled/);
   await fails((key) => [key, 1], /must return/);
+  await fails((key) => {
+    const pairs = [];
+    [1, 2].forEach(async (n) => pairs.push([key, await new Promise((resolve) => setTimeout(resolve, 20, n))]));
+    return pairs;
+  }, /await all work/);
+  const average = {map: () => ({w: {sum: 2, n: 1}}), compact: (key, all) => all[0], reduce: (key, all) => all.length};
+  await assert.rejects(books.mr.exec(average), /compact must return a value for its key/);
+  await assert.rejects(books.store.put('key', {a: 1}), /call put\(value, key\)/);
 });

@@ -153,6 +153,8 @@ def merge_early(merge: Callable[[Any, Any], Any]) -> Stage:
                 table[identity] = [key, value]
             else:
                 entry[1] = merge(entry[1], value)
+                if entry[1] is None:
+                    _check_merged_to_none(value)
             count += 1
             if len(table) == _MAX_KEYS or count == _MAX_PAIRS:
                 yield from ((key, value) for key, value in table.values())
@@ -161,6 +163,11 @@ def merge_early(merge: Callable[[Any, Any], Any]) -> Stage:
         yield from ((key, value) for key, value in table.values())
 
     return stage
+
+
+def _check_merged_to_none(value: Any) -> None:
+    if type(value) in (list, dict):
+        raise TypeError("the function of reduce returned None, as extend and update do: return the merged value")
 
 
 def _copy(value: Any) -> Any:
@@ -189,6 +196,8 @@ def merge_groups(merge: Callable[[Any, Any], Any]) -> Stage:
             result = next(values)
             for value in values:
                 result = merge(result, value)
+                if result is None:
+                    _check_merged_to_none(value)
             yield key, result
 
     return stage

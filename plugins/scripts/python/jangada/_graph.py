@@ -7,9 +7,10 @@ import decimal
 import hashlib
 import os
 import sys
+import types
 from typing import Any, Callable, Generic, Iterable, Iterator, Mapping, Sequence, TypeVar, overload
 
-from . import _functions, _values
+from . import _functions, _values, _variables
 from ._errors import DefinitionError
 from ._functions import Function, Stage
 
@@ -21,6 +22,9 @@ W = TypeVar("W")
 
 _PACKAGE = os.path.dirname(__file__)
 _REQUIRED: Any = object()
+#: The flags CO_GENERATOR, CO_COROUTINE and CO_ASYNC_GENERATOR of the module inspect, which is slow to import.
+_GENERATOR_FLAG = 0x20
+_ASYNC_FLAGS = 0x80 | 0x200
 _SCHEMAS = {
     str: "string",
     int: "long",
@@ -30,6 +34,14 @@ _SCHEMAS = {
     decimal.Decimal: "decimal",
     datetime.date: "date",
     datetime.datetime: "date_time",
+}
+#: What a column accepts besides its own type. The strings are those that reading a table gives.
+_OTHER_FORMS: dict[type, tuple] = {
+    float: (int, str),
+    bytes: (str,),
+    decimal.Decimal: (str, int, float),
+    datetime.date: (str,),
+    datetime.datetime: (str,),
 }
 
 
@@ -114,7 +126,7 @@ class Job:
         return self._read_rows("json", inputs)
 
     def read_parquet(self, *inputs: str) -> DataSet[dict[str, Any]]:
-        """Reads each row of Parquet files as a dict. Dates and times are ISO 8601 strings, and bytes are Base64."""
+        """Reads each row of Parquet files as a dict. Decimals, dates and times are strings, and bytes are Base64."""
         return self._read_rows("parquet", inputs)
 
     def read_avro(self, *inputs: str) -> DataSet[dict[str, Any]]:
@@ -174,6 +186,10 @@ class Job:
         node = self._add("call", source, pairs=gives_pairs, side_inputs=[side for side, _ in function.side_inputs])
         self._functions[node] = function
         return node
+
+    def _checksums(self, root: str) -> dict[str, str]:
+        stages = (function.stage for function in self._functions.values())
+        return _variables.checksums((stage for stage in stages if isinstance(stage, types.FunctionType)), root)
 
     def _digest(self) -> str:
         """Hashes the plan. Line numbers are left out, because Python versions disagree about them."""
@@ -327,7 +343,7 @@ class DataSet(_Elements, Generic[T]):
 
     def filter(self, condition: Callable[..., object], *side_inputs: SideInput[Any]) -> DataSet[T]:
         """Keeps the records that satisfy a condition."""
-        _check(condition)
+        _check_condition(condition)
         return self._records(lambda records, *sides: (r for r in records if condition(r, *sides)), side_inputs)
 
     def map_partitions(self, function: Callable[..., Iterable[R]], *side_inputs: SideInput[Any]) -> DataSet[R]:
@@ -409,7 +425,7 @@ class DataSet(_Elements, Generic[T]):
         self._write_table("csv", columns, output, partition_by, separator=separator)
 
     def write_parquet(self, columns: Mapping[str, Any], output: str | None = None, partition_by: Sequence[str] = ()) -> None:
-        """Writes Parquet files. A record is a dict with exactly these columns, or a tuple in their order.
+        """Writes Parquet files. A record is a dict or named tuple with exactly these columns, or a tuple in their order.
 
         Args:
             columns: The type of each column, such as ``{"word": str, "count": int}``. A type is str, int, float, bool,
@@ -450,7 +466,7 @@ class KeyedDataSet(_Elements, Generic[K, V]):
 
     def filter(self, condition: Callable[..., object], *side_inputs: SideInput[Any]) -> KeyedDataSet[K, V]:
         """Keeps the pairs for which ``condition(key, value)`` holds."""
-        _check(condition)
+        _check_condition(condition)
         return self._pairs(lambda pairs, *sides: ((k, v) for k, v in pairs if condition(k, v, *sides)), side_inputs)
 
     def map(self, function: Callable[..., R], *side_inputs: SideInput[Any]) -> DataSet[R]:
@@ -589,7 +605,18 @@ class _Groups(_Elements):
 def _check(function: Any) -> Any:
     if not callable(function):
         raise DefinitionError(f"an operator needs a function, but got {_values.describe(function)}")
+    if _flags(function) & _ASYNC_FLAGS:
+        raise DefinitionError("a function of a job cannot be async: call it with asyncio.run in a plain function")
     return function
+
+
+def _check_condition(condition: Any) -> None:
+    if _flags(_check(condition)) & _GENERATOR_FLAG:
+        raise DefinitionError("the condition of filter yields, so it would always be true: use return, or flat_map")
+
+
+def _flags(function: Any) -> int:
+    return getattr(getattr(function, "__code__", None), "co_flags", 0)
 
 
 def _names(names: Iterable[T]) -> list[T]:
@@ -628,14 +655,23 @@ def _record_schema(columns: Mapping[str, Any], wrapper: str) -> str:
     return f"record({','.join(fields)})"
 
 
-def _typed(value: Any, kind: Any) -> Any:
+def _typed(value: Any, kind: Any, column: str = "value") -> Any:
     """Converts a value to JSON for a declared type. The engine would drop a member that the type does not have."""
     if isinstance(kind, Mapping) and value is not None:
-        if isinstance(value, (tuple, list)) and len(value) == len(kind):
+        if hasattr(value, "_asdict"):
+            value = value._asdict()
+        elif isinstance(value, (tuple, list)) and len(value) == len(kind):
             value = dict(zip(kind, value))
         if not isinstance(value, dict) or value.keys() != kind.keys():
             raise ValueError(f"{_values.describe(value)} does not have exactly the columns {list(kind)}")
-        return {name: _typed(item, kind[name]) for name, item in value.items()}
+        return {name: _typed(item, kind[name], name) for name, item in value.items()}
     if isinstance(kind, list) and isinstance(value, (tuple, list)):
-        return [_typed(item, kind[0]) for item in value]
+        return [_typed(item, kind[0], column) for item in value]
+    if value is not None and isinstance(kind, type):
+        if kind is datetime.datetime and getattr(value, "tzinfo", None) is not None:
+            raise TypeError(f'{column!r} has a time zone, which the type datetime cannot store: declare it as "instant"')
+        if type(value) is not kind and type(value) not in _OTHER_FORMS.get(kind, ()):
+            raise TypeError(
+                f"{column!r} is declared as {kind.__name__}, but is the {type(value).__name__} {_values.describe(value)}"
+            )
     return _values.export(value, allows_text_forms=True)

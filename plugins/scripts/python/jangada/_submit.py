@@ -142,7 +142,7 @@ def _launch(define: Any, words: list[str], captures_output: bool) -> tuple[int, 
         "protocol": 1,
         "name": os.path.splitext(os.path.basename(script))[0],
         "command": [os.path.abspath(python) if os.sep in python else python, "-m", "jangada._worker"],
-        "context": {**context, "arguments": _values.pack(arguments)},
+        "context": {**context, "arguments": _values.pack(arguments), "variables": job._checksums(root)},
         "nodes": job._nodes,
         **job._options,
     }

@@ -183,9 +183,17 @@ def _name(name: Any) -> str:
 
 def _refusal(value: Any) -> TypeError:
     advice = "convert it to a str, int, float, bool, None, list, tuple or dict"
-    if isinstance(value, (set, frozenset)):
-        advice = "convert it with sorted()"
     for base in (dict, tuple, list, str, float, int):
         if isinstance(value, base):
             advice = f"convert it with {base.__name__}()"
+    if isinstance(value, (set, frozenset)):
+        advice = "convert it with sorted()"
+    elif isinstance(value, (datetime.date, datetime.time)):
+        advice = "convert it with isoformat()"
+    elif isinstance(value, decimal.Decimal):
+        advice = "convert it with str(), or to a whole number of cents"
+    elif hasattr(value, "_asdict"):
+        advice = "convert it with _asdict()"
+    elif hasattr(value, "__dataclass_fields__"):
+        advice = "convert it with dataclasses.asdict()"
     return TypeError(f"JSON cannot carry the {type(value).__name__} {describe(value)}: {advice}")

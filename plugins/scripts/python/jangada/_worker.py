@@ -108,6 +108,12 @@ def _load_job(context: dict) -> _graph.Job:
             f"{context['define']} built a different job in a task than at submission: it must depend only on job.arg, and"
             " not on the time, the environment, local files or the order of a set"
         )
+    for variable, checksum in job._checksums(_SHIPPED).items():
+        if context["variables"].get(variable, checksum) != checksum:
+            raise DefinitionError(
+                f"the variable {variable} has another value in a task than at submission, because a task does not run the"
+                " block under __main__ and has its own environment: pass the value with job.arg, or compute it in the function"
+            )
     return job
 
 

@@ -91,6 +91,8 @@ def _sum(values: list) -> int | float:
         if type(value) not in (int, float) or (type(value) is int and not -(2**63) <= value < 2**63):
             raise TypeError(f"sum needs floats or integers of 64 bits, but a value is {_values.describe(value)}")
     integers = sum(value for value in values if type(value) is int)
+    if not -(2**63) <= integers < 2**63:
+        raise OverflowError(f"the sum {integers} has more than 64 bits: use reduce")
     floats = [fractions.Fraction(value) for value in values if type(value) is float]
     return float(sum(floats)) + integers if floats else integers
 

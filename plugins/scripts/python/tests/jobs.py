@@ -62,7 +62,19 @@ def write_tables(job):
 
 def read_tables(job):
     for name, rows in (("csv", job.read_csv("csv")), ("parquet", job.read_parquet("parquet")), ("any", job.read_table("any"))):
-        rows.map(lambda row: (int(row["id"]), row["name"], float(row["price"]), row["day"])).write_json(name)
+        rows.map(lambda row: (int(row["id"]), row["name"], float(row["price"].strip()), row["day"])).write_json(name)
+
+
+SETTINGS = {"shortest": 0}
+HERE = os.path.dirname(os.path.abspath(__file__))
+
+
+def is_long(line):
+    return len(line) >= SETTINGS["shortest"] and os.path.isdir(HERE)
+
+
+def uses_settings(job):
+    job.read_text().filter(lambda line: is_long(line)).write_text()
 
 
 def copy_text(job):

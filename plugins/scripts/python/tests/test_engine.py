@@ -81,6 +81,13 @@ class FailuresTest(EngineTest):
                 submit(jobs.failing, self.input, output=self.root / "out", args={"kind": kind})
         self.assertFalse((self.root / "out").exists())
 
+    def test_variable_that_the_task_would_not_see_is_refused(self):
+        self.addCleanup(jobs.SETTINGS.update, shortest=0)
+        submit(jobs.uses_settings, self.input, output=self.root / "same")
+        jobs.SETTINGS["shortest"] = 9
+        with self.assertRaisesRegex(JobFailed, "variable SETTINGS in is_long .* has another value in a task"):
+            submit(jobs.uses_settings, self.input, output=self.root / "out", options=["--attempts", "1"])
+
     def test_definition_that_changes_is_refused(self):
         with self.assertRaisesRegex(JobFailed, "built a different job"):
             submit(jobs.changing, output=self.root / "out")

@@ -66,7 +66,7 @@ class RefusalsTest(unittest.TestCase):
             ([{1, 2}], "sorted"),
             ({1: 2}, "only strings as keys"),
             (collections.Counter("a"), r"dict\(\)"),
-            (point(1, 2), r"tuple\(\)"),
+            (point(1, 2), "_asdict"),
             ("\ud800", "unpaired surrogate"),
             (object(), "JSON cannot carry the object"),
         ]:
@@ -109,6 +109,27 @@ class RefusalsTest(unittest.TestCase):
             run_local(jobs.operators, "a", args={"limt": 1})
         with self.assertRaisesRegex(DefinitionError, "must be of type int"):
             run_local(jobs.operators, "a", args={"limit": "x"})
+
+    def test_functions_that_would_give_nonsense(self):
+        async def later(line):
+            return False
+
+        def yields(line):
+            yield False
+
+        for condition, message in ((later, "cannot be async"), (yields, "always be true")):
+            with self.assertRaisesRegex(DefinitionError, message):
+                lines(lambda text: text.filter(condition))
+        with self.assertRaisesRegex(TypeError, "reduce returned None"):
+            lines(lambda text: text.map(list).key_by(len).reduce(lambda a, b: a.extend(b)), "a\nb")
+
+    def test_columns_are_matched_by_name_and_type(self):
+        def write(record):
+            return run_local(lambda job: job.of([0]).map(lambda _: record).write_csv({"user": int, "hits": int})).output
+
+        self.assertEqual(write(collections.namedtuple("Row", "hits user")(500, 7)), [{"user": 7, "hits": 500}])
+        with self.assertRaisesRegex(TypeError, "'hits' is declared as int, but is the str"):
+            write((7, "x"))
 
 
 class ShippingTest(unittest.TestCase):

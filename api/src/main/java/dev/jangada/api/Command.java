@@ -67,7 +67,8 @@ public final class Command {
     }
 
     /**
-     * Creates a command that {@code bash -o pipefail} runs. A pipeline therefore fails if any of its programs fails.
+     * Creates a command that {@code bash -o pipefail} runs. It fails as soon as any of its programs fails, unless
+     * the script tests that program with {@code if}, {@code &&} or {@code ||}.
      *
      * @param script a shell command, such as {@code cut -f2 | tr A-Z a-z}
      * @return the command
@@ -116,6 +117,7 @@ public final class Command {
 
     /**
      * Accepts an exit code besides 0 as success. For example, {@code grep} exits with 1 if no line matches.
+     * A crashed script also exits with 1, so that code is accepted only if the command wrote nothing to standard error.
      *
      * @param code the exit code, from 0 to 255
      * @return the changed command

@@ -51,7 +51,8 @@ public final class LoopDisk implements AutoCloseable {
      * @param mountPoint the directory at which to mount it; it is created if necessary
      */
     public static LoopDisk mount(Path image, long bytes, Path mountPoint) throws IOException {
-        // If a sandbox still has an earlier file system in this file mounted, mount would reuse it, and not the new one.
+        // If a sandbox still has an earlier file system in this file mounted, mount would reuse it, and not the new
+        // one.
         Files.deleteIfExists(image);
         try (RandomAccessFile file = new RandomAccessFile(image.toFile(), "rw")) {
             file.setLength(bytes);

@@ -59,7 +59,7 @@ final class ProcessTree {
     static ProcessTree start(Command command, DataChannels channels, WorkingDirectory directory, String host)
             throws IOException {
         Map<String, String> environment = directory.environment(command, host);
-        List<String> words = new ArrayList<>(command.words());
+        List<String> words = ExitCodes.checkedWords(command);
         String searchPath = environment.getOrDefault("PATH", "");
         words.set(0, directory.requireProgram(words.get(0), searchPath, host).toString());
         String mark = "jangada-" + UUID.randomUUID();

@@ -186,12 +186,14 @@ public final class RunningCommand implements AutoCloseable {
         int code = errors.exitCode()
                 .orElseThrow(() -> CommandException.retryable(
                         subject() + " was killed together with the shell that supervises it" + lastWords()));
-        if (command.okExitCodes().contains(code)) {
+        if (ExitCodes.isSuccess(command, code, errors.lastLine())) {
             return;
         }
-        String message =
-                subject() + " exited with code " + code + ExitCodes.explain(code, errors.lastLine(), scope.host())
-                        + (ExitCodes.isMissingProgram(code) ? "" : inputName) + lastWords();
+        String explanation = command.okExitCodes().contains(code)
+                ? " (which is accepted only from a command that writes nothing to standard error)"
+                : ExitCodes.explain(code, errors.lastLine(), scope.host());
+        String message = subject() + " exited with code " + code + explanation
+                + (ExitCodes.isMissingProgram(code) ? "" : inputName) + lastWords();
         throw ExitCodes.isMissingProgram(code)
                 ? CommandException.permanent(message)
                 : CommandException.retryable(message);

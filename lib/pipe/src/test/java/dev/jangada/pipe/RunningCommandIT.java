@@ -138,6 +138,20 @@ class RunningCommandIT {
     }
 
     @Test
+    void neitherAnAcceptedCodeNorALaterProgramHidesAFailure() throws InterruptedException {
+        Command crash = Command.shell("(cat; echo Traceback >&2; exit 1) | grep line");
+        assertThatThrownBy(() -> run(crash.okExit(1), numbers(2))).hasMessageContaining("writes nothing to standard");
+        Command early = Command.shell("(cat; exit 3) | sort | head -1").okExit(141);
+        assertThatThrownBy(() -> run(early, numbers(100_000))).hasMessageContaining("exited with code 3");
+        assertThatThrownBy(() -> run(Command.shell("(cat; exit 4) | sort; echo done"), numbers(2)))
+                .hasMessageContaining("exited with code 4");
+        assertThat(run(Command.shell("grep absent || true; echo done"), numbers(2)))
+                .containsExactly("done");
+        assertThat(run(Command.shell("grep absent; echo done").okExit(1), numbers(2)))
+                .containsExactly("done");
+    }
+
+    @Test
     void unreadInputFailsUnlessItIsAllowed() throws InterruptedException {
         Command head = Command.of("head", "-1");
         assertThatThrownBy(() -> run(head, numbers(100_000)))

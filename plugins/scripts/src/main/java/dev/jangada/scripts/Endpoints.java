@@ -54,7 +54,7 @@ final class Endpoints {
                             json.write((byte) ']');
                             out.emit(JsonText.view(json));
                         });
-                    default -> job.read(JsonRows.of(format, dialect(node)), names);
+                    default -> job.read(JsonRows.of(format, dialect(node)).withQuotedDecimals(), names);
                 });
     }
 

@@ -52,6 +52,11 @@ public record JsonRows(String id, JsonView view, boolean keepsText) implements R
                 false);
     }
 
+    /** Returns this format with decimals as strings, because the JSON parsers of scripts round numbers. */
+    public JsonRows withQuotedDecimals() {
+        return new JsonRows(id + "+quoted", new JsonView(view.formats(), view.given(), true), keepsText);
+    }
+
     private boolean isText(String fileName) {
         return keepsText && !fileName.endsWith(".parquet") && !fileName.endsWith(".avro");
     }

@@ -87,7 +87,7 @@ public final class SchemaJson {
                 + ": convert the value, or declare another schema");
     }
 
-    /** Appends a value as JSON. A {@code byte[]} that is the whole value becomes a string of the same bytes. */
+    /** Appends a value as JSON, with decimals as strings. A {@code byte[]} that is the whole value becomes a string of the same bytes. */
     public void toJson(Object value, ByteSink out) throws IOException {
         if (isAny) {
             JsonText.append(JsonValue.parse((Utf8) ((Object[]) value)[0]).json(), out);
@@ -96,7 +96,7 @@ public final class SchemaJson {
         } else {
             ByteArrayOutputStream text = new ByteArrayOutputStream();
             try (JsonGenerator generator = JsonFormat.FACTORY.createGenerator(text)) {
-                JsonRowWriter.write(generator, shape, "value", value);
+                JsonRowWriter.write(new JsonRowWriter.QuotedDecimals(generator), shape, "value", value);
             }
             out.write(text.toByteArray(), 0, text.size());
         }

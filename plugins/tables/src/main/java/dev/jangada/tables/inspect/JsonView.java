@@ -33,10 +33,17 @@ import org.jspecify.annotations.Nullable;
  *
  * @param formats recognizes the format of a file
  * @param given the format that the user has named instead
+ * @param quotesDecimals whether the values of decimal columns become strings
  */
-public record JsonView(DetectedFormat formats, Optional<FileFormat> given) implements ReadFormat<Utf8> {
+public record JsonView(DetectedFormat formats, Optional<FileFormat> given, boolean quotesDecimals)
+        implements ReadFormat<Utf8> {
 
     private static final Shape.Scalar STRING = Shape.Scalar.of(Schema.Primitive.STRING);
+
+    /** Creates a view in which decimals are numbers. */
+    public JsonView(DetectedFormat formats, Optional<FileFormat> given) {
+        this(formats, given, false);
+    }
 
     /** Writes the members of a row, except those that a directory provides. */
     private interface Members<T> {
@@ -88,7 +95,8 @@ public record JsonView(DetectedFormat formats, Optional<FileFormat> given) imple
         Scan scan = new Scan(file, shape, Map.of(), Scan.Options.DEFAULT);
         Reader<Object> records =
                 new TableReader<>(scan, format.open(scan), TableReader.Mode.ALL, TableReader::goodRecord);
-        return new Rows<>(file, records, (record, out, isHidden) -> {
+        return new Rows<>(file, records, (record, plain, isHidden) -> {
+            JsonGenerator out = quotesDecimals ? new JsonRowWriter.QuotedDecimals(plain) : plain;
             for (int i = 0; i < shape.fields().size(); i++) {
                 Shape.Field field = shape.fields().get(i);
                 if (!isHidden.test(field.column())) {

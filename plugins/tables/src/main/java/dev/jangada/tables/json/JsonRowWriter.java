@@ -1,7 +1,9 @@
 package dev.jangada.tables.json;
 
 import com.fasterxml.jackson.core.JsonGenerator;
+import com.fasterxml.jackson.core.util.JsonGeneratorDelegate;
 import dev.jangada.api.format.FormatException;
+import dev.jangada.api.type.Schema;
 import dev.jangada.tables.model.Conversions;
 import dev.jangada.tables.model.RowWriter;
 import dev.jangada.tables.model.Shape;
@@ -27,6 +29,13 @@ public final class JsonRowWriter implements RowWriter {
     public void write(Object record) throws IOException {
         write(out, shape, "", record);
         out.writeRaw('\n');
+    }
+
+    /** Makes {@link JsonRowWriter#write} write decimals as strings, for a reader that would round numbers to doubles. */
+    public static final class QuotedDecimals extends JsonGeneratorDelegate {
+        public QuotedDecimals(JsonGenerator out) {
+            super(out);
+        }
     }
 
     /** Writes a value of any shape. A map whose keys are not single values becomes an array of pairs. */
@@ -85,7 +94,8 @@ public final class JsonRowWriter implements RowWriter {
             return;
         }
         String text = text(shape, column, value);
-        if (Conversions.isNumber(shape.kind()) && Character.isDigit(text.charAt(text.length() - 1))) {
+        boolean isQuoted = shape.kind() == Schema.Primitive.DECIMAL && out instanceof QuotedDecimals;
+        if (!isQuoted && Conversions.isNumber(shape.kind()) && Character.isDigit(text.charAt(text.length() - 1))) {
             out.writeNumber(text);
         } else {
             out.writeString(text);
