@@ -44,6 +44,12 @@
         </exclusion>
       </exclusions>
     </dependency>
+    <!-- Hadoop Streaming needs it, and hadoop-client-runtime contains it only under another name. -->
+    <dependency>
+      <groupId>commons-cli</groupId>
+      <artifactId>commons-cli</artifactId>
+      <version>1.9.0</version>
+    </dependency>
   </dependencies>
 
   <build>
