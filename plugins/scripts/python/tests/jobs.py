@@ -62,7 +62,7 @@ def write_tables(job):
 
 def read_tables(job):
     for name, rows in (("csv", job.read_csv("csv")), ("parquet", job.read_parquet("parquet")), ("any", job.read_table("any"))):
-        rows.map(lambda row: (int(row["id"]), row["name"], float(row["price"].strip()), row["day"])).write_json(name)
+        rows.map(lambda row: (int(row["id"]), row["name"], float(row["price"]), row["day"])).write_json(name)
 
 
 SETTINGS = {"shortest": 0}
@@ -75,6 +75,14 @@ def is_long(line):
 
 def uses_settings(job):
     job.read_text().filter(lambda line: is_long(line)).write_text()
+
+
+def write_price(job):
+    job.of(["12345678901234567.89"]).map(lambda text: (decimal.Decimal(text),)).write_parquet({"price": decimal.Decimal})
+
+
+def read_price(job):
+    job.read_parquet().map(lambda row: decimal.Decimal(row["price"]).normalize()).write_text()
 
 
 def copy_text(job):

@@ -53,6 +53,11 @@ class FilesTest(EngineTest):
             with self.subTest(name):
                 self.assertEqual(sorted(self.read(f"out/{name}"), key=lambda row: row[0]), expected)
 
+    def test_decimal_keeps_digits_that_a_float_would_lose(self):
+        submit(jobs.write_price, output=self.root / "table")
+        submit(jobs.read_price, self.root / "table", output=self.root / "out")
+        self.assertEqual(self.read("out"), ["12345678901234567.89"])
+
     def test_bytes_that_are_not_utf_8_are_kept(self):
         self.input.write_bytes(b"caf\xe9\n\x01\r\x1f\xf0\x9f\x98\x80\n")
         submit(jobs.copy_text, self.input, output=self.root / "out")
