@@ -31,11 +31,7 @@ final class HadoopContestant implements Contestant {
 
     @Override
     public Optional<List<String>> command(Workload workload, Path input, Path output) {
-        String example = switch (workload) {
-            case WORD_COUNT_STRINGS -> "wordcount";
-            case SORT -> "terasort";
-            case WORD_COUNT_VIEWS, GREP, INDEX, VISITS, PAGE_RANK, K_MEANS, TF_IDF -> "";
-        };
+        String example = example(workload);
         if (example.isEmpty()) {
             return Optional.empty();
         }
@@ -52,6 +48,15 @@ final class HadoopContestant implements Contestant {
                 : localRunner(programs, output, main, example);
         command.addAll(List.of(input.toString(), output.toString()));
         return Optional.of(command);
+    }
+
+    /** Returns the name of Hadoop's example program for a workload, or an empty string if there is none. */
+    static String example(Workload workload) {
+        return switch (workload) {
+            case WORD_COUNT_STRINGS -> "wordcount";
+            case SORT -> "terasort";
+            case WORD_COUNT_VIEWS, GREP, INDEX, VISITS, PAGE_RANK, K_MEANS, TF_IDF -> "";
+        };
     }
 
     /** Returns a modifiable command that starts a main class, with its first arguments, in the local runner. */

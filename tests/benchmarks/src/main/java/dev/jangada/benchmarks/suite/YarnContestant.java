@@ -14,7 +14,7 @@ import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Runs Hadoop's word count example on YARN. The resource manager and node manager start before the measurement. The job
+ * Runs Hadoop's word count and TeraSort examples on YARN. The resource manager and node manager start before the measurement. The job
  * and each task get their own JVM, and one task runs per core.
  */
 final class YarnContestant implements Contestant {
@@ -29,7 +29,7 @@ final class YarnContestant implements Contestant {
     private static final int JOB_MEGABYTES = 2048;
     private static final int TASK_MEGABYTES = 3072;
     private static final String TASK_JVM = "-Xmx2400m -XX:+UseParallelGC";
-    /** Larger than an input file, so that each file is one task. Starting a JVM per 32 MB would be slower. */
+    /** Larger than a text file, so that each is one task. Starting a JVM per 32 MB would be slower. */
     private static final long SPLIT_BYTES = 256L << 20;
 
     private final Programs programs;
@@ -50,7 +50,7 @@ final class YarnContestant implements Contestant {
 
     @Override
     public void open(Workload workload) throws IOException, InterruptedException {
-        if (workload != Workload.WORD_COUNT_STRINGS) {
+        if (HadoopContestant.example(workload).isEmpty()) {
             return;
         }
         Files.createDirectories(directory);
@@ -71,12 +71,12 @@ final class YarnContestant implements Contestant {
 
     @Override
     public Optional<List<String>> command(Workload workload, Path input, Path output) {
-        if (workload != Workload.WORD_COUNT_STRINGS) {
+        if (HadoopContestant.example(workload).isEmpty()) {
             return Optional.empty();
         }
         return Optional.of(hadoop(
                 "org.apache.hadoop.examples.ExampleDriver",
-                List.of("wordcount"),
+                List.of(HadoopContestant.example(workload)),
                 List.of(
                         "mapreduce.framework.name=yarn",
                         "mapreduce.application.classpath=" + programs.yarnClassPath(),
@@ -90,8 +90,12 @@ final class YarnContestant implements Contestant {
                         "mapreduce.job.reduces=" + cores,
                         // A reduce task that waits for map tasks would take a core from them.
                         "mapreduce.job.reduce.slowstart.completedmaps=1",
+                        // Without HDFS, TeraSort's tasks look for its split points in the job's working directory.
+                        "mapreduce.job.working.dir=" + output.toAbsolutePath(),
                         "fs.local.block.size=" + SPLIT_BYTES),
-                List.of(input.toString(), output.toString())));
+                List.of(
+                        input.toAbsolutePath().toString(),
+                        output.toAbsolutePath().toString())));
     }
 
     @Override
