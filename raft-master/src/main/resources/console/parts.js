@@ -181,3 +181,6 @@ export function LatestEvents({ title, limit = 10, ...filters }) {
   const { data } = useGet('events', { limit, ...filters }, { version: live.status.lastEvent });
   return html`<${Card} title=${title}><${EventTable} of=${data?.events} /><p><a href=${to('events', { last: '7d', ...filters })}>All from the last 7 days</a></p><//>`;
 }
+
+/** A Hadoop job is planned by its driver, and runs in JVMs that the worker does not sample. */
+export const isRuntimeJob = (job) => job.definition.startsWith('runtime:');

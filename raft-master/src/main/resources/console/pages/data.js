@@ -24,6 +24,7 @@ function Preview({ title, path, facts, job, version = 0 }) {
     <${Card} title=${title}>
       <${Facts} of=${[...facts, ['schema', data?.types.length && data.types.map((type) => html`<div><code>${type}</code></div>`)]]} />
       ${data?.job && data.job !== job && html`<p class="tone DEGRADED">${data.job} has replaced this output since. These are its records.</p>`}
+      ${job && data && !data.job && html`<p class="quiet">This directory has no manifest, so another program may have changed it since.</p>`}
       ${data ? data.tables.map((table) => html`<${Records} of=${table} />`) : html`<${Waiting} error=${error} />`}
       ${data?.tables.length === 0 && html`<p class="quiet">There are no records.</p>`}
     <//>`;

@@ -4,7 +4,7 @@ import { to } from '../address.js';
 import { download, may, post, report, useGet } from '../api.js';
 import { MetricCharts } from '../charts.js';
 import { bytes, count, duration, number, share, time, words, zone } from '../format.js';
-import { Action, Card, Counters, Facts, Linked, Pending, State, Table, Verdict, whileLive } from '../parts.js';
+import { Action, Card, Counters, Facts, Linked, Pending, State, Table, Verdict, isRuntimeJob, whileLive } from '../parts.js';
 import { Attempts } from './attempts.js';
 import { Output } from './data.js';
 import { Labels, Progress, position, remaining, took } from './jobs.js';
@@ -68,7 +68,7 @@ function Actions({ job }) {
         <${Action} label="Resume" question="Resume ${id} with the same code?" act=${() => post(`jobs/${id}/resume`, { 'changes.token': newToken() })} />`}
       ${[...WORKING, ...SUSPENDED, 'RESUMING'].includes(state) && may('CancelJob', job) && html`
         <${Action} label="Cancel" question="Cancel ${id} (${job.name})? Its work will be lost." act=${() => post(`jobs/${id}/cancel`, { reason: 'in the console' })} />`}
-      ${job.finishedAtMillis > 0 && !output?.includes('/_results/') && may('RerunJob', job) && html`<${Action} label="Run again" question="Run ${id} (${job.name}) again?${effect}" act=${rerun} />`}
+      ${job.finishedAtMillis > 0 && !output?.includes('/_results/') && !isRuntimeJob(job) && may('RerunJob', job) && html`<${Action} label="Run again" question="Run ${id} (${job.name}) again?${effect}" act=${rerun} />`}
       ${!report && html`<${Action} label="Save report" act=${() => download(`jobs/${id}/report.html`, `${id}.html`)} />`}
     </span>`;
 }
@@ -76,8 +76,8 @@ function Actions({ job }) {
 function Views({ job, view }) {
   const views = [
     ['', 'Overview', true],
-    ['profile', 'Flame graph', report || may('GetProfile', job)],
-    ['threads', 'Threads', job.attemptsLive + (view === 'threads') + (job.state === 'RUNNING') > 0 && may('GetThreadDump', job)],
+    ['profile', 'Flame graph', !isRuntimeJob(job) && (report || may('GetProfile', job))],
+    ['threads', 'Threads', job.attemptsLive + (view === 'threads') + (job.state === 'RUNNING') > 0 && !isRuntimeJob(job) && may('GetThreadDump', job)],
     ['output', 'Output', job.state === 'SUCCEEDED' && job.output && !job.output.includes('/_results/') && (report || may('PreviewOutput', job))],
     ['logs', 'All logs', report || may('GetJobLogs', job)],
   ];

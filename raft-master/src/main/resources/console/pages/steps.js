@@ -4,7 +4,7 @@ import { to, toLog } from '../address.js';
 import { getGraph, useGet, useLoaded } from '../api.js';
 import { Chart } from '../charts.js';
 import { bytes, compact, count, duration, measure, number, share, time, words } from '../format.js';
-import { Card, Choice, Counters, Facts, Gaps, Linked, State, Table, Waiting, useWidth, whileLive } from '../parts.js';
+import { Card, Choice, Counters, Facts, Gaps, Linked, State, Table, Waiting, isRuntimeJob, useWidth, whileLive } from '../parts.js';
 import { FlameGraph } from './profile.js';
 
 const CARD_PADDING = 30;
@@ -182,6 +182,6 @@ export function Step({ job, entry, filters }) {
       ]} />
     <//>
     <${Round} key=${step.number} job=${job} step=${step} />
-    <${FlameGraph} job=${job} entry=${entry} aside=${node.rounds > 1 && html`<span class="quiet">all iterations</span>`} />
+    ${!isRuntimeJob(job) && html`<${FlameGraph} job=${job} entry=${entry} aside=${node.rounds > 1 && html`<span class="quiet">all iterations</span>`} />`}
     <${Counters} of=${step.counters} />`;
 }

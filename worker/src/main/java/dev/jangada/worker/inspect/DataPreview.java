@@ -149,9 +149,13 @@ public final class DataPreview {
         String path = query.getPath();
         Storage storage = Storages.byPath();
         Optional<JobIdentity> writer = storage.ancestors(path).get(0).publisher();
-        if (writer.isEmpty()) {
-            return refusal(ErrorCode.WRONG_STATE, "there is no output at " + path + " any more");
-        } else if (!mayRead(query, writer.get().principal().name())) {
+        if (writer.isEmpty() && !query.getPrincipal().isEmpty()) {
+            return refusal(
+                    ErrorCode.WRONG_STATE,
+                    "the output at " + path + " is gone, or has no manifest that names its owner. Only an operator may"
+                            + " preview an output without a manifest, such as that of a Hadoop job");
+        } else if (writer.isPresent()
+                && !mayRead(query, writer.get().principal().name())) {
             return forbidden(
                     "the output that is now at " + path,
                     writer.get().principal().name());
@@ -170,7 +174,7 @@ public final class DataPreview {
                     .add(file);
         }
         PreviewResponse.Builder preview =
-                PreviewResponse.newBuilder().setJob(writer.get().job());
+                PreviewResponse.newBuilder().setJob(writer.map(JobIdentity::job).orElse(""));
         byOutput.entrySet().stream()
                 .limit(MAX_TABLES)
                 .forEach(output -> preview.addTables(table(output.getKey(), output.getValue(), view.get())));

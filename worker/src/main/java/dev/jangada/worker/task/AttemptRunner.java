@@ -155,7 +155,7 @@ public final class AttemptRunner {
             return switch (attempt.getStage()) {
                 case PLAN -> task.plan();
                 case MAP -> task.map(usage);
-                case REDUCE -> task.reduce(sources);
+                case REDUCE -> task.reduce(sources, usage);
                 case PUBLISH -> {
                     job.runtime().commit(task);
                     yield publish(RuntimeTask::hasFiles);

@@ -105,6 +105,7 @@ final class RuntimeTask implements RuntimeAttempt, AutoCloseable {
         createFiles(name);
         RuntimeJob.Result result =
                 job.runtime().map(this, assignment.getSplit().substring(1).toByteArray());
+        usage.add(result);
         AttemptOutcome.Builder outcome = AttemptOutcome.newBuilder().putAllCounters(result.counters());
         Optional<Part> part = commitFiles(outcome);
         MapOutcome.Builder mapped = MapOutcome.newBuilder();
@@ -120,7 +121,8 @@ final class RuntimeTask implements RuntimeAttempt, AutoCloseable {
         return outcome.setMapped(mapped).build();
     }
 
-    AttemptOutcome reduce(AttemptSegments sources) throws IOException, TaskException, InterruptedException {
+    AttemptOutcome reduce(AttemptSegments sources, UsageMeter usage)
+            throws IOException, TaskException, InterruptedException {
         CounterTally tally = new CounterTally();
         ReduceTask task = new ReduceTask(
                 index(), number(), job.planned().getMaps(), job.planned().getReduces());
@@ -135,8 +137,10 @@ final class RuntimeTask implements RuntimeAttempt, AutoCloseable {
             segments.fetchAll(remote);
             String name = PartName.ofReduce(index());
             createFiles(name);
-            AttemptOutcome.Builder outcome = ResultMessages.counted(tally.snapshot())
-                    .putAllCounters(job.runtime().reduce(this, segments.files()).counters());
+            RuntimeJob.Result result = job.runtime().reduce(this, segments.files());
+            usage.add(result);
+            AttemptOutcome.Builder outcome =
+                    ResultMessages.counted(tally.snapshot()).putAllCounters(result.counters());
             Part part = commitFiles(outcome).orElse(emptyPart(name));
             return outcome.setReduced(
                             ReduceOutcome.newBuilder().setPart(part).setConsumedVersion(sources.consumedVersion()))

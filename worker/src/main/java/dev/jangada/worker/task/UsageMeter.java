@@ -2,6 +2,7 @@ package dev.jangada.worker.task;
 
 import dev.jangada.engine.run.DiskTime;
 import dev.jangada.engine.run.RunFile;
+import dev.jangada.engine.runtime.RuntimeJob;
 import dev.jangada.protocol.v1.TaskUsage;
 import java.lang.management.GarbageCollectorMXBean;
 import java.lang.management.ManagementFactory;
@@ -22,6 +23,8 @@ final class UsageMeter {
     private final long gcMillis = gcMillis();
     private final long diskNanos = DiskTime.nanos();
     private long resultRecords;
+    private long otherCpuMillis;
+    private long otherGcMillis;
 
     private static long cpuNanos() {
         return THREADS.isCurrentThreadCpuTimeSupported() ? THREADS.getCurrentThreadCpuTime() : 0;
@@ -40,11 +43,17 @@ final class UsageMeter {
         resultRecords = run.records();
     }
 
+    /** Adds the time that a plugin's processes have spent on the attempt. */
+    void add(RuntimeJob.Result result) {
+        otherCpuMillis += result.cpuMillis();
+        otherGcMillis += result.gcMillis();
+    }
+
     /** Returns the usage since this meter was created. */
     TaskUsage read() {
         return TaskUsage.newBuilder()
-                .setCpuMillis(TimeUnit.NANOSECONDS.toMillis(Math.max(0, cpuNanos() - cpuNanos)))
-                .setGcMillis(gcMillis() - gcMillis)
+                .setCpuMillis(TimeUnit.NANOSECONDS.toMillis(Math.max(0, cpuNanos() - cpuNanos)) + otherCpuMillis)
+                .setGcMillis(gcMillis() - gcMillis + otherGcMillis)
                 .setDiskMillis(TimeUnit.NANOSECONDS.toMillis(DiskTime.nanos() - diskNanos))
                 .setResultRecords(resultRecords)
                 .build();

@@ -29,8 +29,10 @@ public interface RuntimeJob extends AutoCloseable {
      *
      * @param runFile the map output in the attempt's work directory, if the job has reduce tasks
      * @param counters the counters by name, including the built-in ones
+     * @param cpuMillis the CPU time that other processes have spent on the attempt
+     * @param gcMillis the time that those processes have spent in garbage collection
      */
-    record Result(Optional<Path> runFile, Map<String, Long> counters) {}
+    record Result(Optional<Path> runFile, Map<String, Long> counters, long cpuMillis, long gcMillis) {}
 
     /** Sets the job up and divides it into tasks. */
     Plan plan(RuntimeAttempt attempt) throws IOException, TaskException;

@@ -90,7 +90,11 @@ final class HadoopJob implements RuntimeJob {
         Message answer = ask(request, attempt);
         Map<String, Long> counters = new TreeMap<>();
         answer.pairs(Field.COUNTER).forEach((name, value) -> counters.put(name, Long.valueOf(value)));
-        return new Result(answer.find(Field.RUN_FILE).map(Path::of), counters);
+        return new Result(
+                answer.find(Field.RUN_FILE).map(Path::of),
+                counters,
+                Long.parseLong(answer.text(Field.CPU_MILLIS)),
+                Long.parseLong(answer.text(Field.GC_MILLIS)));
     }
 
     private Message ask(Message request, RuntimeAttempt attempt) throws IOException, TaskException {
@@ -119,7 +123,11 @@ final class HadoopJob implements RuntimeJob {
             return new JobContractException(message);
         }
         String what = switch (request.kind()) {
-            case MAP -> "the map task";
+            case MAP ->
+                "the map task"
+                        + answer.find(Field.SPLIT_NAME)
+                                .map(name -> " for " + name)
+                                .orElse("");
             case REDUCE -> "the reduce task";
             case LOCALIZE -> "fetching the job's files";
             default -> "the job's OutputCommitter";

@@ -76,6 +76,12 @@ public enum Field {
     JOB_CLASSES_FIRST,
     /** Whether the job's classes must be on the JVM's class path, beside Hadoop's. Such a JVM is not reused. */
     FLAT_CLASS_PATH,
+    /** The CPU time that a task JVM has used since its last answer, in milliseconds. */
+    CPU_MILLIS,
+    /** The time that a task JVM has spent in garbage collection since its last answer, in milliseconds. */
+    GC_MILLIS,
+    /** The description of the split of a map task that has failed. */
+    SPLIT_NAME,
     /** Whether a task JVM can run another attempt. */
     REUSABLE,
     /** The index of the map task whose output was missing or corrupt. */

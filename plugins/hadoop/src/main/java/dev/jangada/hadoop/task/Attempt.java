@@ -15,6 +15,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.apache.hadoop.fs.FileSystem;
@@ -47,6 +48,7 @@ final class Attempt {
     private final Message done = new Message(Message.Kind.DONE);
     private final FirstFailure failure = new FirstFailure();
 
+    private Optional<String> splitName = Optional.empty();
     private boolean allowsReuse;
     private long bufferBytes;
 
@@ -87,7 +89,7 @@ final class Attempt {
         } catch (Throwable e) {
             failed(e);
         }
-        return failure.get().map(Attempt::describe).orElse(done);
+        return failure.get().map(this::describe).orElse(done);
     }
 
     private void runTask(JobSetup setup, JobConf job, TaskAttemptID id) throws Exception {
@@ -115,6 +117,9 @@ final class Attempt {
             task.run(job, umbilical.protocol());
         } catch (Exception | Error e) {
             failed(e);
+            splitName = request.find(Field.SPLIT)
+                    .flatMap(offset -> SplitNames.describe(
+                            job, new org.apache.hadoop.fs.Path(setup.splits()), Long.parseLong(offset)));
             if (request.all(Field.OUTPUT).isEmpty()) {
                 new JobCommitter(job, id, umbilical).abortTask();
             }
@@ -167,7 +172,7 @@ final class Attempt {
                 : message;
     }
 
-    private static Message describe(Throwable thrown) {
+    private Message describe(Throwable thrown) {
         String message = summarize(thrown);
         String trace = StringUtils.stringifyException(thrown);
         boolean isPermanent = thrown instanceof JobCommitter.UnrepeatableCommitException;
@@ -175,6 +180,7 @@ final class Attempt {
                 .add(Field.MESSAGE, isPermanent ? String.valueOf(thrown.getMessage()) : message)
                 .add(Field.PERMANENT, isPermanent)
                 .add(Field.TRACE, trace.substring(0, Math.min(trace.length(), MAX_TRACE_LENGTH)));
+        splitName.ifPresent(name -> answer.add(Field.SPLIT_NAME, name));
         if (thrown instanceof SegmentUnavailableException lost) {
             answer.add(Field.LOST_MAP, lost.mapIndex());
         } else if (thrown instanceof CorruptSegmentException corrupt) {

@@ -1,9 +1,13 @@
 package dev.jangada.hadoop.task;
 
+import com.sun.management.OperatingSystemMXBean;
 import dev.jangada.hadoop.protocol.Field;
 import dev.jangada.hadoop.protocol.Message;
 import java.io.IOException;
+import java.lang.management.GarbageCollectorMXBean;
+import java.lang.management.ManagementFactory;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 
@@ -21,6 +25,8 @@ public final class TaskMain {
                 Path.of(arguments[1]),
                 Path.of(arguments[2]),
                 List.of(arguments).stream().skip(3).map(Path::of).findFirst());
+        long cpuBefore = 0;
+        long gcBefore = 0;
         for (int count = 1; ; count++) {
             Optional<Message> request = executor.nextRequest(Long.parseLong(arguments[0]));
             if (request.isEmpty()) {
@@ -35,7 +41,27 @@ public final class TaskMain {
                     && before.restore(attempt.bufferBytes());
             System.out.flush();
             System.err.flush();
-            executor.send(answer.add(Field.REUSABLE, isReusable));
+            long cpu = cpuMillis();
+            long gc = gcMillis();
+            executor.send(answer.add(Field.REUSABLE, isReusable)
+                    .add(Field.CPU_MILLIS, cpu - cpuBefore)
+                    .add(Field.GC_MILLIS, gc - gcBefore));
+            cpuBefore = cpu;
+            gcBefore = gc;
         }
+    }
+
+    private static long cpuMillis() {
+        return ManagementFactory.getOperatingSystemMXBean() instanceof OperatingSystemMXBean system
+                ? Duration.ofNanos(system.getProcessCpuTime()).toMillis()
+                : 0;
+    }
+
+    /** Leaves out the cycles of concurrent collectors, during which the task keeps running. */
+    private static long gcMillis() {
+        return ManagementFactory.getGarbageCollectorMXBeans().stream()
+                .filter(bean -> !bean.getName().endsWith("Cycles"))
+                .mapToLong(GarbageCollectorMXBean::getCollectionTime)
+                .sum();
     }
 }

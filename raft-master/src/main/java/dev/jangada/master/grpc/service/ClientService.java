@@ -1,6 +1,7 @@
 package dev.jangada.master.grpc.service;
 
 import dev.jangada.api.internal.JobId;
+import dev.jangada.api.internal.RuntimeJobs;
 import dev.jangada.core.WorkerId;
 import dev.jangada.core.command.ClusterEvent;
 import dev.jangada.core.command.Command;
@@ -181,6 +182,11 @@ public final class ClientService extends ClientGrpc.ClientImplBase {
                 throw Errors.exception(
                         ErrorCode.WRONG_STATE,
                         id + " deleted data or returned its result to a client: repeat the command that submitted it");
+            } else if (RuntimeJobs.isRuntime(job.getDefinition())) {
+                throw Errors.exception(
+                        ErrorCode.WRONG_STATE,
+                        "the driver of " + id
+                                + " has divided its input, which may have changed since: run the driver again");
             }
             // The first job's permission to overwrite does not extend to whatever is at its output by now.
             if (!job.getOutput().matches("(?s)data://[^?]+\\?append&.*")) {

@@ -6,6 +6,8 @@ import dev.jangada.chaos.junit.JangadaCluster;
 import dev.jangada.client.JobState;
 import dev.jangada.client.JobStatus;
 import dev.jangada.client.WorkerStatus;
+import dev.jangada.integration.support.Browser;
+import dev.jangada.integration.support.OperatorSession;
 import dev.jangada.integration.support.UserShell;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -151,5 +153,25 @@ class HadoopFaultIT {
         assertThat(List.of(job.name(), job.output().orElseThrow())).containsExactly("word count", directory + "/out");
         assertThat(job.inputs()).containsExactly(directory + "/lines");
         assertThat(job.counters()).containsEntry("map.input.records", 2L).containsEntry("output.records", 3L);
+    }
+
+    @Test
+    void consoleShowsTheJobButDoesNotRunItAgainWithItsOldSplits() {
+        shell.succeed(hadoop + " jar $EXAMPLES_JAR wordcount lines out");
+        String id = lastJob().id();
+        OperatorSession operator = new OperatorSession(CLUSTER);
+        assertThat(operator.jangada("jobs", "rerun", id, "--overwrite").out()).contains("run the driver again");
+        assertThat(lastJob().id()).isEqualTo(id);
+        try (Browser browser = new Browser()) {
+            browser.open(operator.link(CLUSTER.leader()));
+            browser.click(id);
+            browser.sees("h1", "word count", "succeeded in");
+            assertThat(browser.text("button, .tabs a")).doesNotContain("Run again", "Flame graph");
+            browser.click("1. map and reduce");
+            browser.sees("main", "TokenizerMapper", "Map tasks: 2 of 2 finished", "CPU time");
+            browser.click("Output");
+            browser.sees("main", "has no manifest", "b\t2");
+            assertThat(browser.errors()).isEmpty();
+        }
     }
 }

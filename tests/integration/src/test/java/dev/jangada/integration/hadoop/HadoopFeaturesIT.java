@@ -116,6 +116,13 @@ class HadoopFeaturesIT {
     }
 
     @Test
+    void failureOfAMapTaskNamesItsInput() {
+        assertThat(shell.fail("rm in/*; echo no gzip > in/damaged.gz; " + RUN
+                        + "Numbers -Dmapreduce.map.maxattempts=1 -Dmapreduce.reduce.maxattempts=1 in out"))
+                .contains("the map task for file:" + directory + "/in/damaged.gz:0+8 failed");
+    }
+
+    @Test
     void ownCommitterIsCalledInOrderAndIgnoredSettingsAreReported() throws IOException {
         assertThat(shell.succeed(RUN + "OwnCommitter -Dmapreduce.job.queuename=night in $PWD"))
                 .containsOnlyOnce("these settings have no effect: mapreduce.job.queuename\n");
