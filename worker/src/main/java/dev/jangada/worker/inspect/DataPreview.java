@@ -166,8 +166,17 @@ public final class DataPreview {
             return refusal(
                     ErrorCode.WRONG_STATE, "this worker cannot preview files: add jangada-tables to its class path");
         }
+        List<InputFile> files;
+        try {
+            files = storage.list(path, "output");
+        } catch (StorageException e) {
+            if (writer.isPresent()) {
+                throw e;
+            }
+            return refusal(ErrorCode.WRONG_STATE, "there is no readable output at " + path + " any more");
+        }
         Map<String, List<InputFile>> byOutput = new TreeMap<>();
-        for (InputFile file : storage.list(path, "output")) {
+        for (InputFile file : files) {
             String[] names = file.displayName().split("/", -1);
             boolean isNamed = names.length > 2 && !names[1].contains("=");
             byOutput.computeIfAbsent(isNamed ? names[1] : "", name -> new ArrayList<>())

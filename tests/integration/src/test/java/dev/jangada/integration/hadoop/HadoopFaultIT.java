@@ -172,6 +172,10 @@ class HadoopFaultIT {
             browser.click("Output");
             browser.sees("main", "has no manifest", "b\t2");
             assertThat(browser.errors()).isEmpty();
+            shell.succeed("rm -r out");
+            browser.open(operator.link(CLUSTER.leader()));
+            browser.go("jobs/" + id + "/output");
+            browser.sees("main", "there is no readable output at " + directory + "/out any more");
         }
     }
 }
