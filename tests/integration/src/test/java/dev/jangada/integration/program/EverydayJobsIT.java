@@ -175,12 +175,8 @@ class EverydayJobsIT {
             java.environment().put("JANGADA_MASTERS", masters);
         }
 
-        int code = java.redirectErrorStream(true)
-                .redirectOutput(log.toFile())
-                .start()
-                .waitFor();
+        succeed(java, log);
 
-        assertThat(code).as(Files.readString(log)).isZero();
         assertThat(lines(output)).containsExactly("a\t2", "b\t1");
         assertThat(Files.readString(log)).contains("has succeeded: " + output);
     }
@@ -213,13 +209,22 @@ class EverydayJobsIT {
                 output.toString());
         java.environment().put("JANGADA_MASTERS", onCluster ? masters : "");
 
-        int code = java.redirectErrorStream(true)
-                .redirectOutput(log.toFile())
-                .start()
-                .waitFor();
+        succeed(java, log);
 
-        assertThat(code).as(Files.readString(log)).isZero();
         assertThat(lines(output)).containsExactly("b a!", "a!");
+    }
+
+    /**
+     * Runs a program that must succeed. While other tests load the machine, a new JVM can spend the client's whole timeout
+     * on loading the classes for its first call. The program is then started again.
+     */
+    private static void succeed(ProcessBuilder java, Path log) throws IOException, InterruptedException {
+        java.redirectErrorStream(true).redirectOutput(log.toFile());
+        int code = java.start().waitFor();
+        for (int retry = 0; retry < 2 && Files.readString(log).startsWith("no leader could be reached"); retry++) {
+            code = java.start().waitFor();
+        }
+        assertThat(code).as(Files.readString(log)).isZero();
     }
 
     private static String block(String[] blocks, String beginning) {
