@@ -216,6 +216,7 @@ class JobViewsIT {
         assertThat(OPERATOR.jangada("jobs", "threads", id).out()).contains("SlowJobs");
         browser.click("Overview");
         IncidentJobs.release(cluster, "countdown");
+        cluster.client().job(id).await(); // On a busy machine, 100 iterations take longer than the browser waits.
         browser.sees("h1", "succeeded in");
         browser.sees(".picture", "200 iterations");
         assertThat(browser.errors()).allMatch(error -> error.contains("net::ERR_") || error.contains("503"));
