@@ -164,7 +164,7 @@ final class ReplicaWatchdog {
 
     /**
      * Steps down if the term's first entry does not commit although all followers have it. Until the leader is ready,
-     * that entry is its last one. See decision 71.
+     * that entry is its last one.
      */
     private void stepDownIfNeverReady(DivisionInfo info) {
         long[] next = info.getFollowerNextIndices(); // null on a follower

@@ -11,6 +11,7 @@ import java.util.Arrays;
  * <p>The sum is stored as an integer multiple of 2<sup>-1074</sup>, the smallest positive {@code double}, in 32-bit
  * digits with deferred carries. This is the small superaccumulator of R. M. Neal, "Fast exact summation using small and
  * large superaccumulators" (2015).
+ * Unlike Shewchuk's expansions, it takes the same time for all numbers and cannot overflow on the way.
  *
  * <p>Infinities and NaN propagate as in ordinary addition, and -0.0 counts as 0.0. Intermediate sums may exceed the
  * range of a {@code double}.

@@ -24,7 +24,7 @@ import java.util.function.Function;
  * Decides when a job is paused, and when it is held after a failure.
  *
  * <p>A suspended job has no live attempts and gets no new ones. Its steps stay in their states, so outputs are stored,
- * lost and released by the same rules as in a running job. Decision record 112 gives the reasons.
+ * lost and released by the same rules as in a running job.
  */
 final class SuspensionDecisions {
     private SuspensionDecisions() {}

@@ -9,7 +9,7 @@ import java.util.TreeMap;
 
 /**
  * The division of a step's partitions among its reduce tasks. The partitions form ranges of equal length. Each range
- * has one task, unless it is split. Decision records 114 and 115 give the reasons.
+ * has one task, unless it is split. Decision record 114 gives the reasons.
  *
  * @param partitions the number of partitions
  * @param ranges the number of ranges, which divides {@code partitions}

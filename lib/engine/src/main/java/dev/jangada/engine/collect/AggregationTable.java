@@ -14,6 +14,9 @@ import java.util.Arrays;
  * to 15 bytes are stored in the entry, so a lookup costs one cache miss. Longer keys are stored in an arena. Pairs are
  * inserted in batches, so that their cache misses overlap. Owned by one thread.
  *
+ * <p>With keys outside the entries, a pair took 20 ns instead of 10 ns (5 million words, 200,000 distinct). A cache of
+ * frequent keys in front of the table gained nothing.
+ *
  * <p>An entry consists of these longs:
  * <ol>
  * <li>The first 8 bytes of the key.

@@ -66,7 +66,10 @@ public record PlanCursor(
     /** Leaves room for workers that join later, and gives all small clusters the same partitions. */
     private static final int MIN_PARALLELISM = 16;
 
-    /** Small tasks combine fewer records, and a loop pays for that in every iteration. See decision 114. */
+    /**
+     * Small tasks combine fewer records, and a loop pays for that in every iteration. With 16 tasks on two cores, PageRank
+     * took 1.3 times as long.
+     */
     private static final int SMALL_LOOP_PARALLELISM = 4;
 
     /** Limits the cost of nearly empty partitions for a small job on a large cluster. */

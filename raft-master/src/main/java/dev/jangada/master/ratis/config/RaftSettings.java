@@ -72,7 +72,7 @@ public final class RaftSettings {
         RaftServerConfigKeys.Log.setLogMetadataEnabled(properties, false);
         RaftServerConfigKeys.Log.setCorruptionPolicy(properties, RaftServerConfigKeys.Log.CorruptionPolicy.EXCEPTION);
         // With composition enabled, a follower chains appends through an update that may run twice. The second run
-        // fails, and so does every later append. See decision 26.
+        // fails, and so does every later append.
         RaftServerConfigKeys.Log.setAppendEntriesComposeEnabled(properties, false);
         RaftServerConfigKeys.Log.setUnsafeFlushEnabled(properties, false);
         RaftServerConfigKeys.Log.setAsyncFlushEnabled(properties, false);
@@ -97,8 +97,7 @@ public final class RaftSettings {
         GrpcConfigKeys.Server.setPort(properties, raft.port());
         GrpcConfigKeys.setMessageSizeMax(properties, size(MESSAGE_BYTES_MAX));
         GrpcConfigKeys.Server.setLeaderOutstandingAppendsMax(properties, OUTSTANDING_APPENDS);
-        // With separate connections for heartbeats and entries, one could work while the other is dead. See decision
-        // 27.
+        // With separate connections for heartbeats and entries, one could work while the other is dead.
         GrpcConfigKeys.Server.setHeartbeatChannel(properties, false);
         GrpcConfigKeys.Server.setBossGroupSize(properties, 1);
         GrpcConfigKeys.Server.setWorkerGroupSize(properties, 2);

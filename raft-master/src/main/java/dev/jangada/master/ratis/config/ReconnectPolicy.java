@@ -12,7 +12,7 @@ import org.apache.ratis.protocol.RaftPeerId;
 
 /**
  * Decides when to reconnect to silent masters. Ratis keeps a connection even if its address now belongs to another
- * master or its host has vanished. See decision 27.
+ * master or its host has vanished.
  *
  * <p>The caller supplies the time. Not thread-safe.
  */

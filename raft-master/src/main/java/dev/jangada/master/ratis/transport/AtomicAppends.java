@@ -10,7 +10,7 @@ import org.apache.ratis.thirdparty.io.grpc.ServerInterceptor;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Makes a follower's AppendEntries atomic with respect to voting. See decision 29.
+ * Makes a follower's AppendEntries atomic with respect to voting.
  *
  * <p>Ratis checks an append under the replica's lock, but performs it without the lock. In between, the follower could
  * vote for a candidate that lacks the entries, and then acknowledge them. This interceptor holds the lock for both

@@ -8,7 +8,7 @@ import org.apache.ratis.thirdparty.io.grpc.ServerCallHandler;
 import org.apache.ratis.thirdparty.io.grpc.ServerInterceptor;
 
 /**
- * Limits the commit index of an AppendEntries request to the entries that the request verifies. See decision 28.
+ * Limits the commit index of an AppendEntries request to the entries that the request verifies.
  *
  * <p>A follower may commit only entries known to match the leader's log: the request's previous entry and the entries
  * that it carries. If a request has no previous entry, Ratis commits one entry too many; for a heartbeat, that is the

@@ -16,7 +16,7 @@ import org.apache.ratis.thirdparty.io.grpc.ServerInterceptor;
 import org.apache.ratis.thirdparty.io.grpc.Status;
 
 /**
- * Rejects Raft messages that are addressed to another master. See decision 25.
+ * Rejects Raft messages that are addressed to another master.
  *
  * <p>After a restart, a master may get the IP address that another master had. Ratis does not check the recipient, so a
  * leader could count one follower's acknowledgement twice and never reach the other follower.

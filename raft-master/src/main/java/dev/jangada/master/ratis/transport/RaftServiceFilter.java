@@ -17,7 +17,7 @@ import org.apache.ratis.thirdparty.io.grpc.ServerInterceptor;
 import org.apache.ratis.thirdparty.io.grpc.Status;
 
 /**
- * Allows only other masters, and only the replication service, on the Raft port. See decision 48.
+ * Allows only other masters, and only the replication service, on the Raft port.
  *
  * <p>Ratis also offers client and admin services on this port. A caller could use them to delete a master's log, change
  * the group, or append entries that bypass the leader loop. Masters do not need them, because they call their own

@@ -61,7 +61,7 @@ class StaleConnectionIT {
         }
     }
 
-    /** Ratis sends the entry only once, and heartbeats do not acknowledge it. See decision 71. */
+    /** Ratis sends the entry only once, and heartbeats do not acknowledge it. */
     @Test
     void leaderThatMissedTheAnswerToItsFirstEntryMakesRoomForAnother() throws Exception {
         try (Relays relays = new Relays();

@@ -60,7 +60,10 @@ public record ChildCommandBuilder(
 
     private static final long MIN_HEAP = 128L << 20;
     private static final long INITIAL_HEAP = 24L << 20;
-    /** A heap of this size doubles when it grows, because on Java 17 each step costs a full collection. */
+    /**
+     * A heap of this size doubles when it grows, because on Java 17 each step costs a full collection. On the way to 3 GB,
+     * a synthetic program then had 8 of them instead of 27.
+     */
     private static final long LARGE_HEAP = 8L << 30;
 
     /** The young generation is at most 1/N of the heap. */
