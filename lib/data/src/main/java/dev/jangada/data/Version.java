@@ -5,7 +5,7 @@ import java.time.Instant;
 import java.util.List;
 
 /**
- * The state of a data set after one change.
+ * The state of a data set after one change. The components are the fields of its file.
  *
  * @param number the version number, from 1; 0 before the first version
  * @param time the creation time, by the writer's clock

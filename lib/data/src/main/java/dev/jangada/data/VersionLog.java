@@ -5,10 +5,10 @@ import dev.jangada.storage.MetadataStore;
 import dev.jangada.storage.OutputArea;
 import dev.jangada.storage.Storage;
 import dev.jangada.storage.StorageException;
+import dev.jangada.storage.support.JsonFile;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
-import java.util.function.Function;
 import java.util.regex.Pattern;
 
 /**
@@ -20,6 +20,11 @@ public final class VersionLog {
     static final List<String> DIRECTORIES = List.of("versions", "writers", "runs");
 
     private static final String JSON = ".json";
+    private static final String REMEDY =
+            "restore the file, or delete the whole directory of this data set and save it again";
+    private static final JsonFile<Version> VERSION = new JsonFile<>(Version.class, JsonFile.Style.CHECKSUMMED, REMEDY);
+    private static final JsonFile<WriteIntent> INTENT =
+            new JsonFile<>(WriteIntent.class, JsonFile.Style.CHECKSUMMED, REMEDY);
 
     /** The suffix of an empty file that records that a version was created. It makes a lost version file detectable. */
     private static final String RECEIPT = ".made";
@@ -112,7 +117,7 @@ public final class VersionLog {
     }
 
     Optional<Version> read(long number) throws StorageException {
-        return decode(versionFile(number, JSON), MetadataCodec::version);
+        return decode(versionFile(number, JSON), VERSION);
     }
 
     StorageException superseded(long number) {
@@ -138,7 +143,7 @@ public final class VersionLog {
                 return own.get();
             }
             Version next = latest.next(warehouse.now(), operation, writer, change.after(latest));
-            files.create(versionFile(next.number(), JSON), MetadataCodec.encode(next));
+            files.create(versionFile(next.number(), JSON), VERSION.encode(next));
             checked = latest.number();
         }
         throw StorageException.temporary(
@@ -172,11 +177,11 @@ public final class VersionLog {
 
     /** Stores a writer's intent, unless another of its processes already has. */
     void recordIntent(WriteIntent intent) throws StorageException {
-        files.create(intentFile(intent.job().tag()), MetadataCodec.encode(intent));
+        files.create(intentFile(intent.job().tag()), INTENT.encode(intent));
     }
 
     Optional<WriteIntent> intent(String writer) throws StorageException {
-        return decode(intentFile(writer), MetadataCodec::intent);
+        return decode(intentFile(writer), INTENT);
     }
 
     /** Returns the tags of all writers that have a run or may still create one. */
@@ -209,9 +214,9 @@ public final class VersionLog {
         files.delete(versionFile(number, JSON));
     }
 
-    private <T> Optional<T> decode(String file, Function<JsonObject, T> reader) throws StorageException {
+    private <T extends Record> Optional<T> decode(String file, JsonFile<T> kind) throws StorageException {
         Optional<byte[]> bytes = files.read(file);
-        return bytes.isEmpty() ? Optional.empty() : Optional.of(JsonObject.decode(bytes.get(), file, reader));
+        return bytes.isEmpty() ? Optional.empty() : Optional.of(kind.decode(bytes.get(), file));
     }
 
     private String versionFile(long number, String ending) {

@@ -2,13 +2,17 @@ package dev.jangada.storage.fs;
 
 import dev.jangada.storage.StorageRetries;
 import java.io.IOException;
+import java.io.InputStream;
 import java.nio.channels.FileChannel;
 import java.nio.file.FileSystemException;
 import java.nio.file.FileSystems;
 import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.NotDirectoryException;
 import java.nio.file.OpenOption;
 import java.nio.file.Path;
 import java.nio.file.attribute.BasicFileAttributes;
+import java.util.Optional;
 
 /**
  * Opens files in directories that jobs can write to. A job may have put a named pipe or a device there, and opening one
@@ -40,6 +44,26 @@ public final class RegularFiles {
         check(file);
         StorageRetries.reportProgress();
         return Files.readAllBytes(file);
+    }
+
+    /** Opens a file for reading. Returns empty if the path is missing or is not a regular file. */
+    public static Optional<InputStream> openIfPresent(Path file) throws IOException {
+        if (isSpecial(file) || isDirectoryOrBelowFile(file)) {
+            return Optional.empty();
+        }
+        try {
+            return Optional.of(Files.newInputStream(file));
+        } catch (NoSuchFileException | NotDirectoryException e) {
+            return Optional.empty();
+        }
+    }
+
+    /** Detects local paths whose read error would be indistinguishable from a disk failure. */
+    private static boolean isDirectoryOrBelowFile(Path file) {
+        Path parent = file.getParent();
+        return parent != null
+                && file.getFileSystem() == FileSystems.getDefault()
+                && (Files.isDirectory(file) || Files.isRegularFile(parent) || isSpecial(parent));
     }
 
     /** Throws if a path is a special file. */

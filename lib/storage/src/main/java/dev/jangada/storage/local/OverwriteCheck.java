@@ -98,7 +98,7 @@ final class OverwriteCheck {
         } catch (NoSuchFileException e) {
             // Without a manifest, every entry is unexpected.
         } catch (StorageException e) {
-            return Optional.of("its " + OutputArea.MANIFEST + " is damaged, or was written by a later release");
+            return Optional.of("its " + OutputArea.MANIFEST + " is damaged, or has another format");
         }
         FileTime completed = completed(directory);
         return OutputTree.firstProblem(directory, parts, (name, child) -> {

@@ -1,15 +1,14 @@
 package dev.jangada.storage.local;
 
-import com.fasterxml.jackson.core.JsonFactory;
-import com.fasterxml.jackson.core.JsonGenerator;
 import dev.jangada.storage.JobIdentity;
-import dev.jangada.storage.support.ManifestJson;
+import dev.jangada.storage.StorageException;
+import dev.jangada.storage.fs.RegularFiles;
+import dev.jangada.storage.support.JsonFile;
 import java.io.IOException;
-import java.io.OutputStream;
+import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
-import java.util.Map;
 import java.util.Optional;
 
 /**
@@ -21,7 +20,11 @@ import java.util.Optional;
  */
 record StagingOwner(String output, String name, JobIdentity job) {
 
-    private static final JsonFactory JSON = new JsonFactory();
+    private static final JsonFile<StagingOwner> FILE =
+            new JsonFile<>(StagingOwner.class, JsonFile.Style.COMPACT, "remove its directory");
+
+    /** A file that is longer than this is invalid. A job can write any file in its staging directory. */
+    private static final int MAX_BYTES = 1 << 20;
 
     static StagingOwner of(OutputLayout layout) {
         return new StagingOwner(
@@ -29,24 +32,20 @@ record StagingOwner(String output, String name, JobIdentity job) {
     }
 
     void write(Path file) throws IOException {
-        try (OutputStream bytes = Files.newOutputStream(file, StandardOpenOption.CREATE_NEW);
-                JsonGenerator json = JSON.createGenerator(bytes)) {
-            json.writeStartObject();
-            json.writeStringField("output", output);
-            json.writeStringField("name", name);
-            ManifestJson.writeIdentity(json, job);
-            json.writeEndObject();
-        }
+        Files.write(file, FILE.encode(this), StandardOpenOption.CREATE_NEW);
     }
 
-    /** Reads the file. Returns empty if it is missing or invalid, as in staging directories of the first release. */
+    /** Reads the file. Returns empty if it is missing or invalid. */
     static Optional<StagingOwner> read(Path file) throws IOException {
-        Map<String, String> texts = ManifestJson.texts(file);
-        String output = texts.get("output");
-        String name = texts.get("name");
-        return output == null || name == null || !isPlain(name)
-                ? Optional.empty()
-                : ManifestJson.owner(texts).map(job -> new StagingOwner(output, name, job));
+        byte[] bytes;
+        try (InputStream in = RegularFiles.openIfPresent(file).orElse(InputStream.nullInputStream())) {
+            bytes = in.readNBytes(MAX_BYTES);
+        }
+        try {
+            return Optional.of(FILE.decode(bytes, file.toString())).filter(owner -> isPlain(owner.name));
+        } catch (StorageException e) {
+            return Optional.empty();
+        }
     }
 
     /** Checks that the name is a single path component, because an old output is restored under it. */

@@ -57,10 +57,11 @@ class LocalOutputAreaTest {
         assertThat(output.resolve("_SUCCESS")).isEmptyFile();
         assertThat(output.resolve("_manifest.json")).content().isEqualToNormalizingNewlines("""
                 {
-                  "format" : 2,
+                  "format" : 1,
                   "cluster" : "c1",
                   "incarnation" : "life-of-job-1",
                   "job" : "job-1",
+                  "owner" : "",
                   "definition" : "word count",
                   "records" : 2,
                   "bytes" : 12,

@@ -35,7 +35,7 @@ class ManifestFuzzTest {
                     .ifPresent(owner -> assertThat(owner.job()).isNotNull());
             assertThat(ManifestJson.encode(ManifestJson.read(file))).isEqualTo(bytes);
         } catch (StorageException e) {
-            assertThat(e).hasMessageContaining("is damaged, or was written by another version");
+            assertThat(e).hasMessageStartingWith(file.toString()).hasMessageEndingWith("run the job again.");
         } finally {
             Files.deleteIfExists(file);
             Files.delete(directory);
