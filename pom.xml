@@ -33,6 +33,7 @@
     <module>plugins/tables</module>
     <module>plugins/scripts</module>
     <module>raft-master</module>
+    <module>console</module>
     <module>worker</module>
     <module>client</module>
     <module>examples</module>
@@ -295,6 +296,17 @@
       <dependency>
         <groupId>dev.jangada</groupId>
         <artifactId>jangada-raft-master</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>dev.jangada</groupId>
+        <artifactId>jangada-raft-master</artifactId>
+        <version>${project.version}</version>
+        <type>test-jar</type>
+      </dependency>
+      <dependency>
+        <groupId>dev.jangada</groupId>
+        <artifactId>jangada-console</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>

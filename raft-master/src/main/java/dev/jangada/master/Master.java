@@ -16,26 +16,19 @@ import dev.jangada.master.grpc.service.MembershipChanges;
 import dev.jangada.master.grpc.service.PeerService;
 import dev.jangada.master.grpc.service.WorkerService;
 import dev.jangada.master.grpc.transfer.ArtifactTransfers;
-import dev.jangada.master.http.ApiClient;
-import dev.jangada.master.http.ConsoleServer;
-import dev.jangada.master.http.HttpAuthenticator;
 import dev.jangada.master.leader.CurrentLeadership;
 import dev.jangada.master.leader.JobObserver;
 import dev.jangada.master.leader.LeaderContext;
-import dev.jangada.master.monitor.ClusterMonitor;
-import dev.jangada.master.monitor.JobTelemetry;
-import dev.jangada.master.monitor.MasterMetrics;
-import dev.jangada.master.monitor.MetricHistory;
-import dev.jangada.master.monitor.MetricRecorder;
 import dev.jangada.master.ratis.RatisNode;
 import dev.jangada.master.ratis.config.RatisConfiguration;
 import dev.jangada.master.replication.Leadership.MasterAddress;
 import dev.jangada.master.replication.MasterStartException;
 import dev.jangada.master.replication.MasterStartException.Reason;
 import dev.jangada.protocol.RefusalCounter;
-import dev.jangada.protocol.v1.DescribeRequest;
+import io.grpc.BindableService;
+import io.grpc.ServerMethodDefinition;
+import io.grpc.ServerServiceDefinition;
 import java.io.IOException;
-import java.net.InetSocketAddress;
 import java.security.SecureRandom;
 import java.time.Duration;
 import java.util.ArrayDeque;
@@ -47,11 +40,14 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Function;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * A running master. It assembles and owns the Raft replica, the leader loop, and the API and HTTP servers. Thread-safe.
+ * A running master. It assembles and owns the Raft replica, the leader loop, and the API server and an extension. Thread-safe.
  */
 public final class Master implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(Master.class);
@@ -71,18 +67,25 @@ public final class Master implements AutoCloseable {
         this.parts = parts;
     }
 
+    /** Starts a master without an extension. It runs jobs, but has no console, diagnoses or metrics. */
+    public static Master start(MasterConfiguration configuration) throws MasterStartException {
+        return start(configuration, parts -> MasterExtension.NONE);
+    }
+
     /**
      * Starts a master. Returns once its ports are open, which may be before a leader is elected.
      *
+     * @param extend creates the extension; it is called again if the start is repeated on other ports
      * @throws MasterStartException if it cannot start; the message says why and what to do
      */
-    public static Master start(MasterConfiguration configuration) throws MasterStartException {
+    public static Master start(MasterConfiguration configuration, Function<MasterParts, MasterExtension> extend)
+            throws MasterStartException {
         configuration.check();
         boolean picksPorts = configuration.self().raftAddress().endsWith(":0")
                 || configuration.self().apiAddress().endsWith(":0");
         for (int left = picksPorts ? PORT_TRIES : 1; ; left--) {
             try {
-                return startAt(configuration.at(FreePorts.resolve(configuration)));
+                return startAt(configuration.at(FreePorts.resolve(configuration)), extend);
             } catch (IOException e) {
                 throw new MasterStartException(
                         Reason.ADDRESS_UNAVAILABLE, "no port is free on this machine: " + e.getMessage(), e);
@@ -94,7 +97,8 @@ public final class Master implements AutoCloseable {
         }
     }
 
-    private static Master startAt(MasterConfiguration configuration) throws MasterStartException {
+    private static Master startAt(MasterConfiguration configuration, Function<MasterParts, MasterExtension> extend)
+            throws MasterStartException {
         Deque<AutoCloseable> parts = new ArrayDeque<>();
         try {
             GrpcHandshakeClient handshakes = new GrpcHandshakeClient(configuration.security());
@@ -102,7 +106,7 @@ public final class Master implements AutoCloseable {
             parts.push(handshakes);
             RatisNode replica = RatisNode.start(raftOf(configuration, refusals), handshakes);
             parts.push(replica);
-            CurrentLeadership currentLeadership = serve(configuration, replica, refusals, parts);
+            CurrentLeadership currentLeadership = serve(configuration, extend, replica, refusals, parts);
             replica.identityCheck().begin(handshakes);
             LOG.info(
                     "master={} cluster={} api={}",
@@ -137,16 +141,20 @@ public final class Master implements AutoCloseable {
     }
 
     private static CurrentLeadership serve(
-            MasterConfiguration configuration, RatisNode replica, RefusalCounter refusals, Deque<AutoCloseable> parts)
+            MasterConfiguration configuration,
+            Function<MasterParts, MasterExtension> extend,
+            RatisNode replica,
+            RefusalCounter refusals,
+            Deque<AutoCloseable> parts)
             throws MasterStartException {
         MasterAddress self = configuration.self();
         String cluster = replica.clusterId();
-        JobTelemetry telemetry = new JobTelemetry(replica, cluster, configuration.otlpEndpoint());
-        parts.push(telemetry);
         JobWatches watches = new JobWatches(replica, cluster);
         parts.push(watches);
-        CurrentLeadership currentLeadership =
-                new CurrentLeadership(replica, context(configuration, replica, watches.andThen(telemetry)));
+        // The extension needs the leadership, which reports to the extension. It is set before the first term begins.
+        AtomicReference<MasterExtension> observer = new AtomicReference<>(MasterExtension.NONE);
+        JobObserver jobs = watches.andThen(batch -> observer.get().applied(batch));
+        CurrentLeadership currentLeadership = new CurrentLeadership(replica, context(configuration, replica, jobs));
         RequestGuard guard = new RequestGuard(cluster, replica, currentLeadership, refusals);
         Authorization callers = new Authorization(
                 configuration.security(),
@@ -159,41 +167,43 @@ public final class Master implements AutoCloseable {
         parts.push(artifacts);
         WorkerService workers = new WorkerService(guard, artifacts, peers);
         MembershipChanges changes = new MembershipChanges(replica, replica, peers, workers::broadcastMasters);
-        MetricHistory history = new MetricHistory();
-        ClientService clients = new ClientService(guard, peers, artifacts, watches, changes, workers.logs(), history);
-        PeerService peer =
-                new PeerService(guard, peers::describeSelf, artifacts, replica.identityCheck()::accept, history);
+        ClientService clients = new ClientService(guard, peers, artifacts, watches, changes, workers.logs());
+        PeerService peer = new PeerService(guard, peers::describeSelf, artifacts, replica.identityCheck()::accept);
+        MasterExtension extension = extend.apply(new MasterParts(
+                configuration, guard, callers, peers, workers.logs(), replica::lastIndex, replica.commitTimes()));
+        observer.set(extension);
         parts.push(ApiServer.start(
                 self.id(),
                 configuration.listenAt(self.apiAddress()),
                 callers,
                 refusals,
-                List.of(clients, workers, peer)));
+                Stream.of(clients, workers, peer)
+                        .map(service -> withCalls(service, extension.calls()))
+                        .toList()));
         parts.push(workers);
-        ClusterMonitor monitor = new ClusterMonitor(replica, currentLeadership, peers);
-        parts.push(monitor);
-        parts.push(new MetricRecorder(
-                replica, currentLeadership, peers, monitor::masters, replica.commitTimes(), history));
-        if (!self.httpAddress().isEmpty()) {
-            DescribeRequest brief = DescribeRequest.newBuilder().setBrief(true).build();
-            MasterMetrics metrics = new MasterMetrics(
-                    replica,
-                    replica::lastIndex,
-                    currentLeadership,
-                    () -> describe.apply(brief),
-                    monitor,
-                    telemetry,
-                    refusals);
-            HttpAuthenticator authenticator =
-                    new HttpAuthenticator(configuration.security(), callers::require, refusals);
-            parts.push(startConsole(configuration, replica, peers, authenticator, metrics));
-        }
+        parts.push(extension);
+        extension.start();
         ArtifactCollector collector = new ArtifactCollector(replica, store, ArtifactCollector.GRACE);
         parts.push(collector);
         collector.start();
         replica.listen(currentLeadership);
         parts.push(() -> currentLeadership.end("this master is stopping"));
         return currentLeadership;
+    }
+
+    /** Returns {@code service} with each of its calls replaced by the call of the same name in {@code calls}, if any. */
+    private static BindableService withCalls(BindableService service, List<ServerMethodDefinition<?, ?>> calls) {
+        ServerServiceDefinition own = service.bindService();
+        ServerServiceDefinition.Builder merged = ServerServiceDefinition.builder(own.getServiceDescriptor());
+        for (ServerMethodDefinition<?, ?> method : own.getMethods()) {
+            String name = method.getMethodDescriptor().getFullMethodName();
+            merged.addMethod(calls.stream()
+                    .filter(call ->
+                            call.getMethodDescriptor().getFullMethodName().equals(name))
+                    .findFirst()
+                    .orElse(method));
+        }
+        return merged::build;
     }
 
     private static LeaderContext context(MasterConfiguration configuration, RatisNode replica, JobObserver jobs) {
@@ -216,38 +226,6 @@ public final class Master implements AutoCloseable {
                     Reason.DIRECTORY_UNUSABLE,
                     "artifacts cannot be stored in " + configuration.directory() + " (" + e.getMessage()
                             + "): check its permissions and its free space",
-                    e);
-        }
-    }
-
-    private static AutoCloseable startConsole(
-            MasterConfiguration configuration,
-            RatisNode replica,
-            PeerCalls peers,
-            HttpAuthenticator authenticator,
-            MasterMetrics metrics)
-            throws MasterStartException {
-        InetSocketAddress address = configuration.listenAt(configuration.self().httpAddress());
-        String own = configuration.ownApiAddress();
-        try {
-            return ConsoleServer.start(
-                    address,
-                    new ApiClient(
-                            List.of(own),
-                            configuration.security(),
-                            master -> master.equals(own) || peers.isResponsiveLeader(master)),
-                    authenticator,
-                    () -> replica.leadership().masters().stream()
-                            .map(MasterAddress::httpAddress)
-                            .filter(http -> !http.isEmpty())
-                            .toList(),
-                    metrics);
-        } catch (Exception e) {
-            throw new MasterStartException(
-                    Reason.ADDRESS_UNAVAILABLE,
-                    "master " + configuration.self().id() + " cannot serve its console at " + address.getHostString()
-                            + ":" + address.getPort() + " (" + e.getMessage()
-                            + "): stop the process that uses this port, or choose another HTTP address",
                     e);
         }
     }

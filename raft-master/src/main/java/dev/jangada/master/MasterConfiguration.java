@@ -86,7 +86,7 @@ public record MasterConfiguration(
     }
 
     /** Returns a copy with other addresses. */
-    MasterConfiguration at(MasterAddress addresses) {
+    public MasterConfiguration at(MasterAddress addresses) {
         return new MasterConfiguration(
                 clusterId,
                 addresses,
@@ -174,7 +174,7 @@ public record MasterConfiguration(
     }
 
     /** Returns the address at which this process can reach its own API port. */
-    String ownApiAddress() {
+    public String ownApiAddress() {
         InetSocketAddress api = listenAt(self.apiAddress());
         String host = api.getAddress().isAnyLocalAddress()
                 ? "127.0.0.1"
@@ -183,7 +183,7 @@ public record MasterConfiguration(
     }
 
     /** Returns the socket address to listen on for the advertised {@code address}. */
-    InetSocketAddress listenAt(String address) {
+    public InetSocketAddress listenAt(String address) {
         int colon = address.lastIndexOf(':');
         String digits = address.substring(colon + 1);
         if (colon < 1 || !digits.matches("[0-9]{1,5}") || Integer.parseInt(digits) > 65_535) {

@@ -10,6 +10,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Function;
 import java.util.stream.IntStream;
 import org.awaitility.Awaitility;
 
@@ -24,32 +25,37 @@ public final class TestGroup implements AutoCloseable {
     private TestGroup() {}
 
     public static TestGroup start(int size, Path directory) throws Exception {
-        return start(addresses(size, directory, false), directory);
+        return start(addresses(size, directory, false), directory, parts -> MasterExtension.NONE);
     }
 
-    /** Starts masters that also serve HTTP. */
-    public static TestGroup startWithConsoles(int size, Path directory) throws Exception {
-        return start(addresses(size, directory, true), directory);
+    /** Starts masters that have HTTP addresses, with the extension that serves them. */
+    public static TestGroup startWithConsoles(int size, Path directory, Function<MasterParts, MasterExtension> extend)
+            throws Exception {
+        return start(addresses(size, directory, true), directory, extend);
     }
 
-    private static TestGroup start(List<MasterAddress> founders, Path directory) throws Exception {
+    private static TestGroup start(
+            List<MasterAddress> founders, Path directory, Function<MasterParts, MasterExtension> extend)
+            throws Exception {
         TestGroup group = new TestGroup();
         for (MasterAddress self : founders) {
-            group.masters.add(Master.start(new MasterConfiguration(
-                    "test-cluster",
-                    self,
-                    founders,
-                    directory.resolve(self.id()),
-                    StartMode.BOOTSTRAP,
-                    null,
-                    Security.NONE,
-                    LeaderSettings.DEFAULT,
-                    null,
-                    LogFormat.LATEST,
-                    FATAL,
-                    "",
-                    "",
-                    "")));
+            group.masters.add(Master.start(
+                    new MasterConfiguration(
+                            "test-cluster",
+                            self,
+                            founders,
+                            directory.resolve(self.id()),
+                            StartMode.BOOTSTRAP,
+                            null,
+                            Security.NONE,
+                            LeaderSettings.DEFAULT,
+                            null,
+                            LogFormat.LATEST,
+                            FATAL,
+                            "",
+                            "",
+                            ""),
+                    extend));
         }
         Awaitility.await().atMost(Duration.ofSeconds(30)).until(group::hasLeader);
         return group;

@@ -4,6 +4,7 @@ import static java.time.Duration.ofSeconds;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.jangada.api.internal.JobId;
+import dev.jangada.console.view.explain.HistoryText;
 import dev.jangada.core.TaskId;
 import dev.jangada.core.TaskKind;
 import dev.jangada.core.WorkerId;
@@ -11,7 +12,6 @@ import dev.jangada.core.WorkerRef;
 import dev.jangada.core.event.HistoryEntry;
 import dev.jangada.core.event.JobHistoryEvent;
 import dev.jangada.core.event.RetryReason;
-import dev.jangada.master.view.explain.HistoryText;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;

@@ -9,7 +9,7 @@ import dev.jangada.cli.terminal.CommandException;
 import dev.jangada.cli.terminal.ExitCode;
 import dev.jangada.cli.terminal.Terminal;
 import dev.jangada.client.internal.rpc.MasterClient;
-import dev.jangada.master.http.ReportPage;
+import dev.jangada.console.http.ReportPage;
 import dev.jangada.protocol.v1.ClientGrpc;
 import dev.jangada.protocol.v1.GetJobRequest;
 import dev.jangada.protocol.v1.GetProfileRequest;

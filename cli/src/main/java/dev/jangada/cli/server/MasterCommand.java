@@ -5,6 +5,7 @@ import dev.jangada.cli.config.Setting;
 import dev.jangada.cli.config.Settings;
 import dev.jangada.cli.terminal.CommandException;
 import dev.jangada.cli.terminal.Terminal;
+import dev.jangada.console.ConsoleExtension;
 import dev.jangada.core.LogFormat;
 import dev.jangada.data.Warehouse;
 import dev.jangada.master.Master;
@@ -94,7 +95,7 @@ public final class MasterCommand extends ServerCommand {
             throw new CommandException(FatalErrorHandler.OUT_OF_MEMORY, tooSmall.get());
         }
         HeapCheck.endWhenExhausted(configuration.fatal());
-        Master master = Master.start(configuration);
+        Master master = Master.start(configuration, ConsoleExtension::new);
         SecuritySetting.warn(configuration.security());
         CountDownLatch ended = new CountDownLatch(1);
         return new Server() {

@@ -2,6 +2,7 @@ package dev.jangada.embedded;
 
 import dev.jangada.client.address.MasterAddresses;
 import dev.jangada.client.spi.EmbeddedClusterProvider;
+import dev.jangada.console.ConsoleExtension;
 import dev.jangada.master.Master;
 import dev.jangada.master.MasterConfiguration;
 import dev.jangada.master.replication.Leadership.MasterAddress;
@@ -215,7 +216,7 @@ public final class EmbeddedCluster implements EmbeddedClusterProvider.RunningClu
         starter.setDaemon(true);
         starter.start();
         try {
-            parts.push(Master.start(masterAt(address)));
+            parts.push(Master.start(masterAt(address), ConsoleExtension::new));
         } finally {
             // Register the worker even if the master failed, so that closing the cluster stops it.
             parts.push(() -> worker.join().close());

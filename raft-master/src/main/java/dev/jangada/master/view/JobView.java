@@ -202,7 +202,7 @@ public final class JobView {
     }
 
     /** Returns the progress of the current step, from 0 to 1. */
-    static double stepProgress(JobWithSteps job, SoftState soft) {
+    public static double stepProgress(JobWithSteps job, SoftState soft) {
         return progress(
                 job.job(),
                 job.stages().stream()
@@ -235,7 +235,7 @@ public final class JobView {
     }
 
     /** Returns the display name of a task, such as {@code map 4}. */
-    static String label(TaskKind kind, int index) {
+    public static String label(TaskKind kind, int index) {
         return kind.name().toLowerCase(Locale.ROOT) + " " + index;
     }
 }

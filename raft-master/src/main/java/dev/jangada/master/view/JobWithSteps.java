@@ -123,7 +123,7 @@ public record JobWithSteps(ClusterState state, Job job, Job step) {
     }
 
     /** Summarizes the current step. Returns empty if it has ended. */
-    Optional<StepSummary> currentSummary(long nowMillis) {
+    public Optional<StepSummary> currentSummary(long nowMillis) {
         if (step.state().isWorking()) {
             boolean isHeld = job.resume().heldFailure().isPresent();
             return Optional.of(StepSummarizer.summary(
@@ -136,7 +136,7 @@ public record JobWithSteps(ClusterState state, Job job, Job step) {
     }
 
     /** Returns the numbers of the summarized steps whose place a later step has taken, after a rollback or a resume. */
-    Set<Integer> undoneSteps() {
+    public Set<Integer> undoneSteps() {
         Set<Integer> undone = new HashSet<>();
         List<StepSummary> ended = job.steps().summaries().steps();
         int earliestLater = step.state().isWorking() && step != job ? state.currentStepNumber(job) : Integer.MAX_VALUE;

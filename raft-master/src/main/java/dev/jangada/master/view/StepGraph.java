@@ -13,6 +13,7 @@ import dev.jangada.protocol.v1.StepSource;
 import dev.jangada.protocol.v1.UpcomingSteps;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -25,7 +26,7 @@ import java.util.TreeMap;
  * The steps of a job that count toward its result: those that have ended, the current one, and those that the planner
  * expects. All rounds of a loop's step share one node. Building it reads no attempts.
  */
-final class StepGraph {
+public final class StepGraph {
     private final NavigableMap<Integer, Node> nodes = new TreeMap<>();
 
     /** The nodes by the numbers of their steps. Only the first and the last of merged rounds are known. */
@@ -35,7 +36,7 @@ final class StepGraph {
     private boolean hasMore;
 
     /** A step with all of its rounds. */
-    static final class Node {
+    public static final class Node {
         /** The description of its latest round. */
         StepNode step = StepNode.getDefaultInstance();
 
@@ -53,7 +54,27 @@ final class StepGraph {
 
         int currentRound;
 
-        Optional<StepSummary> lastFinished() {
+        public StepNode step() {
+            return step;
+        }
+
+        public List<StepSource> firstSources() {
+            return firstSources;
+        }
+
+        public List<StepSummary> ended() {
+            return Collections.unmodifiableList(ended);
+        }
+
+        public boolean isCurrent() {
+            return isCurrent;
+        }
+
+        public boolean isUpcoming() {
+            return isUpcoming;
+        }
+
+        public Optional<StepSummary> lastFinished() {
             for (int i = ended.size() - 1; i >= 0; i--) {
                 if (ended.get(i).outcome() == StepSummary.Outcome.FINISHED) {
                     return Optional.of(ended.get(i));
@@ -62,12 +83,12 @@ final class StepGraph {
             return Optional.empty();
         }
 
-        long endedMillis() {
+        public long endedMillis() {
             return ended.stream().mapToLong(StepSummary::activeMillis).sum();
         }
 
         /** Returns its current or last round; 0 if it has not begun or is outside a loop. */
-        int round() {
+        public int round() {
             StepSummary last = ended.isEmpty() ? null : ended.get(ended.size() - 1);
             return isCurrent ? currentRound : last == null || last.round() == 0 ? 0 : last.round() + last.rounds() - 1;
         }
@@ -76,13 +97,13 @@ final class StepGraph {
     private StepGraph() {}
 
     /** Returns the graph of a job that has not run. */
-    static StepGraph ofPlan(List<StepNode> steps) {
+    public static StepGraph ofPlan(List<StepNode> steps) {
         StepGraph graph = new StepGraph();
         graph.addUpcoming(steps);
         return graph;
     }
 
-    static StepGraph of(JobWithSteps job) {
+    public static StepGraph of(JobWithSteps job) {
         StepGraph graph = new StepGraph();
         StepSummaries summaries = job.job().steps().summaries();
         Set<Integer> undone = job.undoneSteps();
@@ -134,18 +155,18 @@ final class StepGraph {
     }
 
     /** Returns the nodes in the order in which they run. */
-    Collection<Node> nodes() {
+    public Collection<Node> nodes() {
         return nodes.values();
     }
 
     /** Returns the node whose result a source reads. */
-    Optional<Node> producer(StepSource source) {
+    public Optional<Node> producer(StepSource source) {
         return Optional.ofNullable(source.getStep() == 0 ? null : byNumber.get(source.getStep()))
                 .filter(node -> nodes.get(node.step.getEntry()) == node);
     }
 
     /** Returns the current or last round of the loop with this id. */
-    int round(int loop) {
+    public int round(int loop) {
         return nodes().stream()
                 .filter(node -> node.step.getLoop().getId() == loop)
                 .mapToInt(Node::round)
@@ -154,7 +175,7 @@ final class StepGraph {
     }
 
     /** Returns whether a step after the loop of {@code inLoop} has begun. */
-    boolean hasLeftLoop(Node inLoop) {
+    public boolean hasLeftLoop(Node inLoop) {
         return nodes.tailMap(inLoop.step.getEntry(), false).values().stream()
                 .anyMatch(later ->
                         later.step.getLoop().getId() != inLoop.step.getLoop().getId()
@@ -162,12 +183,12 @@ final class StepGraph {
     }
 
     /** Returns whether one task runs all steps, so that none of them is measured. */
-    boolean runsInOneTask() {
+    public boolean runsInOneTask() {
         return runsInOneTask;
     }
 
     /** Returns whether more steps are expected than the graph has. */
-    boolean hasMore() {
+    public boolean hasMore() {
         return hasMore;
     }
 }

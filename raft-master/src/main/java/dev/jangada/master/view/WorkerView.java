@@ -64,7 +64,7 @@ public final class WorkerView {
     }
 
     /** Returns how often each worker was fenced in the last 15 minutes, keyed by event subject. */
-    static Map<String, Integer> recentLosses(ClusterState state, long nowMillis) {
+    public static Map<String, Integer> recentLosses(ClusterState state, long nowMillis) {
         Map<String, Integer> losses = new HashMap<>();
         state.journal().entries(EventKind.WORKER_LOST).descendingMap().values().stream()
                 .takeWhile(entry -> nowMillis - entry.timeMillis() <= RECENT_MILLIS)

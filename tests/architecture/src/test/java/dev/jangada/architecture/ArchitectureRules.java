@@ -39,11 +39,12 @@ final class ArchitectureRules {
             data:       api storage
             engine:     api formats planner data storage
             master:     api core protocol security
+            console:    api core master protocol security
             worker:     api formats pipe planner data engine protocol security storage
             client:     api pipe planner data protocol security storage
             hadoop:     api planner client engine protocol storage
-            embedded:   client master security storage worker
-            cli:        api formats pipe planner client data embedded engine hadoop master protocol scripts security storage tables worker
+            embedded:   client console master security storage worker
+            cli:        api formats pipe planner client console data embedded engine hadoop master protocol scripts security storage tables worker
             simulator:  api core master protocol worker
             examples:   api tables
             chaos:      api cli client core engine examples master protocol security simulator storage worker
@@ -71,6 +72,7 @@ final class ArchitectureRules {
         rules.put("core is pure", coreIsPure());
         rules.put("engine has no network", engineHasNoNetwork());
         rules.put("Ratis in one package", ratisInOnePackage());
+        rules.put("master has no console", masterHasNoConsole());
         rules.put("generated code in shells", generatedCodeInShells());
         rules.put("no Java serialization", noJavaSerialization());
         rules.put("nothing is Serializable", nothingIsSerializable());
@@ -148,6 +150,19 @@ final class ArchitectureRules {
                 .because("the rest of the master must not depend on the Raft library");
     }
 
+    private ArchRule masterHasNoConsole() {
+        return noClasses()
+                .that(resideInAPackage(in("master")))
+                .should()
+                .dependOnClassesThat(resideInAnyPackage(
+                        in("console"),
+                        "org.eclipse.jetty..",
+                        "org.eclipse.elk..",
+                        "io.opentelemetry..",
+                        "io.prometheus.."))
+                .because("the master is about Raft and scheduling; the console extends it");
+    }
+
     private ArchRule generatedCodeInShells() {
         return noClasses()
                 .that(resideInAnyPackage(in("api"), in("core"), in("engine"), in("storage"), in("examples")))
@@ -179,7 +194,7 @@ final class ArchitectureRules {
 
     private ArchRule mastersLoadNoUserCode() {
         return noClasses()
-                .that(resideInAPackage(in("master")))
+                .that(resideInAnyPackage(in("master"), in("console")))
                 .should()
                 .dependOnClassesThat(describe(
                         "load classes or open archives",

@@ -39,7 +39,17 @@ class ArchitectureTest {
 
     @Test
     void everyModuleIsImported() {
-        assertAll(Stream.of("api", "testing", "protocol", "core", "storage", "engine", "master", "worker", "client")
+        assertAll(Stream.of(
+                        "api",
+                        "testing",
+                        "protocol",
+                        "core",
+                        "storage",
+                        "engine",
+                        "master",
+                        "console",
+                        "worker",
+                        "client")
                 .map(module -> () -> assertThat(PRODUCT.containPackage("dev.jangada." + module))
                         .as("classes of dev.jangada.%s were imported", module)
                         .isTrue()));
@@ -66,6 +76,8 @@ class ArchitectureTest {
                     engine uses only its dependencies     | engine.KnowsTheWorker
                     engine has no network                 | engine.OpensASocket
                     master uses only its dependencies     | master.KnowsTheWorker
+                    master has no console                 | master.UsesJetty
+                    console uses only its dependencies    | console.KnowsTheWorker
                     worker uses only its dependencies     | worker.KnowsTheMaster
                     client uses only its dependencies     | client.KnowsChaos
                     embedded uses only its dependencies   | embedded.KnowsChaos

@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Test;
 class LayoutTest {
     /** All top-level folders. A new module belongs in {@code lib}, {@code plugins} or {@code tests}. */
     static final List<String> FOLDERS = List.of(
-            "api bin chaos cli client docker docs examples lib plugins raft-master release simulator tests worker"
+            "api bin chaos cli client console docker docs examples lib plugins raft-master release simulator tests worker"
                     .split(" "));
 
     private static final int MAX_FILES_PER_PACKAGE = 25;

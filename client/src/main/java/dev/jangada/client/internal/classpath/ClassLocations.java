@@ -27,6 +27,7 @@ public final class ClassLocations {
             "dev/jangada/benchmarks/package-info.class",
             "dev/jangada/cli/JangadaCommand.class",
             "dev/jangada/client/Jangada.class",
+            "dev/jangada/console/ConsoleExtension.class",
             "dev/jangada/core/command/Command.class",
             "dev/jangada/data/Warehouse.class",
             "dev/jangada/embedded/EmbeddedCluster.class",

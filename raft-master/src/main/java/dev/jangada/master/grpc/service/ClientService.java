@@ -22,69 +22,40 @@ import dev.jangada.master.grpc.transfer.ArtifactTransfers;
 import dev.jangada.master.leader.CommandResult;
 import dev.jangada.master.leader.LeaderContext;
 import dev.jangada.master.leader.LeaderSession;
-import dev.jangada.master.monitor.MetricHistory;
 import dev.jangada.master.view.WorkerView;
 import dev.jangada.protocol.Errors;
 import dev.jangada.protocol.RemovalJob;
 import dev.jangada.protocol.v1.ArtifactChunk;
-import dev.jangada.protocol.v1.CallerResponse;
 import dev.jangada.protocol.v1.CancelJobRequest;
 import dev.jangada.protocol.v1.ChangeMastersRequest;
 import dev.jangada.protocol.v1.ChangeMastersResponse;
 import dev.jangada.protocol.v1.ClientGrpc;
-import dev.jangada.protocol.v1.DescribeRequest;
 import dev.jangada.protocol.v1.DrainWorkerRequest;
 import dev.jangada.protocol.v1.ErrorCode;
 import dev.jangada.protocol.v1.ErrorDetail;
-import dev.jangada.protocol.v1.ExplainJobResponse;
 import dev.jangada.protocol.v1.FindMissingArtifactsRequest;
 import dev.jangada.protocol.v1.FindMissingArtifactsResponse;
-import dev.jangada.protocol.v1.GetCallerRequest;
-import dev.jangada.protocol.v1.GetJobLogsRequest;
-import dev.jangada.protocol.v1.GetJobLogsResponse;
 import dev.jangada.protocol.v1.GetJobRequest;
-import dev.jangada.protocol.v1.GetMetricHistoryRequest;
-import dev.jangada.protocol.v1.GetProfileRequest;
-import dev.jangada.protocol.v1.GetStatusRequest;
-import dev.jangada.protocol.v1.GetStepRequest;
-import dev.jangada.protocol.v1.GetThreadDumpRequest;
-import dev.jangada.protocol.v1.GetUsageRequest;
-import dev.jangada.protocol.v1.JobGraphResponse;
 import dev.jangada.protocol.v1.JobRequest;
 import dev.jangada.protocol.v1.JobResponse;
-import dev.jangada.protocol.v1.ListAttemptsRequest;
-import dev.jangada.protocol.v1.ListAttemptsResponse;
-import dev.jangada.protocol.v1.ListDataSetsRequest;
-import dev.jangada.protocol.v1.ListDataSetsResponse;
-import dev.jangada.protocol.v1.ListEventsRequest;
-import dev.jangada.protocol.v1.ListEventsResponse;
 import dev.jangada.protocol.v1.ListJobsRequest;
 import dev.jangada.protocol.v1.ListJobsResponse;
 import dev.jangada.protocol.v1.ListMastersRequest;
 import dev.jangada.protocol.v1.ListMastersResponse;
-import dev.jangada.protocol.v1.ListStepsResponse;
 import dev.jangada.protocol.v1.ListWorkersRequest;
 import dev.jangada.protocol.v1.ListWorkersResponse;
-import dev.jangada.protocol.v1.MetricHistoryResponse;
 import dev.jangada.protocol.v1.PauseJobRequest;
-import dev.jangada.protocol.v1.PreviewDataSetRequest;
-import dev.jangada.protocol.v1.PreviewResponse;
-import dev.jangada.protocol.v1.ProfileResponse;
 import dev.jangada.protocol.v1.QueryStorageRequest;
 import dev.jangada.protocol.v1.QueryStorageResponse;
 import dev.jangada.protocol.v1.RerunJobRequest;
 import dev.jangada.protocol.v1.ResumeJobRequest;
 import dev.jangada.protocol.v1.RevokeRequest;
 import dev.jangada.protocol.v1.RevokeResponse;
-import dev.jangada.protocol.v1.StatusResponse;
-import dev.jangada.protocol.v1.StepResponse;
 import dev.jangada.protocol.v1.SubmitJobRequest;
 import dev.jangada.protocol.v1.SubmitJobResponse;
-import dev.jangada.protocol.v1.ThreadDumpResponse;
 import dev.jangada.protocol.v1.TransferLeadershipRequest;
 import dev.jangada.protocol.v1.TransferLeadershipResponse;
 import dev.jangada.protocol.v1.UploadArtifactResponse;
-import dev.jangada.protocol.v1.UsageResponse;
 import dev.jangada.security.Identity;
 import dev.jangada.security.Role;
 import io.grpc.StatusRuntimeException;
@@ -96,7 +67,10 @@ import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 
-/** The gRPC service for clients and operators. Thread-safe. */
+/**
+ * The gRPC service for clients and operators. The calls that only explain or inspect are implemented by the console,
+ * which is an extension of the master. Thread-safe.
+ */
 public final class ClientService extends ClientGrpc.ClientImplBase {
     /** For this long after an election, a detached worker may still be searching for the new leader. */
     private static final long LEADER_DISCOVERY_MILLIS = 10_000;
@@ -104,8 +78,7 @@ public final class ClientService extends ClientGrpc.ClientImplBase {
     private static final int TOKEN_LENGTH = 200;
 
     private final RequestGuard guard;
-    private final Queries queries;
-    private final Inspections inspections;
+    private final StateQueries queries;
     private final StorageRelay storage;
     private final ArtifactTransfers artifacts;
     private final JobWatches watches;
@@ -117,13 +90,9 @@ public final class ClientService extends ClientGrpc.ClientImplBase {
             ArtifactTransfers artifacts,
             JobWatches watches,
             MembershipChanges changes,
-            WorkerQueries logs,
-            MetricHistory history) {
+            WorkerQueries logs) {
         this.guard = guard;
-        this.queries = new Queries(guard, peers, logs, history);
-        DescribeRequest brief = DescribeRequest.newBuilder().setBrief(true).build();
-        this.inspections = new Inspections(
-                guard, queries, logs, () -> peers.describeSelf(brief).getHome());
+        this.queries = new StateQueries(guard, peers);
         this.storage = new StorageRelay(guard, logs);
         this.artifacts = artifacts;
         this.watches = watches;
@@ -250,71 +219,6 @@ public final class ClientService extends ClientGrpc.ClientImplBase {
     }
 
     @Override
-    public void explainJob(GetJobRequest request, StreamObserver<ExplainJobResponse> call) {
-        Responses.answer(guard, call, () -> queries.explanation(request));
-    }
-
-    @Override
-    public void listAttempts(ListAttemptsRequest request, StreamObserver<ListAttemptsResponse> call) {
-        Responses.answer(guard, call, () -> queries.attempts(request));
-    }
-
-    @Override
-    public void getJobLogs(GetJobLogsRequest request, StreamObserver<GetJobLogsResponse> call) {
-        Responses.answer(guard, call, () -> queries.logs(request));
-    }
-
-    @Override
-    public void getJobGraph(GetJobRequest request, StreamObserver<JobGraphResponse> call) {
-        Responses.answer(guard, call, () -> queries.graph(request));
-    }
-
-    @Override
-    public void listSteps(GetJobRequest request, StreamObserver<ListStepsResponse> call) {
-        Responses.answer(guard, call, () -> queries.steps(request));
-    }
-
-    @Override
-    public void getStep(GetStepRequest request, StreamObserver<StepResponse> call) {
-        Responses.answer(guard, call, () -> queries.step(request));
-    }
-
-    @Override
-    public void getMetricHistory(GetMetricHistoryRequest request, StreamObserver<MetricHistoryResponse> call) {
-        Responses.answer(guard, call, () -> queries.metrics(request));
-    }
-
-    @Override
-    public void getCaller(GetCallerRequest request, StreamObserver<CallerResponse> call) {
-        Responses.answer(guard, call, () -> CompletableFuture.completedFuture(queries.caller(request)));
-    }
-
-    @Override
-    public void getProfile(GetProfileRequest request, StreamObserver<ProfileResponse> call) {
-        Responses.answer(guard, call, () -> inspections.profile(request));
-    }
-
-    @Override
-    public void getThreadDump(GetThreadDumpRequest request, StreamObserver<ThreadDumpResponse> call) {
-        Responses.answer(guard, call, () -> inspections.threads(request));
-    }
-
-    @Override
-    public void previewOutput(GetJobRequest request, StreamObserver<PreviewResponse> call) {
-        Responses.answer(guard, call, () -> inspections.output(request));
-    }
-
-    @Override
-    public void listDataSets(ListDataSetsRequest request, StreamObserver<ListDataSetsResponse> call) {
-        Responses.answer(guard, call, () -> inspections.dataSets(request));
-    }
-
-    @Override
-    public void previewDataSet(PreviewDataSetRequest request, StreamObserver<PreviewResponse> call) {
-        Responses.answer(guard, call, () -> inspections.dataSet(request));
-    }
-
-    @Override
     public void queryStorage(QueryStorageRequest request, StreamObserver<QueryStorageResponse> call) {
         Responses.answer(guard, call, () -> storage.ask(request));
     }
@@ -327,21 +231,6 @@ public final class ClientService extends ClientGrpc.ClientImplBase {
     @Override
     public void listMasters(ListMastersRequest request, StreamObserver<ListMastersResponse> call) {
         Responses.answer(guard, call, () -> queries.masters(request));
-    }
-
-    @Override
-    public void getStatus(GetStatusRequest request, StreamObserver<StatusResponse> call) {
-        Responses.answer(guard, call, () -> queries.status(request));
-    }
-
-    @Override
-    public void listEvents(ListEventsRequest request, StreamObserver<ListEventsResponse> call) {
-        Responses.answer(guard, call, () -> queries.events(request));
-    }
-
-    @Override
-    public void getUsage(GetUsageRequest request, StreamObserver<UsageResponse> call) {
-        Responses.answer(guard, call, () -> queries.usage(request));
     }
 
     static StatusRuntimeException unknown(JobId id) {
@@ -429,7 +318,7 @@ public final class ClientService extends ClientGrpc.ClientImplBase {
             WorkerId worker = IdCodec.worker(request.getWorker());
             return leader.submit(new Command.DrainWorker(worker))
                     .thenApply(Responses::accepted)
-                    .thenApply(decided -> queries.readApplied(leader, Queries.ReadContext::workers));
+                    .thenApply(decided -> queries.readApplied(leader, StateQueries.ReadContext::workers));
         });
     }
 
@@ -459,7 +348,7 @@ public final class ClientService extends ClientGrpc.ClientImplBase {
             }
             return leader.submit(new Command.ResumeWorker(id))
                     .thenApply(Responses::accepted)
-                    .thenApply(decided -> queries.readApplied(leader, Queries.ReadContext::workers));
+                    .thenApply(decided -> queries.readApplied(leader, StateQueries.ReadContext::workers));
         });
     }
 

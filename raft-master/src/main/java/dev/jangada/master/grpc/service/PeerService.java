@@ -4,7 +4,6 @@ import dev.jangada.master.grpc.RequestGuard;
 import dev.jangada.master.grpc.Responses;
 import dev.jangada.master.grpc.peer.PeerHandshakeCodec;
 import dev.jangada.master.grpc.transfer.ArtifactTransfers;
-import dev.jangada.master.monitor.MetricHistory;
 import dev.jangada.master.replication.PeerHandshake;
 import dev.jangada.protocol.v1.ArtifactChunk;
 import dev.jangada.protocol.v1.DescribeRequest;
@@ -13,8 +12,6 @@ import dev.jangada.protocol.v1.FindMissingArtifactsResponse;
 import dev.jangada.protocol.v1.HandshakeMessage;
 import dev.jangada.protocol.v1.MasterInfo;
 import dev.jangada.protocol.v1.PeerGrpc;
-import dev.jangada.protocol.v1.SamplesRequest;
-import dev.jangada.protocol.v1.SamplesResponse;
 import dev.jangada.protocol.v1.UploadArtifactResponse;
 import io.grpc.stub.ServerCallStreamObserver;
 import io.grpc.stub.StreamObserver;
@@ -28,16 +25,13 @@ public final class PeerService extends PeerGrpc.PeerImplBase {
     private final Function<DescribeRequest, MasterInfo> self;
     private final ArtifactTransfers artifacts;
     private final UnaryOperator<PeerHandshake> handshakeHandler;
-    private final MetricHistory history;
 
     /** Creates the service. {@code handshakeHandler} checks another master's handshake and returns this master's handshake. */
     public PeerService(
             RequestGuard guard,
             Function<DescribeRequest, MasterInfo> self,
             ArtifactTransfers artifacts,
-            UnaryOperator<PeerHandshake> handshakeHandler,
-            MetricHistory history) {
-        this.history = history;
+            UnaryOperator<PeerHandshake> handshakeHandler) {
         this.guard = guard;
         this.self = self;
         this.artifacts = artifacts;
@@ -58,14 +52,6 @@ public final class PeerService extends PeerGrpc.PeerImplBase {
         Responses.answer(guard, call, () -> {
             guard.checkCluster(request.getHeader().getClusterId());
             return CompletableFuture.completedFuture(self.apply(request));
-        });
-    }
-
-    @Override
-    public void getSamples(SamplesRequest request, StreamObserver<SamplesResponse> call) {
-        Responses.answer(guard, call, () -> {
-            guard.checkCluster(request.getHeader().getClusterId());
-            return CompletableFuture.completedFuture(history.after(request.getAfterMillis()));
         });
     }
 

@@ -65,7 +65,7 @@ public final class WorkerQueries {
      * Returns the log responses that arrive in time, by worker. They total about one megabyte at most. The future never
      * fails.
      */
-    CompletableFuture<Map<String, LogAnswer>> ask(Set<String> workers, LogQuery.Builder query) {
+    public CompletableFuture<Map<String, LogAnswer>> ask(Set<String> workers, LogQuery.Builder query) {
         query.setId(ids.incrementAndGet())
                 .setMostBytes(ANSWER_BYTES / Math.max(1, Math.min(workers.size(), WORKERS_ASKED)));
         return ask(
@@ -86,7 +86,7 @@ public final class WorkerQueries {
     }
 
     /** Returns the answers to an inspection that arrive in time, by worker. The future never fails. */
-    CompletableFuture<Map<String, InspectionAnswer>> ask(Set<String> workers, Inspection.Builder query) {
+    public CompletableFuture<Map<String, InspectionAnswer>> ask(Set<String> workers, Inspection.Builder query) {
         long id = ids.incrementAndGet();
         LeaderMessage message =
                 LeaderMessage.newBuilder().setInspection(query.setId(id)).build();

@@ -18,7 +18,6 @@ import dev.jangada.master.grpc.transfer.ArtifactTransfers;
 import dev.jangada.master.leader.CurrentLeadership;
 import dev.jangada.master.leader.LeaderContext;
 import dev.jangada.master.leader.LeaderSettings;
-import dev.jangada.master.monitor.MetricHistory;
 import dev.jangada.master.replication.Leadership.MasterAddress;
 import dev.jangada.protocol.Errors;
 import dev.jangada.protocol.RefusalCounter;
@@ -103,10 +102,7 @@ class ApiIT {
                 new InetSocketAddress(InetAddress.getLoopbackAddress(), 0),
                 new Authorization(Security.NONE, nobody -> false),
                 gate.refusals(),
-                List.of(
-                        new ClientService(
-                                gate, peers, artifacts, watches, changes, workers.logs(), new MetricHistory()),
-                        workers));
+                List.of(new ClientService(gate, peers, artifacts, watches, changes, workers.logs()), workers));
         channel = NettyChannelBuilder.forAddress("127.0.0.1", server.port())
                 .usePlaintext()
                 .build();
@@ -248,7 +244,6 @@ class ApiIT {
     @Test
     void unknownAndMalformedJobsAreRefused() {
         assertThat(refusal(() -> client().getJob(get("job-77"))).getCode()).isEqualTo(ErrorCode.UNKNOWN_JOB);
-        assertThat(refusal(() -> client().explainJob(get("job-77"))).getCode()).isEqualTo(ErrorCode.UNKNOWN_JOB);
         assertThat(refusal(() -> client().watchJob(get("job-77")).next()).getCode())
                 .isEqualTo(ErrorCode.UNKNOWN_JOB);
         assertThat(refusal(() -> client().getJob(get("../etc"))).getCode()).isEqualTo(ErrorCode.INVALID);
@@ -305,13 +300,6 @@ class ApiIT {
                 .build());
         assertThat(cancelled.getJob().getState()).isIn(JobPhase.CANCELLING, JobPhase.CANCELLED);
         assertThat(cancelled.getJob().getReason()).contains("not needed");
-    }
-
-    @Test
-    void waitingJobReportsTheReason() {
-        String job = client().submitJob(submit("a").build()).getJob();
-        assertThat(client().explainJob(get(job)).getFindingsList())
-                .anyMatch(finding -> finding.contains("no worker is attached"));
     }
 
     @Test

@@ -1,0 +1,73 @@
+package dev.jangada.console.graph;
+
+import dev.jangada.console.view.Phrases;
+import dev.jangada.protocol.v1.EdgeKind;
+import dev.jangada.protocol.v1.GraphEdge;
+import dev.jangada.protocol.v1.GraphLoop;
+import dev.jangada.protocol.v1.GraphNode;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+
+/** The texts in the picture of a job. All formats share them. */
+final class GraphText {
+    private GraphText() {}
+
+    static String title(GraphNode node) {
+        return (node.getPosition() > 0 ? node.getPosition() + ". " : "") + node.getTitle();
+    }
+
+    /** Returns the strategies of a step's joins, such as {@code broadcast join × 2}. */
+    static List<String> joins(GraphNode node) {
+        Map<String, Integer> counts = new LinkedHashMap<>();
+        node.getStep().getJoinsList().forEach(join -> counts.merge(join.getStrategy(), 1, Integer::sum));
+        return counts.entrySet().stream()
+                .limit(3)
+                .map(each -> each.getKey() + (each.getValue() > 1 ? " × " + each.getValue() : ""))
+                .toList();
+    }
+
+    /** Returns the state and the measurements of a step. */
+    static String status(GraphNode node) {
+        String time = Phrases.duration(node.getActiveMillis());
+        return switch (node.getState()) {
+            case "UPCOMING" -> "not begun";
+            case "RUNNING" -> time + " · " + (int) (100 * node.getProgress()) + " %";
+            case "FAILED" -> "failed after " + time;
+            case "STOPPED" -> "stopped after " + time;
+            default -> time + (node.getShuffleBytes() > 0 ? " · shuffle " + Phrases.bytes(node.getShuffleBytes()) : "");
+        };
+    }
+
+    static List<String> lines(GraphEdge edge) {
+        List<String> lines = new ArrayList<>();
+        if (edge.getKind() == EdgeKind.BROADCAST || edge.getKind() == EdgeKind.VARIABLE) {
+            lines.add(edge.getKind() == EdgeKind.BROADCAST ? "broadcast" : "variable");
+        }
+        if (edge.hasRecords()) {
+            lines.add(Phrases.rounded(edge.getRecords()) + (edge.getRecords() == 1 ? " record" : " records"));
+        }
+        if (edge.hasBytes()) {
+            lines.add(Phrases.bytes(edge.getBytes()));
+        }
+        return lines;
+    }
+
+    static String title(GraphLoop loop) {
+        return loop.getLoop().getLine().isEmpty()
+                ? "loop"
+                : "loop · " + loop.getLoop().getLine();
+    }
+
+    static String rounds(GraphLoop loop) {
+        int limit = loop.getLoop().getMaxRounds();
+        String atMost = loop.getLoop().getMayConverge() ? "at most " : "";
+        if (loop.getRound() == 0) {
+            return atMost + Phrases.count(limit, "iteration");
+        } else if (loop.getEnded()) {
+            return (loop.getRound() < limit ? "converged: " : "") + Phrases.count(loop.getRound(), "iteration");
+        }
+        return "iteration " + loop.getRound() + " of " + atMost + limit;
+    }
+}

@@ -1,0 +1,141 @@
+package dev.jangada.console.monitor;
+
+import com.codahale.metrics.Timer;
+import dev.jangada.console.view.diagnosis.ClusterDiagnosis;
+import dev.jangada.core.LogFormat;
+import dev.jangada.core.state.ClusterState;
+import dev.jangada.master.grpc.peer.PeerCalls;
+import dev.jangada.master.leader.CurrentLeadership;
+import dev.jangada.master.leader.LeaderContext;
+import dev.jangada.master.leader.LeaderSession;
+import dev.jangada.master.leader.SoftState;
+import dev.jangada.master.replication.Leadership;
+import dev.jangada.master.replication.Leadership.MasterAddress;
+import dev.jangada.master.replication.ReplicatedCore;
+import dev.jangada.master.view.WorkerView;
+import dev.jangada.protocol.v1.MasterInfo;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.Executors;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Keeps this master's {@link MetricHistory} current. The leader takes a sample every two seconds, and each follower fetches
+ * the new samples from it. A new leader first fetches what each follower has, because it may have just restarted. Samples do
+ * not pass through the Raft log, so an idle cluster writes nothing. The recorder's own thread owns its state.
+ */
+public final class MetricRecorder implements AutoCloseable {
+    private static final Logger LOG = LoggerFactory.getLogger(MetricRecorder.class);
+
+    private final ReplicatedCore core;
+    private final CurrentLeadership currentLeadership;
+    private final PeerCalls peers;
+    private final Supplier<List<MasterInfo>> masters;
+    private final Timer commits;
+    private final MetricHistory history;
+    private final MetricSampler sampler = new MetricSampler();
+    private final ScheduledExecutorService thread = Executors.newSingleThreadScheduledExecutor(work -> {
+        Thread recorder = new Thread(work, "metric-history");
+        recorder.setDaemon(true);
+        return recorder;
+    });
+
+    private final Map<String, Source> sources = new HashMap<>();
+
+    /** What this master has fetched from another one. */
+    private static final class Source {
+        private long untilMillis;
+        private long completeInTerm;
+        private boolean isFetching;
+    }
+
+    /**
+     * Starts the recorder's thread.
+     *
+     * @param masters supplies the leader's latest survey of the masters, without blocking
+     * @param commits measures the time from proposing a log entry to applying it
+     */
+    public MetricRecorder(
+            ReplicatedCore core,
+            CurrentLeadership currentLeadership,
+            PeerCalls peers,
+            Supplier<List<MasterInfo>> masters,
+            Timer commits,
+            MetricHistory history) {
+        this.core = core;
+        this.currentLeadership = currentLeadership;
+        this.peers = peers;
+        this.masters = masters;
+        this.commits = commits;
+        this.history = history;
+        long period = MetricHistory.PERIOD_MILLIS;
+        var unused = thread.scheduleAtFixedRate(
+                this::tick, period - System.currentTimeMillis() % period, period, TimeUnit.MILLISECONDS);
+    }
+
+    private void tick() {
+        try {
+            Optional<LeaderSession> leader = currentLeadership.session();
+            leader.ifPresent(session -> sample(session.soft()));
+            Leadership here = core.leadership();
+            List<MasterAddress> others = peers.others();
+            sources.keySet().retainAll(others.stream().map(MasterAddress::id).toList());
+            if (core.read(ClusterState::format) < LogFormat.V10) {
+                return; // A master of an earlier release would count the call as refused.
+            }
+            for (MasterAddress other : others) {
+                Source source = sources.computeIfAbsent(other.id(), id -> new Source());
+                boolean isLeader = here.leader().map(MasterAddress::id).equals(Optional.of(other.id()));
+                if (!source.isFetching && (leader.isPresent() ? source.completeInTerm != here.term() : isLeader)) {
+                    fetch(other, source, here.term());
+                }
+            }
+        } catch (RuntimeException e) {
+            if (!thread.isShutdown()) {
+                LOG.warn("could not record the metrics; will retry", e);
+            }
+        }
+    }
+
+    private void sample(SoftState soft) {
+        long now = System.currentTimeMillis();
+        long period = MetricHistory.PERIOD_MILLIS;
+        history.record(sampler.sample(
+                (now + period / 2) / period * period,
+                core.read(state -> WorkerView.all(state, soft, LeaderContext.monotonicMillis(), now)),
+                core.read(ClusterDiagnosis::runnableTasks),
+                masters.get(),
+                commits.getSnapshot()));
+    }
+
+    /** A failed call is repeated at the next tick. */
+    private void fetch(MasterAddress other, Source source, long term) {
+        source.isFetching = true;
+        var unused = peers.samples(other, source.untilMillis)
+                .whenCompleteAsync(
+                        (page, failure) -> {
+                            source.isFetching = false;
+                            if (failure == null) {
+                                history.merge(page.getSamplesList());
+                                page.getSamplesList().forEach(sample -> source.untilMillis = sample.getAtMillis());
+                                if (page.getMore()) {
+                                    fetch(other, source, term);
+                                } else {
+                                    source.completeInTerm = term;
+                                }
+                            }
+                        },
+                        thread);
+    }
+
+    @Override
+    public void close() {
+        thread.shutdownNow();
+    }
+}

@@ -1,0 +1,156 @@
+package dev.jangada.console.view;
+
+import dev.jangada.core.Limits;
+import dev.jangada.core.LogFormat;
+import dev.jangada.core.command.ClusterEvent;
+import dev.jangada.core.command.EventKind;
+import dev.jangada.core.state.ClusterState;
+import dev.jangada.core.state.Journal;
+import dev.jangada.protocol.v1.EventInfo;
+import dev.jangada.protocol.v1.ListEventsRequest;
+import dev.jangada.protocol.v1.ListEventsResponse;
+import dev.jangada.protocol.v1.Problem;
+import dev.jangada.protocol.v1.Severity;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.EnumMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Lists the events of the cluster's journal in a time range, with a one-sentence summary. */
+public final class EventsView {
+    private static final int PAGE = 500;
+    private static final long HAND_OVER_MILLIS = 10_000;
+
+    private EventsView() {}
+
+    /** Returns one page of the events that match {@code request}. */
+    public static ListEventsResponse.Builder page(ClusterState state, ListEventsRequest request, long nowMillis) {
+        Journal journal = state.journal();
+        int limit = request.getLimit() <= 0 ? PAGE : Math.min(PAGE, request.getLimit());
+        ListEventsResponse.Builder page = ListEventsResponse.newBuilder();
+        Map<EventKind, Integer> counts = new EnumMap<>(EventKind.class);
+        for (Journal.Entry entry :
+                (request.hasAfter() ? journal.entries() : journal.entries().descendingMap()).values()) {
+            if (entry.timeMillis() < request.getFromMillis()
+                    || (request.getToMillis() > 0 && entry.timeMillis() > request.getToMillis())) {
+                continue;
+            }
+            if (!entry.event().isOver() && !isFounding(entry)) {
+                counts.merge(entry.event().kind(), 1, Integer::sum);
+            }
+            if (matches(entry, request)) {
+                if (page.getEventsCount() < limit) {
+                    page.addEvents(info(entry, journal));
+                } else {
+                    page.setMore(true);
+                }
+            }
+        }
+        return page.setSummary(summary(counts)).addAllGaps(gaps(state, request, nowMillis));
+    }
+
+    /** Returns the latest elections and losses of workers in a time range, oldest first. */
+    public static List<EventInfo> markers(ClusterState state, long fromMillis, long toMillis, int limit) {
+        Journal journal = state.journal();
+        List<Journal.Entry> entries = Stream.of(EventKind.ELECTION, EventKind.WORKER_LOST)
+                .flatMap(kind -> journal.entries(kind).values().stream())
+                .filter(entry ->
+                        entry.timeMillis() >= fromMillis && entry.timeMillis() <= toMillis && !isFounding(entry))
+                .sorted(Comparator.comparingLong(Journal.Entry::sequence))
+                .toList();
+        return entries.stream()
+                .skip(Math.max(0, entries.size() - limit))
+                .map(entry -> info(entry, journal))
+                .toList();
+    }
+
+    private static boolean isFounding(Journal.Entry entry) {
+        return entry.sequence() == 1
+                && entry.event().kind() == EventKind.ELECTION
+                && entry.event().text().endsWith("as the first leader.");
+    }
+
+    private static boolean matches(Journal.Entry entry, ListEventsRequest request) {
+        ClusterEvent event = entry.event();
+        return entry.sequence() > request.getAfter()
+                && (request.getBefore() == 0 || entry.sequence() < request.getBefore())
+                && (request.getKind().isEmpty()
+                        || request.getKind().equalsIgnoreCase(event.kind().name()))
+                && (request.getSubject().isEmpty()
+                        || ("/" + event.subject() + "/").contains("/" + request.getSubject() + "/"))
+                && !(request.getTroubles() && (Problems.severity(event.kind()) == Severity.WELL || isFounding(entry)));
+    }
+
+    private static EventInfo info(Journal.Entry entry, Journal journal) {
+        ClusterEvent event = entry.event();
+        return EventInfo.newBuilder()
+                .setSequence(entry.sequence())
+                .setAtMillis(entry.timeMillis())
+                .setKind(event.kind().name())
+                .setSubject(event.subject())
+                .setOver(event.isOver())
+                .setSeverity(event.isOver() || isFounding(entry) ? Severity.WELL : Problems.severity(event.kind()))
+                .setText(event.text()
+                        + (event.kind() == EventKind.ELECTION && !isFounding(entry) ? cause(entry, journal) : ""))
+                .build();
+    }
+
+    /** Explains an election. A leader records an operation in the journal before it transfers leadership. */
+    private static String cause(Journal.Entry election, Journal journal) {
+        var operation = journal.entries(EventKind.OPERATION).lowerEntry(election.sequence());
+        boolean wasAsked = operation != null
+                && operation.getValue().event().subject().startsWith("master/")
+                && election.timeMillis() - operation.getValue().timeMillis() < HAND_OVER_MILLIS
+                && journal.entries(EventKind.ELECTION)
+                        .subMap(operation.getKey(), election.sequence())
+                        .isEmpty();
+        return wasAsked
+                ? " Leadership was handed over."
+                : " No handover was recorded: the previous leader may have stopped, stalled or lost its majority.";
+    }
+
+    private static Problem summary(Map<EventKind, Integer> counts) {
+        List<EventKind> problemKinds = counts.keySet().stream()
+                .filter(kind -> Problems.severity(kind) != Severity.WELL)
+                .sorted(Comparator.comparing(Problems::severity).reversed())
+                .toList();
+        String jobs = Phrases.count(counts.getOrDefault(EventKind.JOB_SUCCEEDED, 0), "job") + " succeeded.";
+        if (problemKinds.isEmpty()) {
+            return Problems.healthy("", "No problems in this period; " + jobs);
+        }
+        String list = problemKinds.stream()
+                .map(kind -> words(kind) + " (" + counts.get(kind) + ")")
+                .collect(Collectors.joining(", "));
+        return Problem.newBuilder()
+                .setSeverity(Problems.severity(problemKinds.get(0)))
+                .setSentence("In this period: " + list + "; " + jobs)
+                .build();
+    }
+
+    private static String words(EventKind kind) {
+        return kind.name().toLowerCase(Locale.ROOT).replace('_', ' ');
+    }
+
+    private static List<String> gaps(ClusterState state, ListEventsRequest request, long nowMillis) {
+        List<String> gaps = new ArrayList<>();
+        if (state.format() < LogFormat.V7) {
+            gaps.add("No events are recorded until all masters are upgraded.");
+        }
+        if (request.getFromMillis() > 0 && nowMillis - request.getFromMillis() > Limits.JOURNAL_RETENTION_MILLIS) {
+            gaps.add("Events are kept for 35 days.");
+        }
+        for (EventKind kind : EventKind.values()) {
+            var kept = state.journal().entries(kind);
+            if (kept.size() == Limits.EVENTS_PER_KIND
+                    && kept.firstEntry().getValue().timeMillis() > request.getFromMillis()) {
+                gaps.add("Only the last " + Phrases.number(kept.size()) + " '" + words(kind)
+                        + "' events are kept and counted here.");
+            }
+        }
+        return gaps;
+    }
+}

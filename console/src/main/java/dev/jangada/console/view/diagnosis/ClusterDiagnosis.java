@@ -1,0 +1,157 @@
+package dev.jangada.console.view.diagnosis;
+
+import dev.jangada.console.view.Phrases;
+import dev.jangada.console.view.Problems;
+import dev.jangada.core.command.EventKind;
+import dev.jangada.core.lifecycle.TaskState;
+import dev.jangada.core.lifecycle.WorkerState;
+import dev.jangada.core.state.ClusterState;
+import dev.jangada.core.state.Job;
+import dev.jangada.core.state.Worker;
+import dev.jangada.master.leader.SoftState;
+import dev.jangada.protocol.v1.MasterInfo;
+import dev.jangada.protocol.v1.Problem;
+import dev.jangada.protocol.v1.ResponseHeader;
+import dev.jangada.protocol.v1.Severity;
+import dev.jangada.protocol.v1.StatusResponse;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.stream.Collectors;
+
+/**
+ * Computes the cluster's status: an overall verdict, the current problems with suggested fixes, and the effect of
+ * losing one more master or worker.
+ */
+public final class ClusterDiagnosis {
+    private static final int PROBLEMS_SHOWN = 50;
+    private static final int JOBS_NAMED = 5;
+    private static final int JOBS_LOOKED_AT = 20;
+    private static final long RECENT_MILLIS = 3_600_000;
+
+    private ClusterDiagnosis() {}
+
+    /**
+     * Returns the status at {@code nowMillis}. {@code header} names the responding master and says whether its state
+     * may be stale.
+     */
+    public static StatusResponse of(
+            ResponseHeader header, ClusterState state, SoftState soft, List<MasterInfo> masters, long nowMillis) {
+        MasterProblems group = new MasterProblems(masters);
+        List<Problem> problems = new ArrayList<>(SharedCauses.merge(problems(state, soft, masters, nowMillis), state));
+        if (header.getStale()) {
+            problems.removeIf(group::isPartOfNoLeader);
+            problems.add(0, group.noLeader(header.getMaster()));
+        }
+        List<Worker> active = state.workers().stream()
+                .filter(worker -> worker.state() == WorkerState.ACTIVE)
+                .toList();
+        StatusResponse.Builder status = StatusResponse.newBuilder()
+                .setHeader(header)
+                .addAllMasters(masters)
+                .addAllProblems(problems.subList(0, Math.min(problems.size(), PROBLEMS_SHOWN)))
+                .addMargins(group.margin())
+                .addAllWarnings(SecurityProblems.warnings(state, soft, masters))
+                .setWorkers(active.size())
+                .setSlots(active.stream()
+                        .mapToInt(worker -> worker.profile().slots())
+                        .sum())
+                .setBusySlots(active.stream()
+                        .mapToInt(worker ->
+                                Math.min(worker.live().size(), worker.profile().slots()))
+                        .sum())
+                .setLiveJobs((int) state.liveSubmitted())
+                .setReadyTasks(readyTasks(state))
+                .setLastEvent(state.journal().lastSequence())
+                .setNowMillis(nowMillis);
+        WorkerProblems.margin(active).ifPresent(status::addMargins);
+        boolean isHealthy = problems.isEmpty() || problems.get(0).getSeverity() == Severity.NOTICE;
+        return status.setVerdict(isHealthy ? healthy(status) : problems.get(0)).build();
+    }
+
+    /** Returns the number of tasks, in all jobs, that are waiting for a slot. */
+    public static long readyTasks(ClusterState state) {
+        return state.liveJobs().stream()
+                .flatMap(job -> job.stages().stream().filter(stage -> state.isAssignable(job, stage.kind())))
+                .mapToLong(stage -> stage.count(TaskState.READY))
+                .sum();
+    }
+
+    /** Returns the number of slots that the jobs could use now. It does not depend on the number of workers. */
+    public static long runnableTasks(ClusterState state) {
+        long running = state.liveJobs().stream()
+                .flatMap(job -> job.stages().stream())
+                .mapToLong(stage -> stage.count(TaskState.RUNNING))
+                .sum();
+        return running + readyTasks(state);
+    }
+
+    private static Problem healthy(StatusResponse.Builder status) {
+        long jobs = status.getProblemsList().stream()
+                .map(Problem::getSubject)
+                .filter(subject -> subject.startsWith("job/"))
+                .distinct()
+                .count();
+        return Problems.healthy(
+                "",
+                "The cluster is healthy: " + Phrases.count(status.getMastersCount(), "master") + ", "
+                        + Phrases.count(status.getWorkers(), "worker") + ", " + status.getBusySlots() + " of "
+                        + Phrases.count(status.getSlots(), "slot") + " busy"
+                        + (jobs == 0
+                                ? "."
+                                : jobs == 1 ? "; 1 job needs attention." : "; several jobs need attention."));
+    }
+
+    /** Returns the current problems, most severe first. Only a few job problems of each kind are included. */
+    public static List<Problem> problems(ClusterState state, SoftState soft, List<MasterInfo> masters, long nowMillis) {
+        List<Problem> problems = new MasterProblems(masters).all();
+        problems.addAll(WorkerProblems.all(state, soft, nowMillis));
+        problems.addAll(ConnectivityProblems.all(state, soft, masters));
+        problems.addAll(SecurityProblems.problems(state, soft, masters));
+        List<Job> recent = state.jobs().stream()
+                .filter(job ->
+                        !job.steps().isLaterStep() && (!job.isEnded() || nowMillis - job.endedMillis() < RECENT_MILLIS))
+                .collect(Collectors.toCollection(ArrayList::new));
+        WaitReasons waiting = new WaitReasons(state, soft, nowMillis);
+        recent.stream()
+                .flatMap(job -> waiting.problem(job).stream())
+                .limit(JOBS_NAMED)
+                .forEach(problems::add);
+        recent.sort(Comparator.comparingLong((Job job) -> job.isEnded() ? job.endedMillis() : Long.MAX_VALUE)
+                .reversed());
+        recent.stream()
+                .flatMap(job -> JobVerdict.failure(job).stream())
+                .limit(JOBS_NAMED)
+                .forEach(problems::add);
+        recent.stream()
+                .limit(JOBS_LOOKED_AT)
+                .flatMap(job -> Skew.problem(job, state, soft).stream())
+                .limit(JOBS_NAMED)
+                .forEach(problems::add);
+        masters.stream()
+                .map(MasterInfo::getRestartCommand)
+                .filter(command -> !command.isEmpty())
+                .findFirst()
+                .ifPresent(command -> problems.replaceAll(problem -> withRestart(problem, command)));
+        problems.sort(Comparator.comparingInt(Problem::getSeverityValue).reversed());
+        return problems;
+    }
+
+    /**
+     * Suggests the configured restart command for a process that may have stopped. The master cannot work that command
+     * out by itself.
+     */
+    private static Problem withRestart(Problem problem, String command) {
+        boolean mayHaveStopped = problem.getKind().equals(EventKind.MASTER_DOWN.name())
+                ? problem.getCommand().isEmpty()
+                : problem.getKind().equals(EventKind.WORKER_LOST.name())
+                        && problem.getCommand().startsWith("jangada worker ");
+        if (!mayHaveStopped) {
+            return problem;
+        }
+        return problem.toBuilder()
+                .setRemedy(problem.getRemedy().replaceFirst(" again[^.]*[.:]$", " again:"))
+                .setCommand(command.replace("{}", Problems.id(problem.getSubject())))
+                .build();
+    }
+}

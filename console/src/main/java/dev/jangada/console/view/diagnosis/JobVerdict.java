@@ -1,0 +1,91 @@
+package dev.jangada.console.view.diagnosis;
+
+import dev.jangada.console.view.Phrases;
+import dev.jangada.console.view.Problems;
+import dev.jangada.core.AttemptId;
+import dev.jangada.core.Limits;
+import dev.jangada.core.command.EventKind;
+import dev.jangada.core.state.ClusterState;
+import dev.jangada.core.state.Job;
+import dev.jangada.core.state.ResumePoint;
+import dev.jangada.core.value.FailureCause;
+import dev.jangada.core.value.JobCounts;
+import dev.jangada.master.leader.SoftState;
+import dev.jangada.master.view.JobWithSteps;
+import dev.jangada.protocol.v1.Problem;
+import java.util.Optional;
+
+/** Summarizes the state of a job in one sentence, with a suggested fix if the job has a problem. */
+public final class JobVerdict {
+    private JobVerdict() {}
+
+    public static Problem of(Job job, ClusterState state, SoftState soft, WaitReasons waiting) {
+        return failure(job)
+                .or(() -> ConnectivityProblems.stalled(job, soft))
+                .or(() -> waiting.problem(job))
+                .or(() -> paused(job, state))
+                .or(() -> Skew.problem(job, state, soft))
+                .orElseGet(() -> Problems.healthy(
+                        "job/" + job,
+                        Phrases.job(job) + " "
+                                + describeState(job, JobWithSteps.of(job, state).counts())
+                                + (JobWithSteps.of(job, state).hasUnconvergedLoop()
+                                        ? ", but one of its loops did not converge."
+                                        : ".")));
+    }
+
+    private static Optional<Problem> paused(Job job, ClusterState state) {
+        return job.resume()
+                .suspension()
+                .map(suspension -> Problems.healthy(
+                        "job/" + job,
+                        Phrases.job(job)
+                                + (suspension.pending().isPresent()
+                                        ? " is being checked before it resumes."
+                                        : " is paused and keeps " + ResumePoint.describeKept(state, job) + ".")));
+    }
+
+    private static String describeState(Job job, JobCounts attempts) {
+        int spent = attempts.failed() + attempts.lost();
+        String despite = spent == 0 ? "" : "; " + Phrases.count(spent, "attempt") + " failed or were lost";
+        if (job.failureCause().isPresent()) {
+            return "was " + job.failureCause().get().describe();
+        }
+        return (job.isEnded()
+                        ? "succeeded in " + Phrases.duration(job.endedMillis() - job.submittedMillis())
+                        : job.startedMillis() == 0 ? "has not started yet" : "is running")
+                + despite;
+    }
+
+    static Optional<Problem> failure(Job job) {
+        if (job.resume().heldFailure().isPresent() && job.resume().pending().isEmpty()) {
+            return Optional.of(Problems.of(
+                    EventKind.JOB_FAILED,
+                    "job/" + job,
+                    Phrases.job(job) + " failed and is held: "
+                            + Limits.truncate(job.resume().heldFailure().get().describe(), Limits.REASON_LENGTH) + ".",
+                    "Its finished work is kept. Fix the cause and resume it, with --jar or --skip-records if needed:",
+                    "jangada jobs resume " + job));
+        }
+        return job.failureCause()
+                .filter(cause -> cause.kind() != FailureCause.Kind.CANCELLED)
+                .map(cause -> {
+                    boolean isAtRecord = job.recentFailures().stream()
+                            .anyMatch(failed -> cause.attempt().equals(Optional.of(failed.attempt()))
+                                    && failed.failure().record().isPresent());
+                    Optional<AttemptId> culprit =
+                            cause.attempt().filter(attempt -> cause.kind() == FailureCause.Kind.FAILURE_BUDGET_SPENT);
+                    return Problems.of(
+                            EventKind.JOB_FAILED,
+                            "job/" + job,
+                            Phrases.job(job) + " failed: " + Limits.truncate(cause.describe(), Limits.REASON_LENGTH)
+                                    + ".",
+                            (isAtRecord
+                                            ? "Fix the code or the record, or run the job with --skip-records N to skip such records. "
+                                            : "")
+                                    + (culprit.isPresent() ? "See the attempt's log:" : "For details:"),
+                            culprit.map(attempt -> "jangada logs " + job + " " + attempt)
+                                    .orElse("jangada jobs explain " + job));
+                });
+    }
+}

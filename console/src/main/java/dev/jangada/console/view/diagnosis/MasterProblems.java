@@ -1,0 +1,221 @@
+package dev.jangada.console.view.diagnosis;
+
+import dev.jangada.console.view.Phrases;
+import dev.jangada.console.view.Problems;
+import dev.jangada.core.command.EventKind;
+import dev.jangada.protocol.ResourceUse;
+import dev.jangada.protocol.v1.MasterInfo;
+import dev.jangada.protocol.v1.Problem;
+import dev.jangada.protocol.v1.Severity;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
+
+/**
+ * Finds problems of the masters, using each master's report about itself and about its calls to the others.
+ *
+ * <p>No suggested command removes a master, because these reports cannot prove that a disk is lost.
+ */
+final class MasterProblems {
+    /**
+     * The lag, in log entries, above which a master is reported. A busy leader writes a few hundred entries per second.
+     */
+    private static final long BEHIND = 1_000;
+
+    /**
+     * The limit for the median fsync time. The median keeps one stall from being reported for minutes. For comparison,
+     * etcd recommends a tenth of this value at the 99th percentile.
+     */
+    private static final double SLOW_SYNC_SECONDS = 0.1;
+
+    /**
+     * A follower that has not heard from a leader for this long (several election timeouts) is not just waiting for an
+     * election.
+     */
+    private static final long LEADER_SILENT_MILLIS = 5_000;
+
+    private final List<MasterInfo> masters;
+    private final List<MasterInfo> missing;
+    private final MasterLinks links;
+    private final Optional<MasterInfo> leader;
+
+    MasterProblems(List<MasterInfo> masters) {
+        this.masters = masters;
+        this.missing = masters.stream().filter(master -> !master.getAlive()).toList();
+        this.links = new MasterLinks(masters);
+        this.leader = masters.stream()
+                .filter(master -> master.getAlive() && master.getRole().equals("LEADER"))
+                .max(Comparator.comparingLong(MasterInfo::getTerm));
+    }
+
+    private boolean missesLeader(MasterInfo master) {
+        return master.getAlive()
+                && leader.filter(leading -> !leading.equals(master)).isPresent()
+                && (master.getRole().equals("CANDIDATE") || master.getLeaderSilentMillis() > LEADER_SILENT_MILLIS);
+    }
+
+    /** Returns how many more masters can fail before the majority is lost. Negative if it is already lost. */
+    private int spare() {
+        int deaf = (int) masters.stream().filter(this::missesLeader).count();
+        return masters.size() - missing.size() - deaf - (masters.size() / 2 + 1);
+    }
+
+    private boolean reachesMajority() {
+        return masters.size() - missing.size() > masters.size() / 2;
+    }
+
+    private boolean haveMissingStopped() {
+        return missing.stream().allMatch(links::hasStopped);
+    }
+
+    /** Returns whether the problem from {@link #noLeader} already covers {@code problem}. */
+    boolean isPartOfNoLeader(Problem problem) {
+        return !reachesMajority() && problem.getKind().equals(EventKind.MASTER_DOWN.name());
+    }
+
+    /** Returns the problem that master {@code self} reports when it has no leader. */
+    Problem noLeader(String self) {
+        Problem.Builder problem = Problem.newBuilder()
+                .setSeverity(Severity.DOWN)
+                .setKind("NO_LEADER")
+                .setSubject("master")
+                .setCommand(Problems.DOCTOR);
+        masters.forEach(master -> problem.addOtherSubjects("master/" + master.getId()));
+        if (reachesMajority()) {
+            return problem.setSentence("No leader responds, although a majority of the masters is running"
+                            + leader.map(master -> " and " + master.getId() + " reports that it is the leader")
+                                    .orElse("")
+                            + ".")
+                    .setRemedy("An election takes a few seconds. If this persists, check the ports of the masters:")
+                    .build();
+        }
+        String unreached = self + " does not reach "
+                + Phrases.and(missing.stream().map(MasterInfo::getId).toList());
+        if (haveMissingStopped()) {
+            return problem.setSentence("No leader can be elected: " + unreached
+                            + ". Nothing accepts connections at their addresses, so no job makes progress.")
+                    .setRemedy("Start them again, and all jobs will continue. If their disks are lost, see "
+                            + "'jangada masters recover --help'. To check their ports:")
+                    .build();
+        }
+        return problem.setSentence("Master " + self + " has no leader: " + unreached + " ("
+                        + missing.stream().map(links::failures).collect(Collectors.joining("; "))
+                        + "). They may be down, or they may have a leader and " + self + " is cut off.")
+                .setRemedy("Ask another master. Start the masters that have stopped, and check the network:")
+                .build();
+    }
+
+    String margin() {
+        if (spare() < 0) {
+            return haveMissingStopped() && !reachesMajority()
+                    ? "The majority of the masters is lost."
+                    : "This master cannot see a working majority of the masters.";
+        } else if (spare() == 0) {
+            return "Losing " + (masters.size() == 1 ? "the only" : "one more") + " master "
+                    + (haveMissingStopped() ? "stops" : "may stop") + " the cluster until it is back.";
+        }
+        return links.broken().isEmpty()
+                ? "Losing a master causes at most an election and loses no work; masters that can fail: " + spare()
+                        + "."
+                : "Losing a master may stop the cluster, because not all masters reach each other.";
+    }
+
+    List<Problem> all() {
+        List<Problem> problems = new ArrayList<>();
+        long committed =
+                masters.stream().mapToLong(MasterInfo::getCommitIndex).max().orElse(0);
+        for (MasterInfo master : masters) {
+            long lag = committed - master.getAppliedIndex();
+            if (!master.getAlive()) {
+                problems.add(missing(master));
+            } else if (lag > BEHIND || missesLeader(master)) {
+                String how = missesLeader(master)
+                        ? " is running, but does not hear from the leader, "
+                                + leader.orElseThrow().getId() + "."
+                        : " is " + Phrases.number(lag) + " log entries behind.";
+                problems.add(Problems.of(
+                        EventKind.MASTER_BEHIND,
+                        "master/" + master.getId(),
+                        "Master " + master.getId() + how,
+                        "Check its log, its disk and the network path to " + master.getRaftAddress() + ":",
+                        Problems.DOCTOR));
+            }
+            addDisk(master, problems);
+        }
+        if (!links.broken().isEmpty()) {
+            problems.add(Problem.newBuilder()
+                    .setSeverity(Severity.DEGRADED)
+                    .setKind("MASTERS_PARTITIONED")
+                    .setSubject("master")
+                    .setSentence("Not all running masters reach each other: " + Phrases.and(links.broken()) + ".")
+                    .setRemedy("Check the network and the firewall between them:")
+                    .setCommand(Problems.DOCTOR)
+                    .build());
+        }
+        return problems;
+    }
+
+    /**
+     * Describes a master that does not respond. It is called "down" only if its connections are refused: a timeout does
+     * not prove that it has stopped.
+     */
+    private Problem missing(MasterInfo master) {
+        String name = "Master " + master.getId();
+        String subject = "master/" + master.getId();
+        if (links.hasStopped(master)) {
+            String meaning = spare() == 0
+                    ? ": losing one more master stops the cluster"
+                    : ": the cluster can tolerate losing " + spare() + " more";
+            return Problems.of(
+                    EventKind.MASTER_DOWN,
+                    subject,
+                    name + " is down" + (spare() < 0 ? "" : meaning) + ".",
+                    "Only if its disk is lost, replace it with 'jangada masters replace " + master.getId()
+                            + " NEW=RAFT/API/HTTP'. Otherwise start it again.",
+                    "");
+        }
+        String risk = spare() == 0 ? " Losing one more master may stop the cluster." : "";
+        List<String> witnesses = links.witnesses(master);
+        return witnesses.isEmpty()
+                ? Problems.of(
+                        EventKind.MASTER_DOWN,
+                        subject,
+                        name + " cannot be reached: " + links.failures(master) + "." + risk,
+                        "It may have stopped, or it may be cut off. Check its host and the network ('jangada doctor')."
+                                + " If it has stopped, start it again.",
+                        "")
+                : Problems.of(
+                        EventKind.MASTER_DOWN,
+                        subject,
+                        name + " is running and answers " + Phrases.and(witnesses) + ", but " + links.failures(master)
+                                + "." + risk,
+                        "Do not replace it. Check the network and the firewall between the masters:",
+                        Problems.DOCTOR);
+    }
+
+    private static void addDisk(MasterInfo master, List<Problem> problems) {
+        String subject = "master/" + master.getId();
+        String disk = "The disk of master " + master.getId();
+        if (ResourceUse.isDiskFull(master.getResources())) {
+            problems.add(Problems.of(
+                    EventKind.DISK_FULL,
+                    subject,
+                    disk + " is full: " + Problems.freeSpace(master.getResources()) + ".",
+                    "A master exits when it cannot write. Free space on the disk, but "
+                            + "never delete files in the master's directory.",
+                    ""));
+        }
+        if (master.getSyncP50Seconds() > SLOW_SYNC_SECONDS) {
+            boolean leads = master.getRole().equals("LEADER");
+            problems.add(Problems.of(
+                    EventKind.DISK_SLOW,
+                    subject,
+                    disk + " is slow: syncing the log takes "
+                            + Phrases.duration((long) (master.getSyncP50Seconds() * 1000)) + ".",
+                    "Give it a dedicated disk" + (leads ? "; until then, transfer leadership to another master:" : "."),
+                    leads ? "jangada masters transfer" : ""));
+        }
+    }
+}

@@ -1,0 +1,61 @@
+package dev.jangada.console.view.diagnosis;
+
+import dev.jangada.console.view.Phrases;
+import dev.jangada.console.view.Problems;
+import dev.jangada.core.command.EventKind;
+import dev.jangada.core.state.ClusterState;
+import dev.jangada.master.leader.SoftState;
+import dev.jangada.protocol.v1.CertificateInfo;
+import dev.jangada.protocol.v1.MasterInfo;
+import dev.jangada.protocol.v1.Problem;
+import dev.jangada.protocol.v1.WorkerMetrics;
+import dev.jangada.security.Security;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+
+/** Reports certificates that expire soon, and insecure configurations. */
+final class SecurityProblems {
+    private SecurityProblems() {}
+
+    static List<Problem> problems(ClusterState state, SoftState soft, List<MasterInfo> masters) {
+        Map<String, CertificateInfo> all = new LinkedHashMap<>();
+        masters.forEach(master -> all.put("master/" + master.getId(), master.getCertificate()));
+        state.workers()
+                .forEach(worker -> soft.metrics(worker.id())
+                        .ifPresent(told -> all.put("worker/" + worker.id(), told.getCertificate())));
+        return all.entrySet().stream()
+                .filter(each -> !each.getValue().getWarning().isEmpty())
+                .map(each -> Problems.of(
+                        EventKind.CERTIFICATE_ENDING,
+                        each.getKey(),
+                        each.getValue().getWarning(),
+                        "Put new files in its --security directory; no restart is "
+                                + "needed. On the host that has the CA, run:",
+                        "jangada security "
+                                + (each.getValue().getWarning().startsWith("The CA") ? "rotate add" : "renew")
+                                + " --ca DIR"))
+                .toList();
+    }
+
+    static List<String> warnings(ClusterState state, SoftState soft, List<MasterInfo> masters) {
+        if (masters.stream().noneMatch(MasterInfo::hasCertificate)) {
+            return List.of(Security.NONE_WARNING);
+        }
+        Map<String, List<String>> exposed = new TreeMap<>();
+        state.workers()
+                .forEach(worker -> soft.metrics(worker.id())
+                        .map(WorkerMetrics::getUnsandboxed)
+                        .filter(why -> !why.isEmpty())
+                        .ifPresent(why -> exposed.computeIfAbsent(why, first -> new ArrayList<>())
+                                .add(worker.id().value())));
+        return exposed.entrySet().stream()
+                .limit(3)
+                .map(each -> "Jobs on "
+                        + Phrases.list(each.getValue(), each.getValue().size())
+                        + " can read their worker's key and files: " + each.getKey() + ".")
+                .toList();
+    }
+}

@@ -1,0 +1,145 @@
+package dev.jangada.console.view.diagnosis;
+
+import dev.jangada.console.view.Phrases;
+import dev.jangada.console.view.Problems;
+import dev.jangada.core.command.EventKind;
+import dev.jangada.core.lifecycle.WorkerState;
+import dev.jangada.core.state.ClusterState;
+import dev.jangada.core.state.Worker;
+import dev.jangada.protocol.v1.Problem;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.BiPredicate;
+import java.util.function.Function;
+
+/**
+ * Prepares a list of problems for display. Problems with a common cause are merged, and the combined advice is made
+ * safe to follow. Events and metrics use the unmerged list, which has one problem per subject.
+ */
+final class SharedCauses {
+    private static final String DRAIN = "jangada workers drain ";
+    private static final int MAX_OTHER_SUBJECTS = 1_000;
+
+    private SharedCauses() {}
+
+    /** Merges {@code problems}, and keeps their order. */
+    static List<Problem> merge(List<Problem> problems, ClusterState state) {
+        Map<String, Worker> workers = new HashMap<>();
+        state.workers().forEach(worker -> workers.put("worker/" + worker.id(), worker));
+        List<Problem> merged = merge(problems, SharedCauses::explains, group -> group.get(0).toBuilder());
+        merged = merge(merged, (first, other) -> wereLostTogether(first, other, workers), SharedCauses::lost);
+        merged = merge(merged, SharedCauses::haveOneAuthority, SharedCauses::authority);
+        return limitDrains(merged, state);
+    }
+
+    private static List<Problem> merge(
+            List<Problem> problems,
+            BiPredicate<Problem, Problem> belongsTo,
+            Function<List<Problem>, Problem.Builder> summary) {
+        List<Problem> rest = new ArrayList<>(problems);
+        List<Problem> merged = new ArrayList<>();
+        for (int i = 0; i < rest.size(); i++) {
+            Problem first = rest.get(i);
+            List<Problem> later = rest.subList(i + 1, rest.size());
+            List<Problem> group = new ArrayList<>(List.of(first));
+            later.stream().filter(other -> belongsTo.test(first, other)).forEach(group::add);
+            if (group.size() == 1) {
+                merged.add(first);
+            } else {
+                later.removeIf(other -> belongsTo.test(first, other));
+                merged.add(summary.apply(group)
+                        .addAllOtherSubjects(group.stream()
+                                .skip(1)
+                                .limit(MAX_OTHER_SUBJECTS)
+                                .map(Problem::getSubject)
+                                .toList())
+                        .build());
+            }
+        }
+        return merged;
+    }
+
+    private static boolean is(Problem problem, EventKind kind) {
+        return problem.getKind().equals(kind.name());
+    }
+
+    private static boolean explains(Problem cause, Problem effect) {
+        return is(cause, EventKind.NO_WORKERS) && is(effect, EventKind.JOB_WAITING);
+    }
+
+    /** Workers with different suggested fixes, such as a new certificate for one of them, do not share a cause. */
+    private static boolean wereLostTogether(Problem first, Problem other, Map<String, Worker> workers) {
+        if (!is(first, EventKind.WORKER_LOST) || !is(other, EventKind.WORKER_LOST)) {
+            return false;
+        }
+        Worker one = workers.get(first.getSubject());
+        Worker two = workers.get(other.getSubject());
+        return one != null
+                && two != null
+                && first.getSeverity() == other.getSeverity()
+                && first.getRemedy().equals(other.getRemedy())
+                && Math.abs(one.sinceMillis() - two.sinceMillis()) <= WorkerLosses.TOGETHER_MILLIS;
+    }
+
+    private static Problem.Builder lost(List<Problem> group) {
+        Problem first = group.get(0);
+        return first.toBuilder()
+                .setSentence(Phrases.workersWere(ids(group)) + " lost at about the same time. " + first.getSentence())
+                .setRemedy("Look for a common cause, such as a host or a network. For "
+                        + Problems.id(first.getSubject()) + ", and likewise for the others: " + first.getRemedy());
+    }
+
+    private static boolean haveOneAuthority(Problem first, Problem other) {
+        return isAuthorityEnding(first)
+                && isAuthorityEnding(other)
+                && end(first).equals(end(other));
+    }
+
+    private static boolean isAuthorityEnding(Problem problem) {
+        return is(problem, EventKind.CERTIFICATE_ENDING)
+                && problem.getSentence().startsWith("The CA");
+    }
+
+    private static String end(Problem problem) {
+        return problem.getSentence().substring(problem.getSentence().lastIndexOf(' '));
+    }
+
+    private static Problem.Builder authority(List<Problem> group) {
+        return group.get(0).toBuilder()
+                .setSentence(group.get(0).getSentence() + " This affects " + Phrases.and(ids(group)) + ".");
+    }
+
+    private static List<String> ids(List<Problem> group) {
+        return group.stream().map(problem -> Problems.id(problem.getSubject())).toList();
+    }
+
+    /** Removes the advice to drain workers if following it would drain more than half of the active workers. */
+    private static List<Problem> limitDrains(List<Problem> problems, ClusterState state) {
+        long active = state.workers().stream()
+                .filter(worker -> worker.state() == WorkerState.ACTIVE)
+                .count();
+        long drains = problems.stream()
+                .map(Problem::getCommand)
+                .filter(command -> command.startsWith(DRAIN))
+                .distinct()
+                .count();
+        return 2 * drains <= active
+                ? problems
+                : problems.stream()
+                        .map(problem -> problem.getCommand().startsWith(DRAIN) ? withoutDrain(problem) : problem)
+                        .toList();
+    }
+
+    /** Replaces the drain command and the last clause of the suggested fix, which introduces that command. */
+    private static Problem withoutDrain(Problem problem) {
+        String remedy = problem.getRemedy();
+        int end = Math.max(remedy.lastIndexOf(". "), remedy.lastIndexOf("; "));
+        return problem.toBuilder()
+                .setRemedy((end < 0 ? "" : remedy.substring(0, end) + ". ")
+                        + "Do not drain it: too few workers would be left. Check the cluster:")
+                .setCommand(Problems.DOCTOR)
+                .build();
+    }
+}

@@ -1,0 +1,208 @@
+package dev.jangada.console.view.diagnosis;
+
+import dev.jangada.console.view.AttemptsView;
+import dev.jangada.console.view.Phrases;
+import dev.jangada.console.view.Problems;
+import dev.jangada.core.command.EventKind;
+import dev.jangada.core.lifecycle.TaskState;
+import dev.jangada.core.lifecycle.WorkerState;
+import dev.jangada.core.policy.DiskSpace;
+import dev.jangada.core.state.Attempt;
+import dev.jangada.core.state.ClusterState;
+import dev.jangada.core.state.Job;
+import dev.jangada.core.state.Worker;
+import dev.jangada.master.leader.SoftState;
+import dev.jangada.master.view.JobWithSteps;
+import dev.jangada.protocol.v1.Problem;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * Explains why the tasks of a job are waiting and which jobs occupy the slots. An instance is valid for one read of the
+ * state.
+ */
+public final class WaitReasons {
+    /** A job is reported as waiting after this long without a slot. */
+    private static final long WAIT_THRESHOLD_MILLIS = 10_000;
+
+    private static final int HOLDERS_NAMED = 3;
+
+    private final ClusterState state;
+    private final SoftState soft;
+    private final long nowMillis;
+
+    /**
+     * The number of slots that each job occupies. A worker runs its attempts in the order in which they were assigned.
+     */
+    private final Map<Job, Integer> holders = new LinkedHashMap<>();
+
+    public WaitReasons(ClusterState state, SoftState soft, long nowMillis) {
+        this.state = state;
+        this.soft = soft;
+        this.nowMillis = nowMillis;
+        for (Worker worker : state.workers()) {
+            worker.live().stream()
+                    .limit(worker.profile().slots())
+                    .flatMap(attempt -> state.job(attempt.id().task().job()).stream())
+                    .forEach(step -> holders.merge(state.firstStep(step), 1, Integer::sum));
+        }
+    }
+
+    public List<String> reasons(Job job) {
+        Optional<Job> predecessor = job.isEnded() ? Optional.empty() : state.predecessor(job);
+        if (predecessor.isPresent()) {
+            return List.of(
+                    "The job is waiting for the cleanup of " + predecessor.get() + ", which has the same output.");
+        }
+        long ready = ready(job);
+        if (ready == 0) {
+            return List.of();
+        }
+        List<String> reasons = new ArrayList<>();
+        reasons.add("The job has " + Phrases.count(ready, "task") + " waiting to run: "
+                + diskShortage(job).orElseGet(this::reason) + ".");
+        if (!others(job).isEmpty()) {
+            reasons.add(heldBy(others(job)));
+        }
+        return reasons;
+    }
+
+    /** Returns the number of waiting tasks. If the job has no slot, this includes tasks that are queued on a worker. */
+    private long ready(Job job) {
+        if (job.isEnded() || soft == SoftState.none()) {
+            return 0;
+        }
+        boolean runs = holders.containsKey(state.firstStep(job));
+        return JobWithSteps.of(job, state).stages().stream()
+                .filter(stage -> state.isAssignable(job, stage.kind()))
+                .mapToLong(stage -> (long) stage.count(TaskState.READY) + (runs ? 0 : stage.count(TaskState.RUNNING)))
+                .sum();
+    }
+
+    /** Returns a problem if the job has had no slot for longer than the threshold. */
+    Optional<Problem> problem(Job job) {
+        if (holders.containsKey(state.firstStep(job)) || ready(job) == 0) {
+            return Optional.empty();
+        }
+        Job step = JobWithSteps.of(job, state).step();
+        long since = step.stages().stream()
+                .flatMap(AttemptsView::attempts)
+                .mapToLong(Attempt::endedMillis)
+                .reduce(step.submittedMillis(), Math::max);
+        if (nowMillis - since < WAIT_THRESHOLD_MILLIS) {
+            return Optional.empty();
+        }
+        Optional<String> shortage = diskShortage(job);
+        if (shortage.isPresent()) {
+            return Optional.of(Problems.of(
+                    EventKind.JOB_WAITING,
+                    "job/" + job,
+                    Phrases.job(job) + " is waiting for disk space: " + shortage.get() + ".",
+                    "Free some space or add a worker. For smaller tasks, run the job with more --reducers or a smaller --split-size. To see the free space:",
+                    "jangada status"));
+        }
+        List<Job> others = others(job);
+        if (hasFreeSlots()) {
+            return Optional.of(Problems.of(
+                    EventKind.JOB_WAITING,
+                    "job/" + job,
+                    Phrases.job(job) + " has tasks that are ready, but none is running: " + reason() + ".",
+                    "More workers may not help. Check whether workers are excluded and why attempts failed:",
+                    "jangada jobs explain " + job));
+        }
+        return Optional.of(Problems.of(
+                EventKind.JOB_WAITING,
+                "job/" + job,
+                Phrases.job(job) + " is waiting for a slot: " + reason() + "."
+                        + (others.isEmpty() ? "" : " " + heldBy(others)),
+                others.isEmpty()
+                        ? "Start a worker, or resume one:"
+                        : "The job gets a slot when a task ends. Add a worker or, "
+                                + "if it is urgent, cancel another job:",
+                others.isEmpty()
+                        ? "jangada workers list"
+                        : "jangada jobs cancel " + others.get(0)
+                                + (others.get(0).state().isStopping() ? " --force" : "")));
+    }
+
+    /** Returns a clause if disk space keeps the job's tasks from every worker that has a free slot. */
+    private Optional<String> diskShortage(Job job) {
+        Job step = JobWithSteps.of(job, state).step();
+        DiskSpace space = soft.availability().diskSpace();
+        if (!hasFreeSlots() || !withFreeSlots().allMatch(worker -> space.holdsBack(state, step, worker))) {
+            return Optional.empty();
+        }
+        return Optional.of(withFreeSlots()
+                .flatMap(worker -> space.shortage(step, worker).stream())
+                .max(Comparator.comparingLong(DiskSpace.Shortage::freeBytes))
+                .map(best -> "a task needs about " + Phrases.number(best.neededBytes() / 1_000_000)
+                        + " MB of local disk, and worker " + best.worker() + " has only "
+                        + Phrases.number(best.freeBytes() / 1_000_000) + " MB free")
+                .orElse("the workers with free slots need their remaining disk space for running tasks"));
+    }
+
+    private boolean hasFreeSlots() {
+        return withFreeSlots().findAny().isPresent();
+    }
+
+    private Stream<Worker> withFreeSlots() {
+        return state.workers().stream()
+                .filter(worker -> soft.availability().getsTasks(worker)
+                        && soft.isAttached(worker.id())
+                        && worker.live().size() < worker.profile().slots());
+    }
+
+    private List<Job> others(Job job) {
+        return holders.entrySet().stream()
+                .sorted(Map.Entry.<Job, Integer>comparingByValue().reversed())
+                .map(Map.Entry::getKey)
+                .filter(other -> !other.equals(job))
+                .toList();
+    }
+
+    private String heldBy(List<Job> others) {
+        List<String> named = others.stream()
+                .limit(HOLDERS_NAMED)
+                .map(other -> Phrases.job(other) + " has " + holders.get(other))
+                .toList();
+        return "Slots in use: " + Phrases.list(named, others.size()) + ".";
+    }
+
+    private String reason() {
+        int attached = 0;
+        int draining = 0;
+        int slots = 0;
+        int busy = 0;
+        for (Worker worker : state.workers()) {
+            if (!(worker.isTrusted() || worker.isDrained()) || !soft.isAttached(worker.id())) {
+                continue;
+            }
+            attached++;
+            if (worker.state() != WorkerState.ACTIVE) {
+                draining++;
+            } else if (soft.availability().getsTasks(worker)) {
+                slots += worker.profile().slots();
+                busy += Math.min(worker.live().size(), worker.profile().slots());
+            }
+        }
+        if (attached == 0) {
+            return "no worker is attached";
+        }
+        if (draining == attached) {
+            return draining == 1
+                    ? "the only worker is draining or drained"
+                    : "all " + draining + " workers are draining or drained";
+        }
+        if (slots == 0) {
+            return "every active worker has a full disk or is cut off";
+        }
+        return busy == slots
+                ? "all slots are busy: " + busy + " of " + slots
+                : "the leader has not assigned them, although " + (slots - busy) + " of " + slots + " slots are free";
+    }
+}

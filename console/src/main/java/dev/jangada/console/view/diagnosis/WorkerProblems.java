@@ -1,0 +1,190 @@
+package dev.jangada.console.view.diagnosis;
+
+import dev.jangada.console.view.Phrases;
+import dev.jangada.console.view.Problems;
+import dev.jangada.core.WorkerId;
+import dev.jangada.core.command.EventKind;
+import dev.jangada.core.command.Failure;
+import dev.jangada.core.lifecycle.WorkerState;
+import dev.jangada.core.policy.Exclusion;
+import dev.jangada.core.state.ClusterState;
+import dev.jangada.core.state.Job;
+import dev.jangada.core.state.Worker;
+import dev.jangada.core.value.FailedAttempt;
+import dev.jangada.master.leader.SoftState;
+import dev.jangada.master.view.WorkerView;
+import dev.jangada.protocol.ResourceUse;
+import dev.jangada.protocol.v1.Problem;
+import dev.jangada.protocol.v1.Severity;
+import dev.jangada.protocol.v1.WorkerMetrics;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.TimeUnit;
+
+/** Finds problems of the workers: lost, flapping or excluded workers, full disks, and the absence of usable workers. */
+final class WorkerProblems {
+    private static final long MISSED_MILLIS = 24 * 3_600_000L;
+
+    private WorkerProblems() {}
+
+    static List<Problem> all(ClusterState state, SoftState soft, long nowMillis) {
+        List<Problem> problems = new ArrayList<>();
+        if (state.workers().stream().noneMatch(worker -> worker.state() == WorkerState.ACTIVE)) {
+            problems.add(none(state, soft));
+        } else if (state.workers().stream().noneMatch(soft.availability()::getsTasks)) {
+            problems.add(Problems.of(
+                    EventKind.NO_WORKERS,
+                    "worker",
+                    "No worker can run tasks, because the disk of every " + "active worker is full. Jobs are waiting.",
+                    "Free disk space, or cancel a job to delete its files:",
+                    "jangada jobs list"));
+        }
+        WorkerLosses losses = new WorkerLosses(state, nowMillis);
+        losses.sharedCause().ifPresent(problems::add);
+        Exclusion exclusion = Exclusion.of(state, nowMillis, soft.availability());
+        Map<WorkerId, String> excludedFromJobs = excludedFromJobs(state, exclusion);
+        for (Worker worker : state.workers()) {
+            String subject = "worker/" + worker.id();
+            String drain = "jangada workers drain " + worker.id();
+            int lost = losses.alone(subject);
+            if (lost >= WorkerLosses.REPEATED && !worker.isDrained()) {
+                problems.add(flapping(worker, lost));
+            } else {
+                lost(worker, nowMillis)
+                        .map(problem -> orRevoked(problem, worker, state))
+                        .ifPresent(problems::add);
+            }
+            if (worker.isTrusted()) {
+                soft.metrics(worker.id())
+                        .map(WorkerMetrics::getResources)
+                        .filter(ResourceUse::isDiskFull)
+                        .ifPresent(disk -> problems.add(Problems.of(
+                                EventKind.DISK_FULL,
+                                subject,
+                                "The disk of worker " + worker.id() + " is full: " + Problems.freeSpace(disk) + ".",
+                                (soft.availability().getsTasks(worker)
+                                                ? "Tasks that write there may fail."
+                                                : "It gets no tasks while the disk is full.")
+                                        + " Free space on the disk of "
+                                        + worker.profile().directory() + ". To keep it out of service:",
+                                drain)));
+                exclusion
+                        .fromAll(worker.id())
+                        .map(why -> why + ".")
+                        .or(() -> Optional.ofNullable(excludedFromJobs.get(worker.id())))
+                        .ifPresent(why -> problems.add(Problems.of(
+                                EventKind.WORKER_EXCLUDED,
+                                subject,
+                                "Worker " + worker.id() + " is " + why,
+                                "The exclusion expires automatically. If the machine is broken, drain the worker:",
+                                drain)));
+            }
+        }
+        return problems;
+    }
+
+    /**
+     * Returns the workers that a live job excludes because of environment failures, such as unreachable storage, each
+     * with the reason. Failures of user code are not cluster problems.
+     */
+    private static Map<WorkerId, String> excludedFromJobs(ClusterState state, Exclusion exclusion) {
+        Map<WorkerId, String> excluded = new HashMap<>();
+        for (Job job : state.liveJobs()) {
+            for (FailedAttempt failed : job.steps().isLaterStep() ? List.<FailedAttempt>of() : job.recentFailures()) {
+                WorkerId worker = failed.worker().worker();
+                if (failed.failure().kind() == Failure.Kind.ENVIRONMENT) {
+                    exclusion
+                            .forFailures(job.id(), worker)
+                            .ifPresent(
+                                    why -> excluded.put(worker, why + "." + ConnectivityProblems.lastFailure(failed)));
+                }
+            }
+        }
+        return excluded;
+    }
+
+    /** Describes a flapping worker. Draining is suggested only for an active worker, since no other can be drained. */
+    private static Problem flapping(Worker worker, int losses) {
+        boolean isActive = worker.state() == WorkerState.ACTIVE;
+        return Problems.of(
+                EventKind.WORKER_FLAPPING,
+                "worker/" + worker.id(),
+                "Worker " + worker.id() + " is flapping: it was lost " + losses
+                        + " times in 15 minutes while no other worker was.",
+                "Check its log, and the memory and network of its host."
+                        + (isActive ? " Until the cause is fixed, you can keep tasks away from it:" : ""),
+                isActive ? "jangada workers drain " + worker.id() : "");
+    }
+
+    private static Problem none(ClusterState state, SoftState soft) {
+        Optional<Worker> drained = state.workers().stream()
+                .filter(worker -> WorkerView.isResumable(worker, soft))
+                .findFirst();
+        return Problems.of(
+                EventKind.NO_WORKERS,
+                "worker",
+                "No worker can run tasks, so jobs are waiting.",
+                drained.isPresent() ? "Start one, or resume one that was drained:" : "Start one:",
+                drained.map(worker -> "jangada workers resume " + worker.id())
+                        .orElse("jangada worker --id ID --directory DIR"));
+    }
+
+    /**
+     * Describes a lost worker. After the worker is retired it no longer degrades the cluster, but it is listed for a
+     * day.
+     */
+    private static Optional<Problem> lost(Worker worker, long nowMillis) {
+        if (worker.isTrusted() || worker.reason().isEmpty() || nowMillis - worker.sinceMillis() > MISSED_MILLIS) {
+            return Optional.empty();
+        }
+        Problem lost = Problems.of(
+                EventKind.WORKER_LOST,
+                "worker/" + worker.id(),
+                "Worker " + worker.id() + " is lost, with its "
+                        + Phrases.count(worker.profile().slots(), "slot") + ": " + worker.reason() + ".",
+                "If it is only cut off, it rejoins automatically once it reaches the leader. If it "
+                        + "has stopped, start it again, with its other options as before:",
+                "jangada worker --id " + worker.id() + " --directory "
+                        + worker.profile().directory());
+        return Optional.of(
+                worker.state() == WorkerState.FENCED
+                        ? lost
+                        : lost.toBuilder().setSeverity(Severity.NOTICE).build());
+    }
+
+    /**
+     * Changes the advice for a worker that was lost right after its certificate was revoked, because a restart would
+     * not help.
+     */
+    private static Problem orRevoked(Problem lost, Worker worker, ClusterState state) {
+        long revoked = state.revokedBefore(lost.getSubject());
+        return revoked == 0 || worker.sinceMillis() - revoked > TimeUnit.MINUTES.toMillis(1)
+                ? lost
+                : lost.toBuilder()
+                        .setSentence(lost.getSentence() + " Its certificate is revoked.")
+                        .setRemedy(
+                                "Its tasks run on the next free slots. To bring the worker back, issue a new certificate:")
+                        .setCommand("jangada security issue worker " + worker.id() + " --ca DIR")
+                        .build();
+    }
+
+    /** Describes the cost of losing the worker that holds the most work. */
+    static Optional<String> margin(List<Worker> active) {
+        return active.stream()
+                .max(Comparator.comparingInt(
+                        worker -> worker.neededOutputs() + worker.live().size()))
+                .map(worker -> {
+                    int again = worker.neededOutputs() + worker.live().size();
+                    return active.size() == 1
+                            ? "Losing the only worker, " + worker.id() + ", makes all jobs wait."
+                            : again == 0
+                                    ? "Losing a worker would lose its slots but no work."
+                                    : "Losing worker " + worker.id() + " would cost the most: at least "
+                                            + Phrases.count(again, "task") + " would run again.";
+                });
+    }
+}

@@ -1,0 +1,114 @@
+package dev.jangada.console.view.explain;
+
+import dev.jangada.api.internal.JobId;
+import dev.jangada.console.view.Phrases;
+import dev.jangada.core.event.HistoryEntry;
+import dev.jangada.core.event.JobHistoryEvent;
+import dev.jangada.core.policy.Uploads;
+import dev.jangada.core.state.Job;
+import dev.jangada.core.state.StepResult;
+import dev.jangada.core.state.StoredOutputs;
+import dev.jangada.core.value.Step;
+import dev.jangada.master.view.JobWithSteps;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/** Describes the checkpoints and uploads of a job for {@code jobs explain}. */
+final class CheckpointFindings {
+
+    private CheckpointFindings() {}
+
+    /** Returns the position of a checkpoint in its job, such as "in round 3, after step 7". */
+    static String place(int steps, int round) {
+        return (round == 0 ? "" : "in round " + round + ", ") + "after step " + steps;
+    }
+
+    /** Describes the checkpoint that a job rolled back to. Returns empty if the job restarted from the beginning. */
+    static Optional<String> target(JobHistoryEvent.StepsUndone undone) {
+        return undone.rollback()
+                .filter(to -> to.steps() > 0)
+                .map(to -> "its checkpoint " + place(to.steps(), to.round()));
+    }
+
+    /**
+     * Describes the checkpoints that were written or abandoned. If a job without checkpoints rolled back, says why it
+     * has none.
+     */
+    static List<String> of(Job job, List<HistoryEntry> history) {
+        String last = "";
+        List<String> abandoned = new ArrayList<>();
+        for (HistoryEntry entry : history) {
+            if (entry.event() instanceof JobHistoryEvent.CheckpointWritten written) {
+                last = "; the latest, " + place(written.steps(), written.round()) + ", took "
+                        + Phrases.seconds(written.tookMillis());
+            } else if (entry.event() instanceof JobHistoryEvent.CheckpointAbandoned failed) {
+                abandoned.add(failed.reason());
+            }
+        }
+        List<String> findings = new ArrayList<>();
+        int written = job.steps().checkpoints().written();
+        if (written > 0) {
+            findings.add("The job has written " + Phrases.count(written, "checkpoint") + last + ".");
+        }
+        if (!abandoned.isEmpty()) {
+            findings.add(Phrases.count(abandoned.size(), "checkpoint")
+                    + " could not be written, and the job continued: " + abandoned.get(abandoned.size() - 1) + ".");
+        }
+        boolean wentBack =
+                job.steps().taken().filter(taken -> taken.undone() > 0).isPresent();
+        if (wentBack && job.spec().output().isEmpty()) {
+            findings.add("The job writes no checkpoints: they are stored next to "
+                    + "the output, and the job has no output.");
+        } else if (wentBack && job.spec().options().checkpointMillis() == 0) {
+            findings.add("The job writes no checkpoints: --checkpoint-every is 0.");
+        }
+        return findings;
+    }
+
+    /** Describes the uploads that the job waits for, and those that have failed. */
+    static List<String> uploads(JobWithSteps job, List<HistoryEntry> history) {
+        List<String> findings = new ArrayList<>();
+        List<String> holders = StoredOutputs.awaited(job.state(), job.step()).stream()
+                .flatMap(result -> StepResult.parts(result).stream())
+                .filter(part -> !part.isStored())
+                .map(part -> part.worker().worker().value())
+                .toList();
+        if (!holders.isEmpty()) {
+            List<String> workers = holders.stream().distinct().sorted().toList();
+            findings.add("The step has finished its tasks and waits for the storage: "
+                    + Phrases.count(holders.size(), "part") + " of its result must still be uploaded by "
+                    + Phrases.list(workers, workers.size()) + ".");
+        } else {
+            backlog(job).ifPresent(findings::add);
+        }
+        List<JobHistoryEvent.UploadFailed> failed = history.stream()
+                .map(HistoryEntry::event)
+                .filter(JobHistoryEvent.UploadFailed.class::isInstance)
+                .map(JobHistoryEvent.UploadFailed.class::cast)
+                .toList();
+        if (!failed.isEmpty()) {
+            JobHistoryEvent.UploadFailed last = failed.get(failed.size() - 1);
+            findings.add("The upload of " + Phrases.count(failed.size(), "output")
+                    + " failed at least once, last on worker " + last.worker().worker() + ": " + last.cause());
+        }
+        return findings;
+    }
+
+    /** Describes the outputs that workers should have stored by now. */
+    private static Optional<String> backlog(JobWithSteps job) {
+        JobId first = Step.first(job.step().id());
+        List<String> holders = job.state().workers().stream()
+                .flatMap(worker -> Uploads.due(job.state(), worker, Integer.MAX_VALUE).stream())
+                .filter(output -> Step.first(output.task().id().job()).equals(first))
+                .map(output -> output.worker().worker().value())
+                .toList();
+        List<String> workers = holders.stream().distinct().toList();
+        return holders.isEmpty()
+                ? Optional.empty()
+                : Optional.of(
+                        Phrases.count(holders.size(), "finished output") + " must still be uploaded by "
+                                + Phrases.list(workers, workers.size())
+                                + ". An output that is not stored is lost with its worker. If this number grows, the storage is slower than the tasks.");
+    }
+}

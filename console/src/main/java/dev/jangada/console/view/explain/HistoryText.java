@@ -1,0 +1,157 @@
+package dev.jangada.console.view.explain;
+
+import dev.jangada.console.view.Phrases;
+import dev.jangada.core.event.JobHistoryEvent;
+import dev.jangada.core.event.RetryReason;
+import dev.jangada.core.lifecycle.JobState;
+import dev.jangada.protocol.v1.HistoryEntry;
+
+/** Converts the entries of a job's history to readable text. */
+public final class HistoryText implements JobHistoryEvent.Visitor<HistoryText.Line> {
+    private static final HistoryText TEXT = new HistoryText();
+
+    private HistoryText() {}
+
+    /** The kind of a history event and its text. */
+    public record Line(String kind, String text) {}
+
+    /** Returns the entry as clients receive it. The cost check of the chaos module parses these texts. */
+    public static HistoryEntry of(dev.jangada.core.event.HistoryEntry entry) {
+        Line line = entry.event().accept(TEXT);
+        return HistoryEntry.newBuilder()
+                .setAtMillis(entry.timeMillis())
+                .setTerm(entry.term())
+                .setIndex(entry.index())
+                .setKind(line.kind())
+                .setText(line.text())
+                .build();
+    }
+
+    @Override
+    public Line jobStateChanged(JobHistoryEvent.JobStateChanged event) {
+        String because = event.reason().isEmpty() ? "" : ": " + event.reason();
+        String state = event.to() == JobState.STEPPING
+                ? "running its later steps"
+                : event.to().toString();
+        return new Line("JOB_STATE", "The job is " + state + because + ".");
+    }
+
+    @Override
+    public Line leaderChanged(JobHistoryEvent.LeaderChanged event) {
+        return new Line(
+                "FAILOVER",
+                "Master " + event.leader() + " became the leader; there was no leader for "
+                        + Phrases.outage(event.outageMillis()) + ".");
+    }
+
+    @Override
+    public Line speculationStarted(JobHistoryEvent.SpeculationStarted event) {
+        return new Line(
+                "BACKUP",
+                "Speculative attempt " + event.attempt() + " started on " + event.worker() + ": " + event.reason()
+                        + ".");
+    }
+
+    @Override
+    public Line attemptEnded(JobHistoryEvent.AttemptEnded event) {
+        String kind = event.failure().map(failure -> " (" + failure + ")").orElse("");
+        return new Line(
+                "ATTEMPT_" + event.state(),
+                "Attempt " + event.attempt() + " on " + event.worker() + " is " + event.state() + kind + ": "
+                        + Phrases.sentence(event.reason()));
+    }
+
+    @Override
+    public Line outputsLost(JobHistoryEvent.OutputsLost event) {
+        return new Line(
+                "OUTPUT_LOST",
+                Phrases.count(event.count(), "finished map output") + " on " + event.holder()
+                        + " " + (event.count() == 1 ? "is" : "are") + " lost (" + event.cause() + "): "
+                        + Phrases.maps(event.maps(), event.count())
+                        + event.step().map(step -> " of " + step).orElse("") + ".");
+    }
+
+    @Override
+    public Line taskRequeued(JobHistoryEvent.TaskRequeued event) {
+        return new Line("TASK_AGAIN", Phrases.task(event.task()) + " will run again: " + why(event.reason()) + ".");
+    }
+
+    @Override
+    public Line recordSkipped(JobHistoryEvent.RecordSkipped event) {
+        return new Line(
+                "RECORD_SKIPPED",
+                Phrases.task(event.task()) + " skips the record at " + event.where() + ": two attempts failed there.");
+    }
+
+    @Override
+    public Line suspensionChanged(JobHistoryEvent.SuspensionChanged event) {
+        return new Line("JOB_STATE", "The job " + event.text() + ".");
+    }
+
+    @Override
+    public Line cleanupSkipped(JobHistoryEvent.CleanupSkipped event) {
+        return new Line(
+                "CLEANUP_SKIPPED", "The job's temporary output files were not removed: " + event.reason() + ".");
+    }
+
+    @Override
+    public Line stepBegan(JobHistoryEvent.StepBegan event) {
+        String done = event.done()
+                .map(label ->
+                        label.operator() + (label.round() == 0 ? "" : " of round " + label.round()) + " is done. ")
+                .orElse("");
+        return new Line("STEP", done + "The next step starts: " + event.step() + ".");
+    }
+
+    @Override
+    public Line stepsUndone(JobHistoryEvent.StepsUndone event) {
+        return new Line(
+                "STEPS_UNDONE",
+                "The job rolled back to " + CheckpointFindings.target(event).orElse("its beginning")
+                        + ", because a result that it needs was lost: " + event.cause() + ".");
+    }
+
+    @Override
+    public Line checkpointWritten(JobHistoryEvent.CheckpointWritten event) {
+        return new Line(
+                "CHECKPOINT",
+                "A checkpoint was written " + CheckpointFindings.place(event.steps(), event.round()) + "; that took "
+                        + Phrases.seconds(event.tookMillis()) + ".");
+    }
+
+    @Override
+    public Line uploadFailed(JobHistoryEvent.UploadFailed event) {
+        return new Line(
+                "UPLOAD_FAILED",
+                "Worker " + event.worker().worker() + " could not store the output of " + event.output() + ": "
+                        + event.cause());
+    }
+
+    @Override
+    public Line joinSplit(JobHistoryEvent.JoinSplit event) {
+        return new Line(
+                "JOIN_SPLIT",
+                "The join in " + event.step() + " has hot keys, so the input of "
+                        + (event.ranges() == 1 ? "one reduce task" : event.ranges() + " reduce tasks")
+                        + " was split across " + event.tasks() + " tasks.");
+    }
+
+    @Override
+    public Line checkpointAbandoned(JobHistoryEvent.CheckpointAbandoned event) {
+        return new Line(
+                "CHECKPOINT_ABANDONED",
+                "A checkpoint could not be written, and the job continued without it: " + event.reason() + ".");
+    }
+
+    private static String why(RetryReason why) {
+        return switch (why) {
+            case ATTEMPT_FAILED -> "its attempt failed";
+            case ATTEMPT_LOST -> "its attempt was lost with its worker";
+            case FETCH_FAILED -> "its attempt could not read a map output";
+            case ATTEMPT_RELEASED -> "its worker released its attempt";
+            case JOB_SUSPENDED -> "the job was paused or held";
+            case OUTPUT_LOST -> "its output was lost";
+            case CONSUMED_LOST_OUTPUT -> "it read a map output that was lost and may differ when it is recomputed";
+        };
+    }
+}

@@ -1,0 +1,80 @@
+package dev.jangada.console.view;
+
+import static dev.jangada.master.leader.SampleCluster.W1;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.jangada.core.Limits;
+import dev.jangada.core.command.ClusterEvent;
+import dev.jangada.core.command.Command;
+import dev.jangada.core.command.EventKind;
+import dev.jangada.master.leader.SampleCluster;
+import dev.jangada.protocol.v1.EventInfo;
+import dev.jangada.protocol.v1.ListEventsRequest;
+import dev.jangada.protocol.v1.ListEventsResponse;
+import dev.jangada.protocol.v1.Severity;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+class EventsViewTest {
+    private final SampleCluster cluster = new SampleCluster();
+
+    private static ListEventsRequest.Builder all() {
+        return ListEventsRequest.newBuilder();
+    }
+
+    private ListEventsResponse page(ListEventsRequest.Builder request) {
+        return EventsView.page(cluster.state(), request.build(), cluster.now()).build();
+    }
+
+    private List<Long> found(ListEventsRequest.Builder request) {
+        return page(request).getEventsList().stream()
+                .map(EventInfo::getSequence)
+                .toList();
+    }
+
+    @Test
+    void pagesGoBackwardsOrForwards() {
+        assertThat(found(all().setLimit(2))).containsExactly(4L, 3L);
+        assertThat(found(all().setBefore(3))).containsExactly(2L, 1L);
+        assertThat(found(all().setAfter(0).setLimit(2))).containsExactly(1L, 2L);
+        assertThat(page(all().setLimit(3)).getMore()).isTrue();
+        assertThat(page(all().setLimit(4)).getMore()).isFalse();
+    }
+
+    @Test
+    void filtersNarrowTheListAndOnlyTimesTheSummary() {
+        cluster.pass(1_000);
+        cluster.apply(new Command.FenceWorker(W1, "silent"));
+
+        assertThat(found(all().setSubject("worker"))).containsExactly(5L, 4L, 3L);
+        assertThat(found(all().setSubject("worker/w1"))).containsExactly(5L, 3L);
+        assertThat(found(all().setSubject("worker/w"))).isEmpty();
+        assertThat(found(all().setTroubles(true))).containsExactly(5L);
+        assertThat(found(all().setFromMillis(2_000))).containsExactly(5L);
+        assertThat(found(all().setKind("upgrade"))).containsExactly(2L);
+        assertThat(page(all().setKind("upgrade")).getSummary().getSentence())
+                .isEqualTo("In this period: worker lost (1); 0 jobs succeeded.");
+        assertThat(page(all().setToMillis(1_999)).getSummary().getSeverity()).isEqualTo(Severity.WELL);
+    }
+
+    @Test
+    void handOverExplainsOneElection() {
+        cluster.apply(new Command.RecordEvent(new ClusterEvent(EventKind.OPERATION, "master/m1", "", false)));
+        cluster.elect("m2");
+        cluster.elect("m3");
+
+        assertThat(page(all()).getEvents(1).getText()).endsWith("handed over.");
+        assertThat(page(all()).getEvents(0).getText()).contains("No handover was recorded");
+    }
+
+    @Test
+    void evictedEventsAreReportedAsMissing() {
+        assertThat(page(all()).getGapsList()).isEmpty();
+        for (int i = 0; i <= Limits.EVENTS_PER_KIND; i++) {
+            cluster.apply(new Command.RecordEvent(new ClusterEvent(EventKind.CALL_REFUSED, "", "", false)));
+        }
+
+        assertThat(page(all()).getGaps(0)).contains("1,000 'call refused' events");
+        assertThat(found(all().setLimit(9_999))).hasSize(500);
+    }
+}

@@ -1,0 +1,289 @@
+package dev.jangada.console.view.diagnosis;
+
+import static dev.jangada.master.leader.SampleCluster.W1;
+import static dev.jangada.master.leader.SampleCluster.W2;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.jangada.core.WorkerId;
+import dev.jangada.core.WorkerRef;
+import dev.jangada.core.command.Command;
+import dev.jangada.master.leader.SampleCluster;
+import dev.jangada.protocol.v1.MasterInfo;
+import dev.jangada.protocol.v1.PeerLink;
+import dev.jangada.protocol.v1.Problem;
+import dev.jangada.protocol.v1.Reachability;
+import dev.jangada.protocol.v1.Resources;
+import dev.jangada.protocol.v1.ResponseHeader;
+import dev.jangada.protocol.v1.Severity;
+import dev.jangada.protocol.v1.StatusResponse;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+
+class ClusterDiagnosisTest {
+    private static final Resources FULL = Resources.newBuilder()
+            .setDiskBytes(100_000_000)
+            .setDiskFreeBytes(4_000_000)
+            .build();
+
+    private final SampleCluster cluster = new SampleCluster();
+    private final MasterInfo.Builder m1 = master("m1").setRole("LEADER");
+    private final MasterInfo.Builder m2 = master("m2");
+    private final MasterInfo.Builder m3 = master("m3");
+    private final ResponseHeader.Builder header = ResponseHeader.newBuilder().setMaster("m1");
+
+    private static MasterInfo.Builder master(String id) {
+        return MasterInfo.newBuilder()
+                .setId(id)
+                .setAlive(true)
+                .setRole("FOLLOWER")
+                .setCommitIndex(5_000)
+                .setAppliedIndex(5_000);
+    }
+
+    private StatusResponse status() {
+        return ClusterDiagnosis.of(
+                header.build(),
+                cluster.state(),
+                cluster.soft(),
+                List.of(m1.build(), m2.build(), m3.build()),
+                cluster.now());
+    }
+
+    private List<String> problems() {
+        return status().getProblemsList().stream()
+                .map(problem -> problem.getSeverity() + " " + problem.getKind() + " " + problem.getSubject())
+                .toList();
+    }
+
+    @Test
+    void healthyClusterReportsItsFailureTolerance() {
+        cluster.start(cluster.job("ana", Map.of(), 3), 0, W2);
+
+        assertThat(status().getVerdict().getSentence())
+                .isEqualTo("The cluster is healthy: 3 masters, 2 workers, 1 of 2 slots busy.");
+        assertThat(status().getReadyTasks()).isEqualTo(2);
+        assertThat(status().getMargins(0)).endsWith("masters that can fail: 1.");
+        assertThat(status().getMargins(1))
+                .isEqualTo("Losing worker w2 would cost the most: at least 1 task would run again.");
+    }
+
+    @Test
+    void mastersAreLostOneByOne() {
+        m3.setAlive(false);
+        assertThat(status().getVerdict().getSentence())
+                .isEqualTo("Master m3 is down: losing one more master stops the cluster.");
+
+        header.setStale(true);
+        assertThat(status().getVerdict().getSentence()).startsWith("No leader responds, although a majority");
+
+        m2.setAlive(false);
+        assertThat(status().getVerdict().getSentence()).contains("m1 does not reach m2 and m3");
+        assertThat(status().getVerdict().getSeverity()).isEqualTo(Severity.DOWN);
+    }
+
+    @Test
+    void lagAndDisksAreNamedBeyondTheirThresholds() {
+        m1.setSyncP50Seconds(0.1);
+        m2.setAppliedIndex(4_000);
+        assertThat(problems()).isEmpty();
+
+        m1.setSyncP50Seconds(0.2);
+        m2.setAppliedIndex(3_999);
+        m3.setResources(FULL);
+        cluster.measure(W1.worker(), FULL);
+        assertThat(problems())
+                .containsExactly(
+                        "DEGRADED DISK_SLOW master/m1",
+                        "DEGRADED MASTER_BEHIND master/m2",
+                        "DEGRADED DISK_FULL master/m3",
+                        "DEGRADED DISK_FULL worker/w1");
+        assertThat(status().getVerdict().getCommand()).isEqualTo("jangada masters transfer");
+    }
+
+    @Test
+    void lostWorkerDegradesTheClusterUntilItIsRetired() {
+        cluster.apply(new Command.FenceWorker(W1, "silent"));
+        assertThat(problems()).containsExactly("DEGRADED WORKER_LOST worker/w1");
+
+        cluster.apply(new Command.RetireWorker(W1.worker()));
+        assertThat(problems()).containsExactly("NOTICE WORKER_LOST worker/w1");
+        assertThat(status().getVerdict().getSeverity()).isEqualTo(Severity.WELL);
+
+        cluster.pass(25 * 3_600_000);
+        assertThat(problems()).isEmpty();
+    }
+
+    @Test
+    void workerFlapsAtItsThirdLossInAQuarterOfAnHour() {
+        for (int i = 0; i < 3; i++) {
+            assertThat(problems()).isEmpty();
+            cluster.register(W1.worker());
+        }
+        assertThat(problems()).containsExactly("DEGRADED WORKER_FLAPPING worker/w1");
+
+        cluster.pass(16 * 60_000);
+        assertThat(problems()).isEmpty();
+    }
+
+    private static void link(MasterInfo.Builder from, String to, Reachability result, long heldMillis) {
+        from.addLinks(PeerLink.newBuilder()
+                .setMaster(to)
+                .setReachability(result)
+                .setAgeMillis(1_500)
+                .setHeldMillis(heldMillis));
+    }
+
+    private static void unreachable(MasterInfo.Builder master) {
+        master.setAlive(false).setRole("UNREACHABLE").setApiAddress(master.getId() + ":7102");
+    }
+
+    private void assertNoRemovalIsAdvised() {
+        assertThat(status().getProblemsList())
+                .extracting(Problem::getCommand)
+                .noneMatch(command -> command.matches("jangada (masters (replace|remove|recover)|workers drain).*"));
+    }
+
+    @Test
+    void silentMasterIsNotSaidToBeDown() {
+        unreachable(m3);
+        link(m1, "m3", Reachability.NO_ANSWER, 9_000);
+        link(m2, "m3", Reachability.NO_ANSWER, 9_000);
+
+        assertThat(status().getVerdict().getSentence())
+                .isEqualTo(
+                        "Master m3 cannot be reached: m1 and m2 get no answer at m3:7102. Losing one more master may stop the"
+                                + " cluster.");
+        assertNoRemovalIsAdvised();
+
+        m3.setAnswersCaller(true);
+        assertThat(status().getVerdict().getSentence())
+                .startsWith("Master m3 is running and answers this client, but m1 and m2 get no answer at m3:7102.");
+        assertThat(status().getVerdict().getRemedy()).contains("Do not replace it");
+    }
+
+    @Test
+    void masterIsDownOnlyIfItsHostRefusesEverybody() {
+        unreachable(m3);
+        link(m1, "m3", Reachability.CONNECTION_REFUSED, 0);
+        link(m2, "m3", Reachability.REACHED, 60_000); // m2 has not called since m1 was first refused
+        assertThat(status().getVerdict().getSentence()).startsWith("Master m3 is down");
+
+        link(m1.clearLinks(), "m3", Reachability.CONNECTION_REFUSED, 9_000);
+        assertThat(status().getVerdict().getSentence()).startsWith("Master m3 is running and answers m2, but m1 is");
+    }
+
+    @Test
+    void isolatedMasterDoesNotClaimThatThereIsNoLeader() {
+        header.setStale(true).setMaster("m3");
+        m3.setRole("CANDIDATE");
+        unreachable(m1);
+        unreachable(m2);
+        link(m3, "m1", Reachability.NO_ANSWER, 9_000);
+        link(m3, "m2", Reachability.NO_ANSWER, 9_000);
+
+        assertThat(problems()).containsExactly("DOWN NO_LEADER master");
+        assertThat(status().getVerdict().getSentence())
+                .startsWith("Master m3 has no leader: m3 does not reach m1 and m2")
+                .contains("may have a leader");
+        assertThat(status().getVerdict().getOtherSubjectsList()).contains("master/m1", "master/m2", "master/m3");
+        assertThat(status().getMargins(0)).doesNotContain("is lost");
+        assertNoRemovalIsAdvised();
+    }
+
+    @Test
+    void followersThatDoNotReachEachOtherAreNamed() {
+        link(m1, "m2", Reachability.REACHED, 60_000);
+        link(m1, "m3", Reachability.REACHED, 1_000); // m3 has just come back, and m2 has not noticed yet
+        link(m2, "m3", Reachability.NO_ANSWER, 9_000);
+        link(m3, "m2", Reachability.NO_ANSWER, 9_000);
+        assertThat(problems()).isEmpty();
+
+        link(m1.removeLinks(1), "m3", Reachability.REACHED, 60_000);
+        assertThat(problems()).hasSize(1);
+        assertThat(status().getVerdict().getSentence()).contains("m2 does not reach m3", "m3 does not reach m2");
+        assertThat(status().getMargins(0)).doesNotContain("masters that can fail");
+    }
+
+    @Test
+    void masterThatAnswersIsNeverToBeReplaced() {
+        m1.setResources(FULL);
+        m2.setSyncP50Seconds(1).setAppliedIndex(0);
+        m3.setRole("CANDIDATE");
+
+        assertThat(problems()).hasSize(4);
+        assertNoRemovalIsAdvised();
+        assertThat(status().getMargins(0)).doesNotContain("masters that can fail");
+    }
+
+    private void loseAndRegain(String reason, WorkerId... workers) {
+        for (WorkerId id : workers) {
+            WorkerRef ref = cluster.state().worker(id).orElseThrow().ref();
+            cluster.apply(new Command.FenceWorker(ref, reason));
+            cluster.register(id);
+        }
+        cluster.pass(60_000);
+    }
+
+    @Test
+    void workersThatAreLostTogetherDoNotFlap() {
+        for (int i = 0; i < 3; i++) {
+            loseAndRegain("silent for 5000 ms", W1.worker(), W2.worker());
+        }
+
+        assertThat(problems()).containsExactly("DEGRADED WORKERS_LOST_TOGETHER worker/w1");
+        assertThat(status().getVerdict().getOtherSubjectsList()).containsExactly("worker/w2");
+        assertNoRemovalIsAdvised();
+    }
+
+    @Test
+    void workerThatIsLostAtEachFailoverDoesNotFlap() {
+        for (int i = 0; i < 3; i++) {
+            cluster.elect("m2");
+            cluster.pass(5_000);
+            loseAndRegain("it did not come to the new leader", W1.worker());
+        }
+
+        assertThat(status().getVerdict().getSentence()).contains("change of leader");
+        assertNoRemovalIsAdvised();
+    }
+
+    @Test
+    void adviceNeverDrainsMostOfTheWorkers() {
+        for (int i = 0; i < 3; i++) {
+            loseAndRegain("silent for 5000 ms", W1.worker());
+        }
+        assertThat(status().getVerdict().getCommand()).isEqualTo("jangada workers drain w1");
+
+        for (int i = 0; i < 3; i++) {
+            loseAndRegain("silent for 5000 ms", W2.worker());
+        }
+        assertThat(problems()).hasSize(2);
+        assertNoRemovalIsAdvised();
+    }
+
+    @Test
+    void workersLostAtOnceAndTheJobsThatWaitAreOneCause() {
+        cluster.job("ana", Map.of(), 1);
+        cluster.job("bob", Map.of(), 1);
+        cluster.apply(new Command.FenceWorker(W1, "silent"), new Command.FenceWorker(W2, "silent"));
+        cluster.pass(20_000);
+
+        assertThat(problems()).containsExactly("DOWN NO_WORKERS worker", "DEGRADED WORKER_LOST worker/w1");
+        assertThat(status().getProblems(1).getSentence()).startsWith("Workers w1 and w2 were lost");
+    }
+
+    @Test
+    void withoutWorkersADrainedOneIsTheRemedy() {
+        m3.setAlive(false);
+        cluster.apply(
+                new Command.FenceWorker(W1, "silent"),
+                new Command.DrainWorker(W2.worker()),
+                new Command.RetireWorker(W2.worker()));
+
+        assertThat(problems())
+                .containsExactly(
+                        "DOWN NO_WORKERS worker", "DEGRADED MASTER_DOWN master/m3", "DEGRADED WORKER_LOST worker/w1");
+        assertThat(status().getVerdict().getCommand()).isEqualTo("jangada workers resume w2");
+    }
+}

@@ -1,0 +1,137 @@
+package dev.jangada.console.view.diagnosis;
+
+import static dev.jangada.master.leader.SampleCluster.W1;
+import static dev.jangada.master.leader.SampleCluster.W2;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.jangada.console.view.Problems;
+import dev.jangada.core.command.Command;
+import dev.jangada.core.command.Failure;
+import dev.jangada.core.command.PoisonRecord;
+import dev.jangada.core.state.Job;
+import dev.jangada.master.leader.SampleCluster;
+import dev.jangada.master.view.JobWithSteps;
+import dev.jangada.protocol.v1.Problem;
+import dev.jangada.protocol.v1.Severity;
+import dev.jangada.protocol.v1.StageSpread;
+import java.util.Map;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+
+class JobVerdictTest {
+    private final SampleCluster cluster = new SampleCluster();
+    private final Job job = cluster.job("ana", Map.of(), 2);
+
+    private Problem verdict() {
+        return JobVerdict.of(
+                job, cluster.state(), cluster.soft(), new WaitReasons(cluster.state(), cluster.soft(), cluster.now()));
+    }
+
+    private StageSpread spread() {
+        return Skew.of(JobWithSteps.of(job, cluster.state())).get(0);
+    }
+
+    private void failAtARecord() {
+        cluster.apply(new Command.FailAttempt(
+                cluster.start(job, 0, W1),
+                W1,
+                new Failure(Failure.Kind.USER_CODE, "no number", "", Optional.of(new PoisonRecord(1, "key a")))));
+    }
+
+    @Test
+    void successCountsWhatFailedOnTheWay() {
+        failAtARecord();
+        cluster.reduce(job, 0, 1_000, 5_000, "'a'");
+        cluster.reduce(job, 1, 1_000, 6_000, "'b'");
+
+        assertThat(verdict().getSentence())
+                .isEqualTo("job-1 (count, user ana) succeeded in 2.0 s; 1 attempt failed or were lost.");
+        assertThat(spread().getSkewed()).isFalse();
+    }
+
+    @Test
+    void failureLeadsToTheLogOfItsAttempt() {
+        failAtARecord();
+        failAtARecord();
+
+        assertThat(verdict().getSentence()).contains("failed: ", "no number");
+        assertThat(verdict().getRemedy()).contains("--skip-records");
+        assertThat(verdict().getCommand()).isEqualTo("jangada logs job-1 job-1/reduce/0/1");
+    }
+
+    @Test
+    void cancellingIsNoProblem() {
+        cluster.apply(new Command.CancelJob(job.id(), ""));
+
+        assertThat(verdict()).isEqualTo(Problems.healthy("job/job-1", "job-1 (count, user ana) was cancelled."));
+    }
+
+    @Test
+    void jobThatWaitsForTenSecondsLearnsWhoHasTheSlots() {
+        Job other = cluster.job("bob", Map.of(), 2);
+        cluster.start(other, 0, W1);
+        cluster.start(other, 1, W2);
+        cluster.pass(9_999);
+        assertThat(verdict().getSeverity()).isEqualTo(Severity.WELL);
+
+        cluster.pass(1);
+        assertThat(verdict().getSentence())
+                .endsWith("all slots are busy: 2 of 2. Slots in use: job-2 (count, user bob) has 2.");
+    }
+
+    @Test
+    void jobThatWaitsBesideFreeSlotsIsPromisedNothing() {
+        cluster.pass(10_000);
+
+        assertThat(verdict().getSentence()).contains("2 of 2 slots are free").doesNotContain("about to");
+        assertThat(verdict().getRemedy()).doesNotContain("Start a worker");
+    }
+
+    @Test
+    void drainedWorkerIsNotSaidToBeMissing() {
+        cluster.apply(
+                new Command.FenceWorker(W1, "silent"),
+                new Command.DrainWorker(W2.worker()),
+                new Command.RetireWorker(W2.worker()));
+        cluster.pass(10_000);
+
+        assertThat(verdict().getSentence()).endsWith("the only worker is draining or drained.");
+    }
+
+    @Test
+    void hotKeyIsNamedWithItsShare() {
+        cluster.reduce(job, 0, 100, 1_000, "");
+        cluster.reduce(job, 1, 2_000, 9_000, "'the'");
+
+        assertThat(verdict().getSentence())
+                .contains("had a hot key", "reduce 1 on w1 read 90 %", "'the' alone has 4,500 values");
+    }
+
+    @Test
+    void hotKeyIsNamedIfTheJobHasOneReduceTask() {
+        Job single = cluster.job("bob", Map.of(), 1);
+        cluster.reduce(single, 0, 30_000, 400_000, "'anonymous'");
+
+        assertThat(Skew.problem(single, cluster.state(), cluster.soft())
+                        .orElseThrow()
+                        .getSentence())
+                .contains("only reduce task", "'anonymous' has 200,000 of its 400,000 values");
+    }
+
+    @Test
+    void singleReduceTaskThatIsFastIsNoProblem() {
+        Job single = cluster.job("bob", Map.of(), 1);
+        cluster.reduce(single, 0, 2_000, 400_000, "'anonymous'");
+
+        assertThat(Skew.problem(single, cluster.state(), cluster.soft())).isEmpty();
+    }
+
+    @Test
+    void slowTaskIsNotBlamedOnAKey() {
+        cluster.reduce(job, 0, 1_000, 5_000, "'a'");
+        cluster.reduce(job, 1, 9_000, 5_000, "'b'");
+
+        assertThat(spread().getSentence()).contains("reduce 1 on w1 took 9.0 s", "Its worker may be slow");
+        assertThat(verdict().getSeverity()).isEqualTo(Severity.WELL);
+    }
+}

@@ -1,0 +1,290 @@
+package dev.jangada.console.view.explain;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.jangada.api.internal.JobId;
+import dev.jangada.console.view.LogView;
+import dev.jangada.core.Blob;
+import dev.jangada.core.CounterSet;
+import dev.jangada.core.EntryPosition;
+import dev.jangada.core.LogFormat;
+import dev.jangada.core.TaskId;
+import dev.jangada.core.TaskKind;
+import dev.jangada.core.WorkerId;
+import dev.jangada.core.WorkerRef;
+import dev.jangada.core.command.AttemptResult;
+import dev.jangada.core.command.Command;
+import dev.jangada.core.command.Failure;
+import dev.jangada.core.command.JobSpec;
+import dev.jangada.core.command.NextStep;
+import dev.jangada.core.command.PartMetadata;
+import dev.jangada.core.command.PlanSummary;
+import dev.jangada.core.command.Reply;
+import dev.jangada.core.command.StepLabel;
+import dev.jangada.core.command.WorkerProfile;
+import dev.jangada.core.decide.Coordinator;
+import dev.jangada.core.state.ClusterState;
+import dev.jangada.core.state.Job;
+import dev.jangada.master.leader.SoftState;
+import dev.jangada.master.view.JobView;
+import dev.jangada.protocol.v1.ExplainJobResponse;
+import dev.jangada.protocol.v1.JobInfo;
+import dev.jangada.protocol.v1.JobPhase;
+import dev.jangada.protocol.v1.StageInfo;
+import dev.jangada.protocol.v1.StepsInfo;
+import dev.jangada.protocol.v1.TaskStage;
+import java.time.ZoneOffset;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+/** Tests that a job with several steps appears as one job, although the masters store each step as a job. */
+class StepsViewTest {
+    private static final JobId JOB = new JobId("job-1");
+    private static final JobId SECOND = new JobId("job-1-2");
+    private static final JobId AGAIN = new JobId("job-1-3");
+    private static final WorkerRef ONE = new WorkerRef(new WorkerId("w1"), 1);
+    private static final WorkerRef TWO = new WorkerRef(new WorkerId("w2"), 1);
+
+    private final Coordinator coordinator = new Coordinator(new ClusterState());
+    private long term = 1;
+    private long index;
+
+    private void after(Command... commands) {
+        for (Command command : commands) {
+            index++;
+            assertThat(coordinator
+                            .apply(new EntryPosition(term, index, 1_000 * index, LogFormat.LATEST), command)
+                            .reply())
+                    .as(command.toString())
+                    .isNotInstanceOf(Reply.Refused.class);
+        }
+    }
+
+    private static CounterSet words(long number) {
+        return new CounterSet(new TreeMap<>(Map.of("words", number)));
+    }
+
+    private void run(TaskId task, WorkerRef worker, AttemptResult result) {
+        int attempt = task(task);
+        after(
+                new Command.AssignAttempt(task, worker, "test"),
+                new Command.CommitAttempt(task.attempt(attempt), worker, result));
+    }
+
+    private int task(TaskId task) {
+        return coordinator
+                .state()
+                .job(task.job())
+                .flatMap(job -> job.task(task))
+                .map(known -> known.started())
+                .orElse(0);
+    }
+
+    private void plan(JobId step, boolean goesOn) {
+        TaskId plan = new TaskId(step, TaskKind.PLAN, 0);
+        after(new Command.AssignAttempt(plan, ONE, "test"));
+        after(
+                new Command.AddSplits(plan.attempt(0), ONE, 0, List.of(Blob.EMPTY)),
+                new Command.CommitAttempt(
+                        plan.attempt(0),
+                        ONE,
+                        new AttemptResult.Planned(
+                                new PlanSummary(1, 1, true, true, Blob.EMPTY, 1, 30)
+                                        .withLabel(Optional.of(
+                                                new StepLabel("count (X.java:9)", Optional.empty(), 4, 50))),
+                                goesOn ? Optional.of(new NextStep(Blob.EMPTY, List.of())) : Optional.empty())));
+    }
+
+    private static TaskId map(JobId step) {
+        return new TaskId(step, TaskKind.MAP, 0);
+    }
+
+    private static TaskId reduce(JobId step) {
+        return new TaskId(step, TaskKind.REDUCE, 0);
+    }
+
+    @BeforeEach
+    void runTheFirstStep() {
+        after(new Command.BeginTerm("m1", 0), register("w1"), register("w2"));
+        after(new Command.SubmitJob(
+                "t",
+                new JobSpec(
+                        "job",
+                        "builtin:job",
+                        List.of(),
+                        List.of(),
+                        List.of(),
+                        Optional.of("/out"),
+                        JobSpec.Options.DEFAULT)));
+        plan(JOB, true);
+        run(map(JOB), ONE, new AttemptResult.Mapped(words(3), 10, Optional.empty()));
+        run(reduce(JOB), TWO, new AttemptResult.Kept(words(4), 10, 1));
+    }
+
+    private static Command register(String worker) {
+        return new Command.RegisterWorker(
+                new WorkerId(worker), worker + "-a", new WorkerProfile("h:1", "h", "/d", 2, "0"));
+    }
+
+    private Job job() {
+        return coordinator.state().job(JOB).orElseThrow();
+    }
+
+    private JobInfo shown() {
+        return JobView.details(job(), coordinator.state(), SoftState.none());
+    }
+
+    private ExplainJobResponse explained() {
+        return JobExplanation.of(job(), coordinator.state(), SoftState.none(), ZoneOffset.UTC, 0)
+                .build();
+    }
+
+    @Test
+    void theStepThatRunsIsShownWithTheSumsOfAll() {
+        plan(SECOND, false);
+        run(map(SECOND), ONE, new AttemptResult.Mapped(words(5), 10, Optional.empty()));
+        JobInfo job = shown();
+        assertThat(job.getState()).isEqualTo(JobPhase.RUNNING);
+        assertThat(job.getSteps())
+                .isEqualTo(StepsInfo.newBuilder()
+                        .setNumber(2)
+                        .setId("job-1-2")
+                        .setCall("count (X.java:9)")
+                        .setProgress(0.6)
+                        .setRound(4)
+                        .setMostRounds(50)
+                        .build());
+        assertThat(job.getProgress()).isBetween(0.59, 0.61);
+        assertThat(job.getStagesList())
+                .extracting(StageInfo::getStage)
+                .containsExactly(TaskStage.PLAN, TaskStage.MAP, TaskStage.REDUCE, TaskStage.PUBLISH);
+        assertThat(job.getAttemptsStarted()).isEqualTo(5);
+        assertThat(job.getCountersMap()).containsEntry("words", 12L);
+    }
+
+    @Test
+    void outstandingUploadsAndLostReduceOutputsAreExplained() {
+        WorkerRef spot = new WorkerRef(new WorkerId("spot"), 1);
+        after(new Command.RegisterWorker(spot.worker(), "a", new WorkerProfile("h:1", "h", "/d", 2, "0", true, true)));
+        plan(SECOND, true);
+        run(map(SECOND), spot, new AttemptResult.Mapped(words(5), 10, Optional.empty()));
+        assertThat(explained().getFindingsList())
+                .anyMatch(finding -> finding.startsWith("1 finished output must still be uploaded by spot."));
+
+        run(reduce(SECOND), spot, new AttemptResult.Kept(words(4), 10, 1));
+        after(new Command.FenceWorker(spot, "preempted"));
+        assertThat(explained().getFindingsList())
+                .anyMatch(finding ->
+                        finding.contains("1 finished map output, 1 finished reduce output and 0 running attempts"));
+    }
+
+    @Test
+    void partsAreThoseOfTheLastStep() {
+        plan(SECOND, false);
+        run(map(SECOND), ONE, new AttemptResult.Mapped(CounterSet.EMPTY, 10, Optional.empty()));
+        PartMetadata part = new PartMetadata("part-r-00000", 17, 170, 0);
+        run(reduce(SECOND), ONE, new AttemptResult.Reduced(CounterSet.EMPTY, part, 1));
+        run(new TaskId(JOB, TaskKind.PUBLISH, 0), ONE, new AttemptResult.Done());
+        JobInfo job = shown();
+        assertThat(job.getState()).isEqualTo(JobPhase.SUCCEEDED);
+        assertThat(job.getPartsList()).extracting(shown -> shown.getRecords()).containsExactly(17L);
+        assertThat(job.getAttemptsStarted()).isEqualTo(7);
+    }
+
+    @Test
+    void failuresOfALaterStepAreToldWhenThatIsGone() {
+        plan(SECOND, true);
+        after(
+                new Command.AssignAttempt(map(SECOND), ONE, "test"),
+                new Command.FailAttempt(
+                        map(SECOND).attempt(0), ONE, new Failure(Failure.Kind.USER_CODE, "no number", "last words")));
+        run(map(SECOND), ONE, new AttemptResult.Mapped(CounterSet.EMPTY, 10, Optional.empty()));
+        run(reduce(SECOND), ONE, new AttemptResult.Kept(CounterSet.EMPTY, 10, 1));
+        plan(AGAIN, true);
+        run(map(AGAIN), ONE, new AttemptResult.Mapped(CounterSet.EMPTY, 10, Optional.empty()));
+        run(reduce(AGAIN), ONE, new AttemptResult.Kept(CounterSet.EMPTY, 10, 1));
+        assertThat(coordinator.state().job(SECOND)).isEmpty();
+        assertThat(shown().getAttemptsFailed()).isEqualTo(1);
+        assertThat(explained().getFindingsList())
+                .contains("Task map 0 of job-1-2 failed once, last on w1@1: no number.");
+        assertThat(LogView.of(job(), coordinator.state(), SoftState.none(), "", Map.of())
+                        .getLogsList())
+                .anyMatch(log -> log.getText().equals("last words")
+                        && log.getAttempt().getJob().equals("job-1-2"));
+    }
+
+    @Test
+    void goingBackToACheckpointSaysToWhichRound() {
+        plan(SECOND, true);
+        index += 30; // Advances the time by 30 seconds.
+        run(map(SECOND), ONE, new AttemptResult.Mapped(words(5), 10, Optional.empty()));
+        run(reduce(SECOND), TWO, new AttemptResult.Kept(CounterSet.EMPTY, 10, 1));
+        assertThat(explained().getFindingsList()).contains("A checkpoint is being written (job-1-3).");
+        run(map(AGAIN), ONE, new AttemptResult.Mapped(CounterSet.EMPTY, 0, Optional.empty()));
+
+        after(new Command.FenceWorker(TWO, "silent"));
+
+        assertThat(shown().getSteps())
+                .returns(3, StepsInfo::getNumber)
+                .returns(2, StepsInfo::getRestartSteps)
+                .returns(4, StepsInfo::getRestartRound)
+                .returns(1, StepsInfo::getCheckpoints);
+        assertThat(shown().getCountersMap()).containsEntry("words", 12L);
+        assertThat(explained().getFindingsList())
+                .anyMatch(finding ->
+                        finding.startsWith("The job rolled back to its checkpoint in round 4, after step 2, at "))
+                .anyMatch(finding -> finding.startsWith("The job has written 1 checkpoint;"));
+    }
+
+    private void failover() {
+        term++;
+        after(new Command.BeginTerm("m2", 900));
+    }
+
+    @Test
+    void failoverThatUndidStepsDoesNotClaimThatNothingRanAgain() {
+        plan(SECOND, false);
+        failover();
+        after(new Command.FenceWorker(TWO, "it did not come to the new leader"));
+
+        assertThat(explained().getFindings(0))
+                .startsWith("Leader changed")
+                .contains("finished work was lost")
+                .doesNotContain("no finished task");
+    }
+
+    @Test
+    void timeToTheNextTaskOutlastsTheStepOfThatTask() {
+        failover();
+        for (JobId step : List.of(SECOND, AGAIN)) {
+            plan(step, true);
+            run(map(step), ONE, new AttemptResult.Mapped(CounterSet.EMPTY, 10, Optional.empty()));
+            run(reduce(step), ONE, new AttemptResult.Kept(CounterSet.EMPTY, 10, 1));
+        }
+
+        assertThat(coordinator.state().job(SECOND)).isEmpty();
+        assertThat(explained().getFindings(0)).contains("next task assigned 1.00 s after");
+    }
+
+    @Test
+    void lostResultSaysWhatItCost() {
+        plan(SECOND, false);
+        after(new Command.FenceWorker(TWO, "silent for 5000 ms"));
+        assertThat(shown().getSteps())
+                .isEqualTo(StepsInfo.newBuilder()
+                        .setNumber(1)
+                        .setId("job-1-3")
+                        .setRestarts(1)
+                        .setRestartCause("worker w2@1 was fenced: silent for 5000 ms")
+                        .build());
+        assertThat(explained().getFindingsList())
+                .anySatisfy(finding -> assertThat(finding)
+                        .startsWith("The job restarted from its inputs at ")
+                        .contains("silent for 5000 ms")
+                        .endsWith("1 finished step had to run again."));
+    }
+}

@@ -1,7 +1,0 @@
-/**
- * Monitoring for operators: journal events for problems, Prometheus metrics and traces. No job depends on this package.
- */
-@NullMarked
-package dev.jangada.master.monitor;
-
-import org.jspecify.annotations.NullMarked;

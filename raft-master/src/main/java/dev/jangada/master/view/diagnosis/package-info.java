@@ -1,8 +1,0 @@
-/**
- * Finds the current problems of the cluster and its jobs, and suggests fixes. The results appear in
- * {@code jangada status}, the console, journal events and metrics.
- */
-@NullMarked
-package dev.jangada.master.view.diagnosis;
-
-import org.jspecify.annotations.NullMarked;
