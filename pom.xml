@@ -16,6 +16,7 @@
   </licenses>
 
   <modules>
+    <module>tests/support</module>
     <module>api</module>
     <module>lib/formats</module>
     <module>lib/pipe</module>
@@ -86,20 +87,20 @@
     <nullaway.version>0.14.3</nullaway.version>
     <palantir-format.version>2.103.0</palantir-format.version>
     <spotless-plugin.version>3.11.0</spotless-plugin.version>
-    <house.skip>false</house.skip>
+    <checks.skip>false</checks.skip>
     <!-- Lints to turn off in newer compilers, so that every JDK gives the same result. Starts with a comma. -->
-    <house.lint.newer/>
-    <!-- NullAway checks generics only on JDK 22 or newer, with -Dhouse.jspecify-mode=true. -->
-    <house.jspecify-mode>false</house.jspecify-mode>
+    <checks.lint.newer/>
+    <!-- NullAway checks generics only on JDK 22 or newer, with -Dchecks.jspecify-mode=true. -->
+    <checks.jspecify-mode>false</checks.jspecify-mode>
     <!--
       Off in Error Prone:
         MissingSummary  a method whose Javadoc is one @return line says enough
         StringSplitter  proposes a library that we do not use
       Generated protobuf code is exempt, and its packages count as unannotated for NullAway.
     -->
-    <house.errorprone>-Xplugin:ErrorProne -XepDisableWarningsInGeneratedCode -XepExcludedPaths:.*/target/generated-sources/.* -Xep:MissingSummary:OFF -Xep:StringSplitter:OFF -Xep:NullAway:ERROR -XepOpt:NullAway:AnnotatedPackages=dev.jangada -XepOpt:NullAway:UnannotatedSubPackages=dev\.jangada\.protocol\.v[0-9]+ -XepOpt:NullAway:HandleTestAssertionLibraries=true -XepOpt:NullAway:JSpecifyMode=${house.jspecify-mode}</house.errorprone>
+    <checks.errorprone>-Xplugin:ErrorProne -XepDisableWarningsInGeneratedCode -XepExcludedPaths:.*/target/generated-sources/.* -Xep:MissingSummary:OFF -Xep:StringSplitter:OFF -Xep:NullAway:ERROR -XepOpt:NullAway:AnnotatedPackages=dev.jangada -XepOpt:NullAway:UnannotatedSubPackages=dev\.jangada\.protocol\.v[0-9]+ -XepOpt:NullAway:HandleTestAssertionLibraries=true -XepOpt:NullAway:JSpecifyMode=${checks.jspecify-mode}</checks.errorprone>
     <!-- Error Prone checks tests only in -Pnightly, because loading it for each module takes longer than most tests. -->
-    <house.errorprone.tests>-proc:none</house.errorprone.tests>
+    <checks.errorprone.tests>-proc:none</checks.errorprone.tests>
 
     <!-- Plugins. -->
     <clean-plugin.version>3.5.0</clean-plugin.version>
@@ -115,8 +116,13 @@
     <pitest.version>1.30.2</pitest.version>
     <pitest-junit5.version>1.2.3</pitest-junit5.version>
 
-    <!-- A test that hangs fails with a thread dump. A test JVM that ignores the interrupt is killed. -->
-    <test.timeout>10 m</test.timeout>
+    <!-- Multiplies the timeouts of all tests. See Timeouts in tests/support. -->
+    <test.timeout.scale>1</test.timeout.scale>
+    <!-- Replaces the time limit of one test, such as "3 h" for a long simulation. -->
+    <test.timeout></test.timeout>
+    <!-- Marks the processes that one test JVM starts. See TestProcesses in tests/support. -->
+    <test.jvm.id>${project.basedir} ${maven.build.timestamp}</test.jvm.id>
+    <!-- A test JVM that ignores the timeout of a test is killed after this time. -->
     <test.jvm.timeout.seconds>5400</test.jvm.timeout.seconds>
     <!-- Options for test JVMs and the processes that they start. These are short-lived, so the options favor startup time:
          only the C1 compiler, later compilation, no bytecode verification, no archive relocation, and no performance counters.
@@ -766,20 +772,17 @@
             <include>**/*SimTest.java</include>
           </includes>
           <forkedProcessTimeoutInSeconds>${test.jvm.timeout.seconds}</forkedProcessTimeoutInSeconds>
-          <properties>
-            <configurationParameters>
-              junit.jupiter.execution.timeout.default = ${test.timeout}
-              junit.jupiter.execution.timeout.threaddump.enabled = true
-            </configurationParameters>
-          </properties>
           <systemPropertyVariables>
             <test.nightly>${test.nightly}</test.nightly>
+            <test.timeout>${test.timeout}</test.timeout>
+            <test.timeout.scale>${test.timeout.scale}</test.timeout.scale>
             <!-- Keeps the fuzzer's agent from instrumenting the classes of all other tests. -->
             <jazzer.hooks>false</jazzer.hooks>
           </systemPropertyVariables>
           <!-- In a POSIX locale a JVM cannot name files beyond ASCII. -->
           <environmentVariables>
             <LC_ALL>C.UTF-8</LC_ALL>
+            <TEST_JVM_ID>${test.jvm.id} unit ${surefire.forkNumber}</TEST_JVM_ID>
           </environmentVariables>
         </configuration>
       </plugin>
@@ -795,13 +798,9 @@
           <systemPropertyVariables>
             <jangada.launcher>${test.launcher}</jangada.launcher>
             <test.nightly>${test.nightly}</test.nightly>
+            <test.timeout>${test.timeout}</test.timeout>
+            <test.timeout.scale>${test.timeout.scale}</test.timeout.scale>
           </systemPropertyVariables>
-          <properties>
-            <configurationParameters>
-              junit.jupiter.execution.timeout.default = ${test.timeout}
-              junit.jupiter.execution.timeout.threaddump.enabled = true
-            </configurationParameters>
-          </properties>
           <!-- In a POSIX locale a JVM cannot name files beyond ASCII. -->
           <environmentVariables>
             <JANGADA_JAVA_OPTS>${test.jvm}</JANGADA_JAVA_OPTS>
@@ -811,6 +810,7 @@
             <JANGADA_SECURITY>${test.security}</JANGADA_SECURITY>
             <JANGADA_SANDBOX>${test.sandbox}</JANGADA_SANDBOX>
             <LC_ALL>C.UTF-8</LC_ALL>
+            <TEST_JVM_ID>${test.jvm.id} integration ${surefire.forkNumber}</TEST_JVM_ID>
           </environmentVariables>
         </configuration>
         <executions>
@@ -826,6 +826,23 @@
   </build>
 
   <profiles>
+    <!-- Every module with tests gets the timeouts and the check for leaked processes. -->
+    <profile>
+      <id>has-tests</id>
+      <activation>
+        <file>
+          <exists>${basedir}/src/test</exists>
+        </file>
+      </activation>
+      <dependencies>
+        <dependency>
+          <groupId>dev.jangada</groupId>
+          <artifactId>jangada-test-support</artifactId>
+          <version>${project.version}</version>
+          <scope>test</scope>
+        </dependency>
+      </dependencies>
+    </profile>
     <!-- Builds the release packages in release/target/files. See docs/operations/deployment.md. -->
     <profile>
       <id>release</id>
@@ -859,18 +876,18 @@
       <properties>
         <excludedGroups></excludedGroups>
         <test.nightly>true</test.nightly>
-        <house.errorprone.tests>${house.errorprone} -XepDisableAllWarnings</house.errorprone.tests>
+        <checks.errorprone.tests>${checks.errorprone} -XepDisableAllWarnings</checks.errorprone.tests>
         <test.security>certificates</test.security>
         <test.sandbox>auto</test.sandbox>
         <test.executor.jvm>-XX:+TieredCompilation</test.executor.jvm>
       </properties>
     </profile>
-    <!-- The static checks. -Dhouse.skip=true turns them off for a quick compilation. -->
+    <!-- The static checks. -Dchecks.skip=true turns them off for a quick compilation. -->
     <profile>
-      <id>house</id>
+      <id>checks</id>
       <activation>
         <property>
-          <name>house.skip</name>
+          <name>checks.skip</name>
           <value>!true</value>
         </property>
       </activation>
@@ -889,7 +906,7 @@
                       serial      nothing here is ever serialised by Java
                       try         a resource may be opened for its scope alone (a lock, a span)
                   -->
-                  <arg>-Xlint:all,-processing,-classfile,-serial,-try${house.lint.newer}</arg>
+                  <arg>-Xlint:all,-processing,-classfile,-serial,-try${checks.lint.newer}</arg>
                   <arg>-Werror</arg>
                   <arg>-Xmaxwarns</arg>
                   <arg>1000</arg>
@@ -914,7 +931,7 @@
                   <id>default-compile</id>
                   <configuration>
                     <compilerArgs combine.children="append">
-                      <arg>${house.errorprone}</arg>
+                      <arg>${checks.errorprone}</arg>
                     </compilerArgs>
                   </configuration>
                 </execution>
@@ -922,7 +939,7 @@
                   <id>default-testCompile</id>
                   <configuration>
                     <compilerArgs combine.children="append">
-                      <arg>${house.errorprone.tests}</arg>
+                      <arg>${checks.errorprone.tests}</arg>
                     </compilerArgs>
                   </configuration>
                 </execution>
@@ -1003,10 +1020,10 @@
     </profile>
     <!-- Forces recompilation of classes that were compiled without the static checks. -->
     <profile>
-      <id>house-skipped</id>
+      <id>checks-skipped</id>
       <activation>
         <property>
-          <name>house.skip</name>
+          <name>checks.skip</name>
           <value>true</value>
         </property>
       </activation>
@@ -1041,7 +1058,7 @@
         <jdk>[21,)</jdk>
       </activation>
       <properties>
-        <house.lint.newer>,-this-escape</house.lint.newer>
+        <checks.lint.newer>,-this-escape</checks.lint.newer>
       </properties>
     </profile>
     <profile>
@@ -1050,7 +1067,7 @@
         <jdk>[23,)</jdk>
       </activation>
       <properties>
-        <house.lint.newer>,-this-escape,-dangling-doc-comments</house.lint.newer>
+        <checks.lint.newer>,-this-escape,-dangling-doc-comments</checks.lint.newer>
       </properties>
     </profile>
   </profiles>

@@ -12,7 +12,7 @@ modules=java.se,jdk.charsets,jdk.crypto.cryptoki,jdk.crypto.ec,jdk.httpserver,jd
 modules+=,jdk.management,jdk.naming.dns,jdk.net,jdk.security.auth,jdk.unsupported,jdk.zipfs
 
 if command -v mvn >/dev/null; then
-  mvn -B -ntp -q -Dmaven.test.skip=true -Dhouse.skip=true -pl cli -am package
+  mvn -B -ntp -q -Dmaven.test.skip=true -Dchecks.skip=true -pl cli -am package
 fi
 [ -f cli/target/dist/lib/jangada-cli.jar ] ||
   fail "the jars are not built: run bin/jangada --version in the clone, or use a BUILD_BASE that contains Maven"

@@ -119,7 +119,7 @@
       <plugin>
         <artifactId>maven-surefire-plugin</artifactId>
         <configuration>
-          <skip>${house.skip}</skip>
+          <skip>${checks.skip}</skip>
           <!-- This is the last module, so it can use both cores. -->
           <forkCount>2</forkCount>
         </configuration>

@@ -24,6 +24,7 @@ import dev.jangada.protocol.v1.ListMastersResponse;
 import dev.jangada.protocol.v1.PeerGrpc;
 import dev.jangada.protocol.v1.SubmitJobRequest;
 import dev.jangada.security.Security;
+import dev.jangada.testsupport.Timeouts;
 import io.grpc.ManagedChannel;
 import io.grpc.netty.NettyChannelBuilder;
 import java.lang.reflect.Modifier;
@@ -33,7 +34,6 @@ import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -70,7 +70,7 @@ class ConsoleExtensionIT {
         Master master =
                 Master.start(MasterConfiguration.embedded(directory, Security.NONE, FATAL), ConsoleExtension::new);
         open.add(master);
-        assertThat(master.awaitLeading(Duration.ofSeconds(10))).isTrue();
+        assertThat(master.awaitLeading(Timeouts.SHORT)).isTrue();
         return master;
     }
 
@@ -78,7 +78,7 @@ class ConsoleExtensionIT {
         ManagedChannel channel =
                 NettyChannelBuilder.forTarget(address).usePlaintext().build();
         open.add(channel::shutdownNow);
-        return ClientGrpc.newBlockingStub(channel).withDeadlineAfter(30, TimeUnit.SECONDS);
+        return ClientGrpc.newBlockingStub(channel).withDeadlineAfter(Timeouts.SHORT.toSeconds(), TimeUnit.SECONDS);
     }
 
     private static SubmitJobRequest submit(String token) {
@@ -135,7 +135,7 @@ class ConsoleExtensionIT {
         Master master = Master.start(
                 MasterConfiguration.embedded(directory, Security.NONE, FATAL).at(anywhere), ConsoleExtension::new);
         open.add(master);
-        assertThat(master.awaitLeading(Duration.ofSeconds(10))).isTrue();
+        assertThat(master.awaitLeading(Timeouts.SHORT)).isTrue();
         String api = master.address().apiAddress();
         NoOpWorker worker = new NoOpWorker("w1", 2, 5, 2, List.of(api));
         open.add(worker);
@@ -183,12 +183,11 @@ class ConsoleExtensionIT {
             await().until(() -> worker.ran().size() == 1);
             Master before = group.leader();
             before.close();
-            await().atMost(Duration.ofSeconds(20)).until(() -> group.hasLeader() && worker.isAttached());
+            await().atMost(Timeouts.SHORT).until(() -> group.hasLeader() && worker.isAttached());
             worker.holdBack(false);
             ClientGrpc.ClientBlockingStub next = client(group.leader().address().apiAddress());
             GetJobRequest get = GetJobRequest.newBuilder().setJob(job).build();
-            await().atMost(Duration.ofSeconds(20))
-                    .until(() -> next.getJob(get).getJob().getState() == JobPhase.SUCCEEDED);
+            await().atMost(Timeouts.SHORT).until(() -> next.getJob(get).getJob().getState() == JobPhase.SUCCEEDED);
             assertThat(worker.ran()).doesNotHaveDuplicates().hasSize(1 + 6 + 1 + 1);
             assertThat(next.explainJob(get).getFindingsList())
                     .anyMatch(finding -> finding.startsWith(

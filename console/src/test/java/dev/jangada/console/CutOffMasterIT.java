@@ -5,6 +5,7 @@ import static org.awaitility.Awaitility.await;
 
 import dev.jangada.master.Master;
 import dev.jangada.master.TestGroup;
+import dev.jangada.testsupport.Timeouts;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
@@ -30,7 +31,7 @@ class CutOffMasterIT {
                         URI.create("http://" + master.address().httpAddress() + "/v1/status"))
                 .timeout(TIMEOUT)
                 .build();
-        await().atMost(Duration.ofSeconds(30))
+        await().atMost(Timeouts.SHORT)
                 .ignoreExceptionsInstanceOf(IOException.class)
                 .untilAsserted(() -> assertThat(http.send(request, HttpResponse.BodyHandlers.ofString())
                                 .body())

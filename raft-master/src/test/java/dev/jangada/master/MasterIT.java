@@ -17,12 +17,12 @@ import dev.jangada.protocol.v1.JobRequest;
 import dev.jangada.protocol.v1.JobResponse;
 import dev.jangada.protocol.v1.SubmitJobRequest;
 import dev.jangada.security.Security;
+import dev.jangada.testsupport.Timeouts;
 import io.grpc.ManagedChannel;
 import io.grpc.netty.NettyChannelBuilder;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
@@ -51,7 +51,7 @@ class MasterIT {
     private Master embedded() throws Exception {
         Master master = Master.start(MasterConfiguration.embedded(directory, Security.NONE, FATAL));
         open.add(master);
-        assertThat(master.awaitLeading(Duration.ofSeconds(10))).isTrue();
+        assertThat(master.awaitLeading(Timeouts.SHORT)).isTrue();
         return master;
     }
 
@@ -59,7 +59,7 @@ class MasterIT {
         ManagedChannel channel =
                 NettyChannelBuilder.forTarget(address).usePlaintext().build();
         open.add(channel::shutdownNow);
-        return ClientGrpc.newBlockingStub(channel).withDeadlineAfter(30, TimeUnit.SECONDS);
+        return ClientGrpc.newBlockingStub(channel).withDeadlineAfter(Timeouts.SHORT.toSeconds(), TimeUnit.SECONDS);
     }
 
     private static SubmitJobRequest submit(String token) {

@@ -6,6 +6,7 @@ import dev.jangada.master.ratis.config.StartMode;
 import dev.jangada.master.replication.FatalErrorHandler;
 import dev.jangada.master.replication.Leadership.MasterAddress;
 import dev.jangada.security.Security;
+import dev.jangada.testsupport.Timeouts;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -57,7 +58,7 @@ public final class TestGroup implements AutoCloseable {
                             ""),
                     extend));
         }
-        Awaitility.await().atMost(Duration.ofSeconds(30)).until(group::hasLeader);
+        Awaitility.await().atMost(Timeouts.SHORT).until(group::hasLeader);
         return group;
     }
 

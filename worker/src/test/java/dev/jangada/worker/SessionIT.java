@@ -11,6 +11,7 @@ import dev.jangada.protocol.v1.ErrorCode;
 import dev.jangada.protocol.v1.Hello;
 import dev.jangada.protocol.v1.Outcome;
 import dev.jangada.security.Security;
+import dev.jangada.testsupport.Timeouts;
 import dev.jangada.worker.executor.process.Sandbox;
 import dev.jangada.worker.session.WorkerRefusedException;
 import java.nio.file.Files;
@@ -99,7 +100,7 @@ class SessionIT {
         try (FakeLeader leader = FakeLeader.leading("m1", 1).mood(FakeLeader.Mood.WELCOMES_LATE)) {
             start(leader.address());
             await().dontCatchUncaughtExceptions()
-                    .atMost(Duration.ofMinutes(1))
+                    .atMost(Timeouts.MEDIUM)
                     .until(() -> !leader.reports().isEmpty());
             assertThat(leader.hellos())
                     .as("a second one is for a starved machine")

@@ -20,11 +20,11 @@ import dev.jangada.protocol.v1.TaskStage;
 import dev.jangada.protocol.v1.WinningPart;
 import dev.jangada.protocol.v1.WorkerLocation;
 import dev.jangada.protocol.v1.WorkerToken;
+import dev.jangada.testsupport.Timeouts;
 import dev.jangada.worker.attempt.AttemptNames;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -50,7 +50,7 @@ class WholeJobIT {
     }
 
     private AttemptOutcome outcomeOf(AttemptRef attempt) {
-        Optional<Outcome> found = await().atMost(Duration.ofSeconds(60))
+        Optional<Outcome> found = await().atMost(Timeouts.MEDIUM)
                 .until(
                         () -> leader.outcomes().stream()
                                 .filter(outcome -> outcome.getAttempt().equals(attempt))

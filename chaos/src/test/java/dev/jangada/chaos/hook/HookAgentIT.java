@@ -5,13 +5,13 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import dev.jangada.chaos.hook.Hook.Position;
+import dev.jangada.testsupport.Timeouts;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.BlockingQueue;
@@ -31,7 +31,6 @@ import org.junit.jupiter.params.provider.MethodSource;
 @Tag("nightly")
 class HookAgentIT {
     private static final String STEP = "dev.jangada.chaos.hook.Hooked#step";
-    private static final Duration LONG = Duration.ofMinutes(4);
 
     @TempDir
     private Path directory = Path.of("");
@@ -94,7 +93,7 @@ class HookAgentIT {
     }
 
     private String next() throws InterruptedException {
-        String line = said.poll(LONG.toSeconds(), TimeUnit.SECONDS);
+        String line = said.poll(Timeouts.LONG.toSeconds(), TimeUnit.SECONDS);
         return line == null ? "nothing" : line;
     }
 
@@ -125,7 +124,7 @@ class HookAgentIT {
 
         hooks.clear();
         hooks.add(Hook.halt(STEP, Position.EXIT));
-        await().atMost(LONG).until(hooks::isArmed);
+        await().atMost(Timeouts.LONG).until(hooks::isArmed);
         step(process);
         assertThat(process.waitFor()).isEqualTo(137);
     }
@@ -136,7 +135,7 @@ class HookAgentIT {
         hooks.add(pause);
         Process process = start(ownJava());
         step(process);
-        await().atMost(LONG).until(() -> hooks.timesReached(pause) == 1);
+        await().atMost(Timeouts.LONG).until(() -> hooks.timesReached(pause) == 1);
         assertThat(next()).isEqualTo("ready");
         assertThat(said).isEmpty();
         hooks.release(pause);
@@ -158,7 +157,7 @@ class HookAgentIT {
         assertThat(next()).isEqualTo("ready");
         hooks.add(Hook.halt("dev.jangada.chaos.hook.Unhooked#step", Position.ENTRY));
         assertThat(HookAgentJar.attach(jar, process.pid())).isTrue();
-        await().atMost(LONG)
+        await().atMost(Timeouts.LONG)
                 .untilAsserted(() -> assertThatThrownBy(hooks::isArmed)
                         .hasMessageContaining("no class dev.jangada.chaos.hook.Unhooked"));
     }

@@ -11,6 +11,7 @@ import dev.jangada.client.JobHandle;
 import dev.jangada.client.JobState;
 import dev.jangada.client.JobStatus;
 import dev.jangada.client.OutputPart;
+import dev.jangada.testsupport.Timeouts;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -28,7 +29,6 @@ import org.junit.jupiter.api.io.TempDir;
 /** Cuts links and fills a disk on separate hosts. The workers have the default address and port. */
 @Tag("nightly")
 class ConnectivityIT {
-    private static final Duration TIMEOUT = Duration.ofSeconds(100);
     private static final int PAGES = 20_000;
     private static final int REDUCERS = 4;
 
@@ -50,13 +50,13 @@ class ConnectivityIT {
             links.append("p%d\tp%d\n".formatted(i % PAGES, random.nextInt(PAGES)));
         }
         Files.writeString(cluster.data().resolve("links"), links);
-        assertThat(pageRank("undisturbed").await(TIMEOUT).state()).isEqualTo(JobState.SUCCEEDED);
+        assertThat(pageRank("undisturbed").await(Timeouts.LONG).state()).isEqualTo(JobState.SUCCEEDED);
     }
 
     @AfterEach
     void heal() throws IOException {
         cluster.bed().heal();
-        await().atMost(TIMEOUT).until(() -> cluster.jangada("status").exitCode() == 0);
+        await().atMost(Timeouts.LONG).until(() -> cluster.jangada("status").exitCode() == 0);
     }
 
     @AfterAll
@@ -79,7 +79,7 @@ class ConnectivityIT {
     }
 
     private static JobStatus awaitSameOutput(JobHandle job, String output) {
-        JobStatus status = job.await(TIMEOUT);
+        JobStatus status = job.await(Timeouts.LONG);
         assertThat(status.state()).isEqualTo(JobState.SUCCEEDED);
         assertThat(status.parts()).hasSize(REDUCERS);
         for (OutputPart part : status.parts()) {
@@ -93,7 +93,7 @@ class ConnectivityIT {
     }
 
     private static void awaitOutput(String command, String... expected) {
-        await().atMost(TIMEOUT)
+        await().atMost(Timeouts.LONG)
                 .untilAsserted(() -> assertThat(
                                 cluster.jangada(command.split(" ")).output().replaceAll("\\s+", " "))
                         .contains(expected));
@@ -102,7 +102,7 @@ class ConnectivityIT {
     @Test
     void jobEndsOnOneSideOfACutBetweenWorkers() throws IOException {
         JobHandle job = pageRank("cut");
-        await().atMost(TIMEOUT)
+        await().atMost(Timeouts.LONG)
                 .pollInterval(Duration.ofMillis(20))
                 .until(() -> job.status().steps().map(JobStatus.Steps::number).orElse(0) >= 4);
         cluster.bed().cut("w1", List.of("w2"));
@@ -116,7 +116,7 @@ class ConnectivityIT {
 
         heal();
         JobHandle healed = pageRank("healed");
-        await().atMost(TIMEOUT)
+        await().atMost(Timeouts.LONG)
                 .pollInterval(Duration.ofMillis(20))
                 .until(() -> client.workers().stream().allMatch(worker -> worker.liveAttempts() > 0));
         assertThat(awaitSameOutput(healed, "healed").attempts().failed()).isZero();

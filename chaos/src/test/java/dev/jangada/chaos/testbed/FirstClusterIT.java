@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assumptions.abort;
 
+import dev.jangada.testsupport.Timeouts;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -107,14 +108,12 @@ class FirstClusterIT {
 
     private static String awaitOutput(TestBed bed, String command, int exitCode, String... texts) {
         StringBuilder output = new StringBuilder();
-        await().atMost(Duration.ofSeconds(90))
-                .pollInterval(Duration.ofSeconds(2))
-                .untilAsserted(() -> {
-                    CommandResult result = run(bed, "admin", command);
-                    assertThat(result.output()).contains(texts);
-                    assertThat(result.exitCode()).as(result.output()).isEqualTo(exitCode);
-                    output.append(result.output());
-                });
+        await().atMost(Timeouts.MEDIUM).pollInterval(Duration.ofSeconds(2)).untilAsserted(() -> {
+            CommandResult result = run(bed, "admin", command);
+            assertThat(result.output()).contains(texts);
+            assertThat(result.exitCode()).as(result.output()).isEqualTo(exitCode);
+            output.append(result.output());
+        });
         System.out.println("$ " + command + "\n" + output);
         return output.toString();
     }

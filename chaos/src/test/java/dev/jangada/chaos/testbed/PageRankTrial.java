@@ -17,6 +17,7 @@ import dev.jangada.client.JobStatus;
 import dev.jangada.client.StageProgress;
 import dev.jangada.client.address.MasterAddresses;
 import dev.jangada.client.internal.rpc.MasterClient;
+import dev.jangada.testsupport.Timeouts;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -36,7 +37,6 @@ import org.awaitility.core.ConditionFactory;
  * thread.
  */
 final class PageRankTrial implements AutoCloseable {
-    private static final Duration TIMEOUT = Duration.ofMinutes(3);
 
     /** A fault that blocks the job is healed after this time. Other faults last until the job has ended. */
     private static final Duration OUTAGE = Duration.ofSeconds(20);
@@ -75,12 +75,12 @@ final class PageRankTrial implements AutoCloseable {
         this.input = cluster.data().resolve("links");
         this.graph = LinkGraph.write(input, pages, new Random(1));
         this.client = Jangada.connect(cluster.masterAddresses());
-        this.masters = new MasterClient(MasterAddresses.parse(cluster.masterAddresses()), TIMEOUT);
+        this.masters = new MasterClient(MasterAddresses.parse(cluster.masterAddresses()), Timeouts.LONG);
     }
 
     /** Fails unless the job succeeds with the right ranks. */
     Outcome run(Fault fault) throws Exception {
-        assertThat(cluster.health().awaitHealthy(TIMEOUT)).isEmpty();
+        assertThat(cluster.health().awaitHealthy(Timeouts.LONG)).isEmpty();
         CheckResults findings = new CheckResults(violation -> {});
         CostLedger ledger = new CostLedger(findings);
         CostMeter meter = new CostMeter(masters, cluster.workers(), ledger, () -> Duration.ZERO);
@@ -96,9 +96,9 @@ final class PageRankTrial implements AutoCloseable {
                 injection.description(),
                 cluster.workers().stream().filter(touched::contains).collect(Collectors.toSet()));
         Duration recovery = awaitEnd(job, injection);
-        JobStatus end = job.await(TIMEOUT);
+        JobStatus end = job.await(Timeouts.LONG);
         assertThat(graph.ranksAfter(rounds).problem(output)).isEmpty();
-        assertThat(cluster.health().awaitHealthy(TIMEOUT)).isEmpty();
+        assertThat(cluster.health().awaitHealthy(Timeouts.LONG)).isEmpty();
         meter.read(List.of(job.id()));
         return new Outcome(end, parts(output), recovery, ledger.costs().get(0), findings.violations());
     }
@@ -143,7 +143,7 @@ final class PageRankTrial implements AutoCloseable {
                 .pollInSameThread()
                 .pollDelay(Duration.ZERO)
                 .pollInterval(Duration.ofMillis(100))
-                .atMost(TIMEOUT)
+                .atMost(Timeouts.LONG)
                 .ignoreExceptionsInstanceOf(JangadaException.class);
     }
 

@@ -6,10 +6,10 @@ import static org.junit.jupiter.api.Assumptions.abort;
 
 import dev.jangada.cli.cluster.LocalCluster;
 import dev.jangada.client.Jangada;
+import dev.jangada.testsupport.Timeouts;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.FutureTask;
 import org.junit.jupiter.api.AfterAll;
@@ -181,7 +181,7 @@ class SharedPathsIT {
                         TestBedCluster.create(directory.resolve("b"), new LocalCluster.Size(1, 1, 2, "process"));
                 Jangada jangada = Jangada.connect(late.masterAddresses())) {
             late.launch("m1");
-            await().atMost(Duration.ofMinutes(2))
+            await().atMost(Timeouts.LONG)
                     .ignoreExceptions()
                     .until(() -> jangada.jobs(1).isEmpty());
             String input =
@@ -189,7 +189,7 @@ class SharedPathsIT {
             FutureTask<CommandResult> run =
                     new FutureTask<>(() -> late.jangada("run", "wordcount", input, "--output", "out"));
             new Thread(run).start();
-            await().atMost(Duration.ofMinutes(2)).until(() -> !jangada.jobs(1).isEmpty());
+            await().atMost(Timeouts.LONG).until(() -> !jangada.jobs(1).isEmpty());
 
             late.launch("w1");
 

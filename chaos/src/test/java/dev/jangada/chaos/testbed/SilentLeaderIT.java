@@ -10,6 +10,7 @@ import dev.jangada.client.Jangada;
 import dev.jangada.client.Job;
 import dev.jangada.client.JobHandle;
 import dev.jangada.client.MastersStatus.Failover;
+import dev.jangada.testsupport.Timeouts;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -73,7 +74,7 @@ class SilentLeaderIT {
     }
 
     private static Duration timeToNextAssignment(TestBedCluster cluster, Jangada client, int number) throws Exception {
-        assertThat(cluster.health().awaitHealthy(Duration.ofMinutes(2))).isEmpty();
+        assertThat(cluster.health().awaitHealthy(Timeouts.LONG)).isEmpty();
         JobHandle job = client.submit(Job.builtIn("pause")
                 .arg("tasks", "1000")
                 .arg("millis", "200")

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assumptions.abort;
 
+import dev.jangada.testsupport.Timeouts;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.net.NetworkInterface;
@@ -17,7 +18,6 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Tests the test bed itself, without a cluster. */
 class TestBedIT {
-    private static final Duration TIMEOUT = Duration.ofMinutes(1);
 
     @TempDir
     private Path directory;
@@ -60,7 +60,7 @@ class TestBedIT {
     }
 
     private static void assertReaches(TestBed bed, String from, String to, int port) {
-        await().pollDelay(Duration.ZERO).atMost(TIMEOUT).until(() -> reaches(bed, from, to, port, "5"));
+        await().pollDelay(Duration.ZERO).atMost(Timeouts.MEDIUM).until(() -> reaches(bed, from, to, port, "5"));
     }
 
     private static void assertCut(TestBed bed, String from, String to, int port) throws IOException {
@@ -113,7 +113,7 @@ class TestBedIT {
 
     private static Process startSleeping(Host host, Path directory) throws IOException {
         Process process = host.start(directory.resolve("sleep.log"), List.of("sleep", "600"));
-        await().atMost(TIMEOUT).until(() -> !host.processes().isEmpty());
+        await().atMost(Timeouts.MEDIUM).until(() -> !host.processes().isEmpty());
         return process;
     }
 
@@ -123,9 +123,9 @@ class TestBedIT {
             Host host = bed.host("a");
             Process process = startSleeping(host, directory);
             host.stop();
-            await().atMost(TIMEOUT).until(() -> isStopped(host));
+            await().atMost(Timeouts.MEDIUM).until(() -> isStopped(host));
             host.resume();
-            await().atMost(TIMEOUT).until(() -> !isStopped(host));
+            await().atMost(Timeouts.MEDIUM).until(() -> !isStopped(host));
             host.kill();
             assertThat(process.isAlive()).isFalse();
         }
@@ -162,14 +162,14 @@ class TestBedIT {
                 .redirectOutput(directory.resolve("owner.log").toFile())
                 .start();
         try {
-            await().atMost(TIMEOUT).until(() -> Files.exists(directory.resolve("ready")) || !owner.isAlive());
+            await().atMost(Timeouts.MEDIUM).until(() -> Files.exists(directory.resolve("ready")) || !owner.isAlive());
             assertThat(directory.resolve("owner.log")).isEmptyFile();
             assertThat(Path.of("/proc/self/mounts")).content().doesNotContain(directory.toString());
             assertThat(NetworkInterface.getByName("bridge0")).isNull();
             List<ProcessHandle> processes = owner.descendants().toList();
             assertThat(processes).hasSizeGreaterThan(3);
             owner.destroyForcibly();
-            await().atMost(TIMEOUT).until(() -> processes.stream().allMatch(TestBedIT::hasEnded));
+            await().atMost(Timeouts.MEDIUM).until(() -> processes.stream().allMatch(TestBedIT::hasEnded));
         } finally {
             owner.destroyForcibly();
         }

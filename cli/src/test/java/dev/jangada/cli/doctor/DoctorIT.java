@@ -8,6 +8,7 @@ import dev.jangada.cli.doctor.Finding.Result;
 import dev.jangada.client.address.MasterAddresses;
 import dev.jangada.client.internal.rpc.MasterClient;
 import dev.jangada.embedded.EmbeddedCluster;
+import dev.jangada.testsupport.Timeouts;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -25,7 +26,7 @@ class DoctorIT {
     @Test
     void healthyClusterPassesEveryCheck(@TempDir Path directory) throws Exception {
         try (EmbeddedCluster cluster = EmbeddedCluster.start()) {
-            await().atMost(Duration.ofSeconds(30))
+            await().atMost(Timeouts.SHORT)
                     .untilAsserted(() -> assertThat(examine(cluster.masters(), directory.toString()))
                             .noneMatch(finding -> finding.result() == Result.FAIL || finding.result() == Result.SKIP)
                             .anyMatch(finding -> finding.text().startsWith("3 clocks agree"))

@@ -25,6 +25,7 @@ import dev.jangada.protocol.v1.LostOutput;
 import dev.jangada.protocol.v1.Outcome;
 import dev.jangada.protocol.v1.Report;
 import dev.jangada.protocol.v1.TaskStage;
+import dev.jangada.testsupport.Timeouts;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -77,7 +78,7 @@ class LeaderSessionTest {
 
     private JobId submit(String name) throws Exception {
         CommandResult decided = leader.submit(new Command.SubmitJob("token-" + name, spec(name)))
-                .get(10, TimeUnit.SECONDS);
+                .get(Timeouts.SHORT.toSeconds(), TimeUnit.SECONDS);
         return ((Reply.JobAccepted) decided.reply()).job();
     }
 
@@ -235,7 +236,8 @@ class LeaderSessionTest {
         await().until(() -> core.waiting() > 0);
         core.release();
         for (CompletableFuture<CommandResult> answer : answers) {
-            assertThat(answer.get(10, TimeUnit.SECONDS).reply()).isInstanceOf(Reply.JobAccepted.class);
+            assertThat(answer.get(Timeouts.SHORT.toSeconds(), TimeUnit.SECONDS).reply())
+                    .isInstanceOf(Reply.JobAccepted.class);
         }
         assertThat(core.batches()).hasSizeLessThanOrEqualTo(3);
     }
@@ -406,7 +408,7 @@ class LeaderSessionTest {
         await().until(worker::isFenced);
         int batches = core.batches().size();
         leader.reportReceived(worker, FakeWorker.success(map, 6, 1, 0));
-        leader.submit(new Command.CancelJob(new JobId("none-1"), "")).get(10, TimeUnit.SECONDS);
+        leader.submit(new Command.CancelJob(new JobId("none-1"), "")).get(Timeouts.SHORT.toSeconds(), TimeUnit.SECONDS);
         assertThat(core.batches().subList(batches, core.batches().size()).stream()
                         .flatMap(List::stream))
                 .noneMatch(Command.CommitAttempt.class::isInstance);
@@ -415,7 +417,8 @@ class LeaderSessionTest {
     @Test
     void cancelledJobsAttemptsAreStopped() throws Exception {
         FakeWorker worker = workerWithTwoMaps();
-        leader.submit(new Command.CancelJob(new JobId("job-1"), "enough")).get(10, TimeUnit.SECONDS);
+        leader.submit(new Command.CancelJob(new JobId("job-1"), "enough"))
+                .get(Timeouts.SHORT.toSeconds(), TimeUnit.SECONDS);
         await().until(() -> worker.stopped().size() == 2);
     }
 
@@ -426,7 +429,7 @@ class LeaderSessionTest {
         CompletableFuture<CommandResult> answer = leader.submit(new Command.SubmitJob("t", spec("job")));
         await().until(() -> core.waiting() > 0);
         core.lose(OTHER);
-        assertThatThrownBy(() -> answer.get(10, TimeUnit.SECONDS))
+        assertThatThrownBy(() -> answer.get(Timeouts.SHORT.toSeconds(), TimeUnit.SECONDS))
                 .isInstanceOf(ExecutionException.class)
                 .hasCauseInstanceOf(NotLeadingException.class);
         await().until(worker::isOver);
@@ -446,7 +449,7 @@ class LeaderSessionTest {
                 small.output(),
                 small.options());
         Reply reply = leader.submit(new Command.SubmitJob("t", large))
-                .get(10, TimeUnit.SECONDS)
+                .get(Timeouts.SHORT.toSeconds(), TimeUnit.SECONDS)
                 .reply();
         assertThat(((Reply.Refused) reply).code()).isEqualTo(Refusal.LIMIT);
     }

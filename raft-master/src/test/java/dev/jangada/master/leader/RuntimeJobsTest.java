@@ -13,6 +13,7 @@ import dev.jangada.master.FakeWorker;
 import dev.jangada.master.codec.StateCodec;
 import dev.jangada.protocol.v1.AttemptRef;
 import dev.jangada.protocol.v1.Report;
+import dev.jangada.testsupport.Timeouts;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -60,7 +61,8 @@ class RuntimeJobsTest {
 
     /** Submits and plans a job, and returns the attempt of its only map. */
     private static AttemptRef runMap(LeaderSession leader, FakeWorker worker, String definition) throws Exception {
-        assertThat(submit(leader, definition).get(10, TimeUnit.SECONDS)).isInstanceOf(Reply.JobAccepted.class);
+        assertThat(submit(leader, definition).get(Timeouts.SHORT.toSeconds(), TimeUnit.SECONDS))
+                .isInstanceOf(Reply.JobAccepted.class);
         worker.attach(leader).succeed(leader, 1, 1);
         return worker.next().getAttempt();
     }
@@ -109,7 +111,7 @@ class RuntimeJobsTest {
     @Test
     void runtimeJobIsRefusedBeforeFormat11() throws Exception {
         core.supports(LogFormat.V10);
-        assertThat(submit(lead(1), "runtime:test").get(10, TimeUnit.SECONDS))
+        assertThat(submit(lead(1), "runtime:test").get(Timeouts.SHORT.toSeconds(), TimeUnit.SECONDS))
                 .isInstanceOfSatisfying(
                         Reply.Refused.class,
                         refused -> assertThat(refused.message()).contains("finish the upgrade"));
@@ -122,7 +124,7 @@ class RuntimeJobsTest {
         CompletableFuture<Reply> reply = submit(lead(1), "runtime:test");
         await().until(() -> isProposed(Command.SubmitJob.class));
         core.release();
-        assertThat(reply.get(10, TimeUnit.SECONDS)).isInstanceOf(Reply.JobAccepted.class);
+        assertThat(reply.get(Timeouts.SHORT.toSeconds(), TimeUnit.SECONDS)).isInstanceOf(Reply.JobAccepted.class);
     }
 
     @Test

@@ -2,6 +2,7 @@ package dev.jangada.master.ratis;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.jangada.testsupport.Timeouts;
 import java.lang.reflect.Proxy;
 import java.util.Map;
 import java.util.concurrent.BlockingQueue;
@@ -83,7 +84,7 @@ class LeadershipTransferTest {
     }
 
     private Sent next() throws InterruptedException {
-        Sent next = sent.poll(30, TimeUnit.SECONDS);
+        Sent next = sent.poll(Timeouts.SHORT.toSeconds(), TimeUnit.SECONDS);
         assertThat(next).isNotNull();
         return next;
     }
@@ -108,7 +109,7 @@ class LeadershipTransferTest {
         assertThat(second.request.getNewLeader()).hasToString("m2");
         assertThat(second.thread).isNotSameAs(Thread.currentThread());
         second.answer.complete(reply(second, true));
-        assertThat(leader.get(30, TimeUnit.SECONDS)).isEqualTo("m2");
+        assertThat(leader.get(Timeouts.SHORT.toSeconds(), TimeUnit.SECONDS)).isEqualTo("m2");
     }
 
     @Test
@@ -116,6 +117,6 @@ class LeadershipTransferTest {
         CompletableFuture<Thread> told = transfer().transfer("").handle((leader, failure) -> Thread.currentThread());
         Sent first = next();
         first.answer.complete(reply(first, true));
-        assertThat(told.get(30, TimeUnit.SECONDS)).isNotSameAs(Thread.currentThread());
+        assertThat(told.get(Timeouts.SHORT.toSeconds(), TimeUnit.SECONDS)).isNotSameAs(Thread.currentThread());
     }
 }

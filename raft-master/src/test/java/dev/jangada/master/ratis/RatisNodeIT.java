@@ -15,6 +15,7 @@ import dev.jangada.master.replication.AppliedBatch;
 import dev.jangada.master.replication.Leadership;
 import dev.jangada.master.replication.Leadership.MasterAddress;
 import dev.jangada.master.replication.NotLeadingException;
+import dev.jangada.testsupport.Timeouts;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -43,7 +44,7 @@ class RatisNodeIT {
             }
             long last = 0;
             for (CompletableFuture<AppliedBatch> future : futures) {
-                AppliedBatch applied = future.get(20, TimeUnit.SECONDS);
+                AppliedBatch applied = future.get(Timeouts.SHORT.toSeconds(), TimeUnit.SECONDS);
                 assertThat(applied.index()).isGreaterThan(last);
                 assertThat(applied.term()).isEqualTo(term);
                 assertThat(applied.decisions())
@@ -65,13 +66,14 @@ class RatisNodeIT {
         try (TestGroup group = TestGroup.started(base, 3, RaftTuning.cluster())) {
             for (String id : group.followers()) { // A follower may not be connected to the leader yet.
                 await().ignoreExceptions()
-                        .until(() -> group.node(id).readPoint().get(10, TimeUnit.SECONDS) >= 0);
+                        .until(() -> group.node(id).readPoint().get(Timeouts.SHORT.toSeconds(), TimeUnit.SECONDS) >= 0);
             }
             for (int i = 0; i < 20; i++) {
                 AppliedBatch applied = group.register("w" + i);
                 for (String id : group.followers()) {
                     RatisNode follower = group.node(id);
-                    assertThat(follower.readPoint().get(10, TimeUnit.SECONDS)).isGreaterThanOrEqualTo(applied.index());
+                    assertThat(follower.readPoint().get(Timeouts.SHORT.toSeconds(), TimeUnit.SECONDS))
+                            .isGreaterThanOrEqualTo(applied.index());
                     WorkerId worker = new WorkerId("w" + i);
                     assertThat(follower.<Boolean>read(
                                     state -> state.worker(worker).isPresent()))
@@ -95,7 +97,7 @@ class RatisNodeIT {
             assertThat(leader.leadership().self()).isNotEqualTo(before.self());
             assertThat(group.log(before.self()).last().term()).isZero();
             assertThatThrownBy(() -> old.propose(before.term(), List.of(TestGroup.registration("w2")))
-                            .get(5, TimeUnit.SECONDS))
+                            .get(Timeouts.SHORT.toSeconds(), TimeUnit.SECONDS))
                     .isInstanceOf(ExecutionException.class)
                     .hasCauseInstanceOf(NotLeadingException.class);
             group.register("w3");
@@ -117,10 +119,10 @@ class RatisNodeIT {
             for (int i = 300; i < 600; i++) {
                 futures.add(leader.propose(term, List.of(TestGroup.registration("w" + i))));
             }
-            assertThat(next.get(10, TimeUnit.SECONDS))
+            assertThat(next.get(Timeouts.SHORT.toSeconds(), TimeUnit.SECONDS))
                     .isNotEqualTo(leader.leadership().self());
             group.awaitEqualStates();
-            await().atMost(TestGroup.TIMEOUT).until(() -> futures.stream().allMatch(CompletableFuture::isDone));
+            await().atMost(Timeouts.SHORT).until(() -> futures.stream().allMatch(CompletableFuture::isDone));
             int applied = group.leader().read(state -> state.workers().size());
             for (int i = 0; i < futures.size(); i++) {
                 WorkerId worker = new WorkerId("w" + i);
@@ -146,7 +148,7 @@ class RatisNodeIT {
             for (int i = 0; i < 20_000 && leader.leadership().term() == term; i++) {
                 futures.add(leader.propose(term, List.of(TestGroup.registration("w" + i))));
             }
-            await().atMost(TestGroup.TIMEOUT).until(() -> futures.stream().allMatch(CompletableFuture::isDone));
+            await().atMost(Timeouts.SHORT).until(() -> futures.stream().allMatch(CompletableFuture::isDone));
             long refused = futures.stream()
                     .filter(CompletableFuture::isCompletedExceptionally)
                     .count();
@@ -169,9 +171,9 @@ class RatisNodeIT {
             long term = group.leader().leadership().term();
             RatisNode follower = group.node(group.followers().get(0));
             assertThatThrownBy(() -> follower.propose(term, List.of(TestGroup.registration("w1")))
-                            .get(5, TimeUnit.SECONDS))
+                            .get(Timeouts.SHORT.toSeconds(), TimeUnit.SECONDS))
                     .hasCauseInstanceOf(NotLeadingException.class);
-            assertThatThrownBy(() -> follower.transferLeadership("").get(5, TimeUnit.SECONDS))
+            assertThatThrownBy(() -> follower.transferLeadership("").get(Timeouts.SHORT.toSeconds(), TimeUnit.SECONDS))
                     .hasCauseInstanceOf(NotLeadingException.class);
         }
     }
@@ -183,15 +185,18 @@ class RatisNodeIT {
             RatisNode old = group.leader();
             String to = group.followers().get(1);
             long begin = System.nanoTime();
-            assertThat(old.transferLeadership(to).get(10, TimeUnit.SECONDS)).isEqualTo(to);
-            await().atMost(TestGroup.TIMEOUT)
+            assertThat(old.transferLeadership(to).get(Timeouts.SHORT.toSeconds(), TimeUnit.SECONDS))
+                    .isEqualTo(to);
+            await().atMost(Timeouts.SHORT)
                     .until(() -> group.node(to).leadership().leaderReady());
             LOG.info("transfer to next leader ready: {} ms", (System.nanoTime() - begin) / 1_000_000);
-            await().atMost(TestGroup.TIMEOUT)
+            await().atMost(Timeouts.SHORT)
                     .until(() -> group.log(old.leadership().self()).last().term() == 0);
             group.register("w2");
             group.awaitEqualStates();
-            assertThatThrownBy(() -> group.leader().transferLeadership("nobody").get(5, TimeUnit.SECONDS))
+            assertThatThrownBy(() -> group.leader()
+                            .transferLeadership("nobody")
+                            .get(Timeouts.SHORT.toSeconds(), TimeUnit.SECONDS))
                     .hasCauseInstanceOf(IllegalArgumentException.class)
                     .hasMessageContaining("no master 'nobody'");
         }
@@ -202,7 +207,7 @@ class RatisNodeIT {
         try (TestGroup group = TestGroup.started(base, 3, RaftTuning.cluster())) {
             String leader = group.leader().leadership().self();
             for (String id : group.followers()) {
-                await().atMost(TestGroup.TIMEOUT).untilAsserted(() -> {
+                await().atMost(Timeouts.SHORT).untilAsserted(() -> {
                     Leadership view = group.node(id).leadership();
                     assertThat(view.masters()).isEqualTo(group.masters);
                     assertThat(view.leader()).contains(group.address(leader));
@@ -246,20 +251,21 @@ class RatisNodeIT {
                         null,
                         RaftTuning.single(),
                         group.fatal));
-                await().atMost(TestGroup.TIMEOUT)
+                await().atMost(Timeouts.SHORT)
                         .pollInterval(java.time.Duration.ofMillis(1))
                         .until(() -> node.leadership().leaderReady());
                 LOG.info("group of one, start {}: ready after {} ms", round, (System.nanoTime() - begin) / 1_000_000);
                 long term = node.leadership().term();
                 node.propose(term, List.<Command>of(TestGroup.registration("w" + round)))
-                        .get(5, TimeUnit.SECONDS);
-                assertThat(node.readPoint().get(5, TimeUnit.SECONDS)).isPositive();
+                        .get(Timeouts.SHORT.toSeconds(), TimeUnit.SECONDS);
+                assertThat(node.readPoint().get(Timeouts.SHORT.toSeconds(), TimeUnit.SECONDS))
+                        .isPositive();
                 int workers = node.read(state -> state.workers().size());
                 assertThat(workers).isEqualTo(round);
                 begin = System.nanoTime();
                 CompletableFuture<Void> stopped = node.closeInBackground();
                 LOG.info("group of one, stop {}: {} ms", round, (System.nanoTime() - begin) / 1_000_000);
-                stopped.get(10, TimeUnit.SECONDS);
+                stopped.get(Timeouts.SHORT.toSeconds(), TimeUnit.SECONDS);
             }
         }
     }

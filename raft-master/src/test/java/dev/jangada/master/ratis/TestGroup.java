@@ -14,6 +14,7 @@ import dev.jangada.master.replication.AppliedBatch;
 import dev.jangada.master.replication.Leadership.MasterAddress;
 import dev.jangada.master.replication.MasterStartException;
 import dev.jangada.master.replication.StateDigest;
+import dev.jangada.testsupport.Timeouts;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -27,7 +28,6 @@ import java.util.stream.IntStream;
 
 /** A group of real replicas in this process, on local ports, each with its own subdirectory. */
 public final class TestGroup implements AutoCloseable {
-    public static final Duration TIMEOUT = Duration.ofSeconds(20);
     private static final String LOOPBACK = "127.0.0.1";
 
     public final String clusterId;
@@ -142,7 +142,7 @@ public final class TestGroup implements AutoCloseable {
 
     /** Waits for a leader that is ready. */
     public RatisNode leader() {
-        return await().atMost(TIMEOUT)
+        return await().atMost(Timeouts.SHORT)
                 .pollInterval(Duration.ofMillis(5))
                 .until(
                         () -> nodes.values().stream()
@@ -159,7 +159,8 @@ public final class TestGroup implements AutoCloseable {
 
     AppliedBatch propose(Command command) throws Exception {
         RatisNode leader = leader();
-        return leader.propose(leader.leadership().term(), List.of(command)).get(20, TimeUnit.SECONDS);
+        return leader.propose(leader.leadership().term(), List.of(command))
+                .get(Timeouts.SHORT.toSeconds(), TimeUnit.SECONDS);
     }
 
     /** Registers workers, many at a time, and waits. */
@@ -171,7 +172,7 @@ public final class TestGroup implements AutoCloseable {
             futures.add(leader.propose(term, List.of(registration(prefix + i))));
         }
         for (CompletableFuture<AppliedBatch> future : futures) {
-            future.get(20, TimeUnit.SECONDS);
+            future.get(Timeouts.SHORT.toSeconds(), TimeUnit.SECONDS);
         }
     }
 
@@ -182,7 +183,7 @@ public final class TestGroup implements AutoCloseable {
 
     /** Waits until every replica has applied the leader's entries and has the same state hash. */
     public void awaitEqualStates() {
-        await().atMost(TIMEOUT).until(() -> {
+        await().atMost(Timeouts.SHORT).until(() -> {
             StateDigest expected = leader().stateDigest();
             return nodes.values().stream().allMatch(node -> node.stateDigest().equals(expected));
         });

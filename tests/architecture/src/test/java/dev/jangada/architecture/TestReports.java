@@ -4,9 +4,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Comparator;
 import java.util.List;
-import java.util.stream.Stream;
 import javax.xml.parsers.DocumentBuilderFactory;
 import javax.xml.parsers.ParserConfigurationException;
 import org.w3c.dom.Element;
@@ -47,27 +45,6 @@ record TestReports(Path project) {
             }
         }
         return result;
-    }
-
-    /** Returns one line for each of the slowest test classes. */
-    List<String> slowest(int count) {
-        try (Stream<Path> reports = Files.find(project, 5, (file, attributes) -> isReport(file))) {
-            return reports.map(TestReports::read)
-                    .sorted(Comparator.comparingDouble(TestReports::seconds).reversed())
-                    .limit(count)
-                    .map(suite -> "%7.1f s  %s".formatted(seconds(suite), suite.getAttribute("name")))
-                    .toList();
-        } catch (IOException e) {
-            throw new UncheckedIOException("cannot read the reports in " + project, e);
-        }
-    }
-
-    private static boolean isReport(Path file) {
-        return file.toString().replace('\\', '/').matches(".*/(failsafe|surefire)-reports/TEST-[^/]*[.]xml");
-    }
-
-    private static double seconds(Element suite) {
-        return Double.parseDouble(suite.getAttribute("time").replace(",", ""));
     }
 
     private static boolean has(Element test, String child) {

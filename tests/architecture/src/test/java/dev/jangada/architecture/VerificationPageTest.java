@@ -6,9 +6,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 
 class VerificationPageTest {
     private static final Path SCENARIOS = Path.of("src/test/resources/scenarios.txt");
@@ -44,30 +42,6 @@ class VerificationPageTest {
                         "the scenarios in docs/internals/verification.md are stale; after a full test run, regenerate them with"
                                 + " mvn -pl tests/architecture test -Dtest=VerificationPageTest -Dverification.update=true")
                 .isEqualTo(withoutResults(table.lines(test -> "")));
-    }
-
-    /** Prints the slowest tests in every build, so that contributors notice when one grows. */
-    @AfterAll
-    static void printSlowestTests() throws IOException {
-        List<String> slowest = new TestReports(SourceFile.project()).slowest(20);
-        System.out.println("The " + slowest.size() + " slowest classes of tests:\n" + String.join("\n", slowest));
-    }
-
-    @Test
-    void slowestTestsOfAllModulesComeFirst(@TempDir Path project) throws IOException {
-        report(project, "lib/core/target/surefire-reports/TEST-p.AtOnceTest.xml", "p.AtOnceTest", "0.02");
-        report(project, "cli/target/failsafe-reports/TEST-p.LongIT.xml", "p.LongIT", "1,234.5");
-        report(project, "lib/core/target/surefire-reports/TEST-p.ShortTest.xml", "p.ShortTest", "3.14");
-        report(project, "lib/core/target/other/TEST-p.NoReport.xml", "p.NoReport", "9");
-
-        assertThat(new TestReports(project).slowest(2))
-                .containsExactly(" 1234.5 s  p.LongIT", "    3.1 s  p.ShortTest");
-    }
-
-    private static void report(Path project, String file, String name, String seconds) throws IOException {
-        Path path = project.resolve(file);
-        Files.createDirectories(path.resolveSibling("."));
-        Files.writeString(path, "<testsuite name=\"" + name + "\" time=\"" + seconds + "\"/>");
     }
 
     /** Removes the result column, because results differ between machines. */
@@ -109,7 +83,7 @@ class VerificationPageTest {
         assertThat(found.get(0).where()).isEqualTo("processes");
     }
 
-    /** A scenario needs a test in the ordinary build, because nothing runs the nightly profile automatically. */
+    /** A scenario needs a test in the ordinary build, because the nightly profile runs only after a change is merged. */
     @Test
     void scenariosOfNightlyAndOfContainerTestsAreListed() {
         List<Scenario> scenarios = Scenario.parse(List.of("ROW Worker", "a | a dies", "b | b dies"));

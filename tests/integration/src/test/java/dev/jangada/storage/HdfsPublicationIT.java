@@ -17,7 +17,6 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Runs the file system publication tests against HDFS. */
@@ -41,7 +40,6 @@ class HdfsPublicationIT extends LocalPublicationTest {
     }
 
     @Test
-    @Timeout(300)
     void anyAnswerMayBeLostWhileAnOutputIsReplaced() throws IOException {
         try (LossyNameNode lossy = new LossyNameNode(server)) {
             String out = lossy.root() + "/lossy/out";
@@ -71,7 +69,6 @@ class HdfsPublicationIT extends LocalPublicationTest {
     }
 
     @Test
-    @Timeout(300)
     void taskWritesManyNamesInTurns() throws IOException {
         String out = server.root() + "/names";
         JobIdentity job = new JobIdentity("c", "life", "job-1");

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import dev.jangada.engine.task.TaskCancelledException;
+import dev.jangada.testsupport.Timeouts;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
@@ -30,14 +31,15 @@ class AttemptControlTest {
     void attemptStaysAliveUntilItGetsTheRightToCommit() throws Exception {
         FutureTask<Boolean> task = waiting();
         control.grantCommit();
-        assertThat(task.get(10, TimeUnit.SECONDS)).isTrue();
+        assertThat(task.get(Timeouts.SHORT.toSeconds(), TimeUnit.SECONDS)).isTrue();
     }
 
     @Test
     void stopEndsTheWait() {
         FutureTask<Boolean> task = waiting();
         control.stop();
-        assertThatThrownBy(() -> task.get(10, TimeUnit.SECONDS)).hasCauseInstanceOf(TaskCancelledException.class);
+        assertThatThrownBy(() -> task.get(Timeouts.SHORT.toSeconds(), TimeUnit.SECONDS))
+                .hasCauseInstanceOf(TaskCancelledException.class);
     }
 
     @Test

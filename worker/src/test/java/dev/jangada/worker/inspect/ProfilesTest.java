@@ -9,7 +9,7 @@ import dev.jangada.protocol.v1.JobDescription;
 import dev.jangada.protocol.v1.ProfileFrame;
 import dev.jangada.protocol.v1.ProfileQuery;
 import dev.jangada.protocol.v1.TaskStage;
-import java.time.Duration;
+import dev.jangada.testsupport.Timeouts;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -43,7 +43,7 @@ class ProfilesTest {
         try (Profiler profiler = new Profiler(store::add)) {
             Profiler.Watch watch = profiler.watch(job, attempt);
             await().pollInSameThread()
-                    .atMost(Duration.ofMinutes(1))
+                    .atMost(Timeouts.MEDIUM)
                     .until(() -> !frames("one", 0).isEmpty());
             watch.close();
         }

@@ -4,10 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assertions.assertTimeoutPreemptively;
 
+import dev.jangada.testsupport.Timeouts;
 import dev.jangada.worker.attempt.AttemptControl;
 import java.nio.channels.spi.AbstractInterruptibleChannel;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.concurrent.Semaphore;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
@@ -16,7 +16,6 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Tests that a file that blocks an attempt does not block the worker. */
 class BlockedAttemptTest {
-    private static final Duration TIMEOUT = Duration.ofSeconds(20);
 
     /** Behaves like a file channel on a hung mount: closing it waits for the read, which ignores interrupts. */
     private static final class HungChannel extends AbstractInterruptibleChannel {
@@ -43,11 +42,11 @@ class BlockedAttemptTest {
         });
         attempt.start();
         try {
-            await().atMost(TIMEOUT).until(channel.answers::hasQueuedThreads);
-            assertTimeoutPreemptively(TIMEOUT, control::stop);
-            await().atMost(TIMEOUT).until(() -> channel.answers.getQueueLength() == 2);
+            await().atMost(Timeouts.SHORT).until(channel.answers::hasQueuedThreads);
+            assertTimeoutPreemptively(Timeouts.SHORT, control::stop);
+            await().atMost(Timeouts.SHORT).until(() -> channel.answers.getQueueLength() == 2);
             assertTimeoutPreemptively(
-                    TIMEOUT, () -> assertThat(control.isRunBy(attempt)).isTrue());
+                    Timeouts.SHORT, () -> assertThat(control.isRunBy(attempt)).isTrue());
         } finally {
             channel.answers.release(2);
         }
@@ -59,7 +58,7 @@ class BlockedAttemptTest {
         Path pipe = directory.resolve("publish.log");
         assertThat(new ProcessBuilder("mkfifo", pipe.toString()).start().waitFor())
                 .isZero();
-        assertTimeoutPreemptively(TIMEOUT, () -> {
+        assertTimeoutPreemptively(Timeouts.SHORT, () -> {
             AttemptLog log = new AttemptLog(pipe);
             log.write(new byte[] {'x'}, 0, 1);
             log.close();

@@ -11,10 +11,10 @@ import dev.jangada.storage.Storage;
 import dev.jangada.storage.StorageException;
 import dev.jangada.storage.fs.FileTrees;
 import dev.jangada.storage.routing.Storages;
+import dev.jangada.testsupport.Timeouts;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
@@ -70,7 +70,7 @@ class NamedPipesTest {
     }
 
     private static void returns(Executable operation) {
-        assertTimeoutPreemptively(Duration.ofSeconds(20), () -> {
+        assertTimeoutPreemptively(Timeouts.SHORT, () -> {
             try {
                 operation.execute();
             } catch (IOException refused) {

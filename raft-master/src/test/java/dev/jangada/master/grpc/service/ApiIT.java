@@ -50,6 +50,7 @@ import dev.jangada.protocol.v1.UploadArtifactResponse;
 import dev.jangada.protocol.v1.WorkerGrpc;
 import dev.jangada.protocol.v1.WorkerMessage;
 import dev.jangada.security.Security;
+import dev.jangada.testsupport.Timeouts;
 import io.grpc.CallOptions;
 import io.grpc.ClientCall;
 import io.grpc.ManagedChannel;
@@ -121,7 +122,7 @@ class ApiIT {
     }
 
     private ClientGrpc.ClientBlockingStub client() {
-        return ClientGrpc.newBlockingStub(channel).withDeadlineAfter(20, TimeUnit.SECONDS);
+        return ClientGrpc.newBlockingStub(channel).withDeadlineAfter(Timeouts.SHORT.toSeconds(), TimeUnit.SECONDS);
     }
 
     private static SubmitJobRequest.Builder submit(String token) {
@@ -318,7 +319,7 @@ class ApiIT {
         assertThat(error.getCode()).isEqualTo(ErrorCode.MISSING_ARTIFACT);
         assertThat(error.getMessage()).contains(DIGEST);
         byte[] bytes = new byte[600_000];
-        upload(bytes, bytes.length).get(10, TimeUnit.SECONDS);
+        upload(bytes, bytes.length).get(Timeouts.SHORT.toSeconds(), TimeUnit.SECONDS);
         assertThat(client().findMissingArtifacts(FindMissingArtifactsRequest.newBuilder()
                                 .addDigests(DIGEST)
                                 .build())
@@ -482,7 +483,7 @@ class ApiIT {
                 call.sendMessage(ListJobsRequest.getDefaultInstance());
                 call.halfClose();
             }
-            await().atMost(20, TimeUnit.SECONDS)
+            await().atMost(Timeouts.SHORT)
                     .untilAsserted(() -> assertThat(
                                     refusal(() -> client().listJobs(ListJobsRequest.getDefaultInstance()))
                                             .getCode())
@@ -490,7 +491,7 @@ class ApiIT {
         } finally {
             silent.shutdownNow();
         }
-        await().atMost(20, TimeUnit.SECONDS)
+        await().atMost(Timeouts.SHORT)
                 .ignoreExceptions()
                 .until(() ->
                         client().listJobs(ListJobsRequest.getDefaultInstance()).getJobsCount() == 2);

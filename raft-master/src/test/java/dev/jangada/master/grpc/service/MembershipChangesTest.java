@@ -8,6 +8,7 @@ import dev.jangada.master.grpc.peer.PeerCalls;
 import dev.jangada.master.replication.Leadership.MasterAddress;
 import dev.jangada.protocol.v1.MasterInfo;
 import dev.jangada.security.Security;
+import dev.jangada.testsupport.Timeouts;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
@@ -32,7 +33,7 @@ class MembershipChangesTest {
 
     private static MembershipChanges.Progress of(CompletableFuture<MembershipChanges.Progress> progress)
             throws Exception {
-        return progress.get(20, TimeUnit.SECONDS);
+        return progress.get(Timeouts.SHORT.toSeconds(), TimeUnit.SECONDS);
     }
 
     @Test

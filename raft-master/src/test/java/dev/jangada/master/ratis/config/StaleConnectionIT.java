@@ -7,6 +7,7 @@ import dev.jangada.master.ratis.RatisNode;
 import dev.jangada.master.ratis.Relays;
 import dev.jangada.master.ratis.TestGroup;
 import dev.jangada.master.replication.Leadership.MasterAddress;
+import dev.jangada.testsupport.Timeouts;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.concurrent.TimeUnit;
@@ -54,9 +55,7 @@ class StaleConnectionIT {
             group.masters.forEach(master -> relays.strand(master.id()));
 
             // The test does not wait for the leaderless period, which can be too short to observe.
-            await().atMost(TestGroup.TIMEOUT.multipliedBy(3))
-                    .ignoreExceptions()
-                    .untilAsserted(() -> group.register("w2"));
+            await().atMost(Timeouts.MEDIUM).ignoreExceptions().untilAsserted(() -> group.register("w2"));
             group.awaitEqualStates();
         }
     }
@@ -92,8 +91,8 @@ class StaleConnectionIT {
     /** Opens all connections first. Masters connect lazily, and a connection opened later would work. */
     private static void connectEachToEach(TestGroup group, Relays relays) {
         for (MasterAddress master : group.masters) {
-            await().atMost(TestGroup.TIMEOUT).ignoreExceptions().until(() -> {
-                group.leader().transferLeadership(master.id()).get(10, TimeUnit.SECONDS);
+            await().atMost(Timeouts.SHORT).ignoreExceptions().until(() -> {
+                group.leader().transferLeadership(master.id()).get(Timeouts.SHORT.toSeconds(), TimeUnit.SECONDS);
                 return group.node(master.id()).leadership().leaderReady();
             });
         }

@@ -3,6 +3,7 @@ package dev.jangada.master.ratis.config;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.jangada.master.ratis.TestGroup;
+import dev.jangada.testsupport.Timeouts;
 import java.nio.file.Path;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
@@ -50,7 +51,7 @@ class UnverifiedCommitIT {
                         }
                     });
             stream.onNext(request);
-            return answer.get(20, TimeUnit.SECONDS);
+            return answer.get(Timeouts.SHORT.toSeconds(), TimeUnit.SECONDS);
         } finally {
             channel.shutdownNow();
         }

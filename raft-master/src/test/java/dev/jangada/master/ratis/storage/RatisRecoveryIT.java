@@ -10,6 +10,7 @@ import dev.jangada.master.ratis.config.StartMode;
 import dev.jangada.master.replication.FatalErrorHandler;
 import dev.jangada.master.replication.Leadership;
 import dev.jangada.master.replication.StateDigest;
+import dev.jangada.testsupport.Timeouts;
 import java.io.IOException;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
@@ -72,7 +73,7 @@ public class RatisRecoveryIT {
             group.registerMany("many", 400);
             RatisNode leader = group.leader();
             Path log = log(leader);
-            await().atMost(TestGroup.TIMEOUT).until(() -> LogSegments.firstIndex(log) > 100);
+            await().atMost(Timeouts.SHORT).until(() -> LogSegments.firstIndex(log) > 100);
             long begin = System.nanoTime();
             RatisNode restarted = group.start(behind, StartMode.RESTART);
             group.awaitEqualStates();
@@ -107,7 +108,7 @@ public class RatisRecoveryIT {
             Map<Path, byte[]> before = segments(log);
             group.registerMany("many", 400);
             Path leading = log(group.leader());
-            await().atMost(TestGroup.TIMEOUT).until(() -> LogSegments.firstIndex(leading) > 100);
+            await().atMost(Timeouts.SHORT).until(() -> LogSegments.firstIndex(leading) > 100);
             group.start(behind, StartMode.RESTART);
             group.awaitEqualStates();
             group.crash(behind);
@@ -174,8 +175,8 @@ public class RatisRecoveryIT {
             group.crash(lost);
             RatisNode joined = group.start("m4", StartMode.JOIN);
             assertThat(joined.leadership().leader()).isEmpty();
-            group.leader().addMaster(group.address("m4")).get(20, TimeUnit.SECONDS);
-            group.leader().removeMaster(lost).get(20, TimeUnit.SECONDS);
+            group.leader().addMaster(group.address("m4")).get(Timeouts.SHORT.toSeconds(), TimeUnit.SECONDS);
+            group.leader().removeMaster(lost).get(Timeouts.SHORT.toSeconds(), TimeUnit.SECONDS);
             group.awaitEqualStates();
             assertThat(group.leader().leadership().masters())
                     .hasSize(3)
@@ -194,7 +195,7 @@ public class RatisRecoveryIT {
         try (TestGroup group = TestGroup.started(base, 1, RaftTuning.single())) {
             RatisNode node = group.leader();
             node.division().close();
-            await().atMost(TestGroup.TIMEOUT)
+            await().atMost(Timeouts.SHORT)
                     .untilAsserted(() -> assertThat(group.fatal.ends())
                             .singleElement()
                             .asString()

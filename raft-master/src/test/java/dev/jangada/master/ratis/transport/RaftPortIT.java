@@ -8,6 +8,7 @@ import dev.jangada.master.ratis.TestGroup;
 import dev.jangada.master.ratis.config.RaftTuning;
 import dev.jangada.protocol.RefusalCounter;
 import dev.jangada.security.Security;
+import dev.jangada.testsupport.Timeouts;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.net.InetAddress;
@@ -139,7 +140,8 @@ class RaftPortIT {
 
     @Test
     void voteRequestForAnotherMasterIsRefused() {
-        var stub = RaftServerProtocolServiceGrpc.newBlockingStub(channel).withDeadlineAfter(30, TimeUnit.SECONDS);
+        var stub = RaftServerProtocolServiceGrpc.newBlockingStub(channel)
+                .withDeadlineAfter(Timeouts.SHORT.toSeconds(), TimeUnit.SECONDS);
         assertThatThrownBy(() -> stub.requestVote(vote("m1")))
                 .hasMessageContaining("this is master m3, and the message is for m1");
         assertThat(stub.requestVote(vote("m3"))).isEqualTo(RequestVoteReplyProto.getDefaultInstance());
@@ -160,7 +162,7 @@ class RaftPortIT {
         }
 
         assertThat(held).hasSize(1_025);
-        await().atMost(TestGroup.TIMEOUT)
+        await().atMost(Timeouts.SHORT)
                 .ignoreExceptions()
                 .untilAsserted(() -> assertThat(RaftServerProtocolServiceGrpc.newBlockingStub(channel)
                                 .requestVote(vote("m3")))
@@ -188,7 +190,8 @@ class RaftPortIT {
         stream.onNext(append("m3"));
         stream.onNext(append("m1"));
         stream.onNext(append("m3"));
-        assertThat(Status.fromThrowable(ended.get(30, TimeUnit.SECONDS)).getCode())
+        assertThat(Status.fromThrowable(ended.get(Timeouts.SHORT.toSeconds(), TimeUnit.SECONDS))
+                        .getCode())
                 .isEqualTo(Status.Code.FAILED_PRECONDITION);
         // The caller sees the end of the stream before the replica does.
         await().untilAsserted(() -> assertThat(taken).containsExactly("append", "end"));
@@ -204,11 +207,13 @@ class RaftPortIT {
                     .usePlaintext()
                     .build();
             try {
-                var peer = RaftServerProtocolServiceGrpc.newBlockingStub(there).withDeadlineAfter(30, TimeUnit.SECONDS);
+                var peer = RaftServerProtocolServiceGrpc.newBlockingStub(there)
+                        .withDeadlineAfter(Timeouts.SHORT.toSeconds(), TimeUnit.SECONDS);
                 assertThatThrownBy(() -> peer.requestVote(vote("another")))
                         .hasMessageContaining("the message is for another");
 
-                var admin = AdminProtocolServiceGrpc.newBlockingStub(there).withDeadlineAfter(30, TimeUnit.SECONDS);
+                var admin = AdminProtocolServiceGrpc.newBlockingStub(there)
+                        .withDeadlineAfter(Timeouts.SHORT.toSeconds(), TimeUnit.SECONDS);
                 assertThatThrownBy(() -> admin.groupManagement(deleteOf(log, master)))
                         .hasMessageContaining("which only other masters may use");
                 assertThatThrownBy(() -> admin.groupList(GroupListRequestProto.getDefaultInstance()))

@@ -10,10 +10,8 @@ import dev.jangada.protocol.v1.JobPhase;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 
 /** Tests the output streams and exit codes of commands against fake masters. */
-@Timeout(60)
 class ClusterCommandsIT {
     private final FakeMasters masters = new FakeMasters(2);
     private final String addresses = masters.addresses().toString();

@@ -11,23 +11,21 @@ import dev.jangada.client.Job;
 import dev.jangada.client.JobHandle;
 import dev.jangada.client.JobStatus;
 import dev.jangada.client.internal.classpath.SourceFileCompiler;
+import dev.jangada.testsupport.Timeouts;
 import java.io.IOException;
 import java.net.URL;
 import java.net.URLClassLoader;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Runs code in an embedded cluster that is not on the class path, starts processes, or throws unusual exceptions. */
-@Timeout(120)
 class EmbeddedCodeIT {
     private static final List<ProcessHandle> STARTED = new CopyOnWriteArrayList<>();
 
@@ -149,7 +147,7 @@ class EmbeddedCodeIT {
     void processesOfABlockedAttemptEndWhenTheJobIsCancelled() {
         assumeChildrenAreListed();
         JobHandle job = jangada.submit(Job.of(StartsProcesses.class).arg("wait", "true"));
-        await().atMost(Duration.ofSeconds(30)).until(() -> !STARTED.isEmpty());
+        await().atMost(Timeouts.SHORT).until(() -> !STARTED.isEmpty());
         job.cancel("enough");
         awaitEnd();
     }
@@ -163,7 +161,7 @@ class EmbeddedCodeIT {
     /** A process that has ended and was not reaped yet counts as alive, but has no command. */
     private static void awaitEnd() {
         assertThat(STARTED).hasSize(2);
-        await().atMost(Duration.ofSeconds(20))
+        await().atMost(Timeouts.SHORT)
                 .until(() -> STARTED.stream()
                         .allMatch(process -> process.info().command().isEmpty()));
     }

@@ -22,11 +22,9 @@ import java.time.Duration;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests jobs on an embedded cluster, which runs in this JVM. */
-@Timeout(120)
 class EmbeddedIT {
     @TempDir
     private Path directory;

@@ -9,20 +9,18 @@ import dev.jangada.integration.jobs.Gate;
 import dev.jangada.integration.jobs.ResumableJob;
 import dev.jangada.integration.support.CommandProcess;
 import dev.jangada.integration.support.Outputs;
+import dev.jangada.testsupport.Timeouts;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests embedded runs with a state directory. */
-@Timeout(300)
 @Tag("processes")
 class EmbeddedResumeIT {
     @TempDir
@@ -82,7 +80,7 @@ class EmbeddedResumeIT {
                 .redirectOutput(printed.toFile())
                 .start();
         try {
-            await().atMost(Duration.ofMinutes(4)).until(gate::isReached);
+            await().atMost(Timeouts.LONG).until(gate::isReached);
             assertThat(jangada(1, List.of("jobs", "resume", "job-1"))).contains("cannot start");
             process.destroy(); // SIGTERM runs the same hooks as Ctrl-C.
             process.waitFor();

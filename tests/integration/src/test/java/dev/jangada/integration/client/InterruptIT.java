@@ -8,23 +8,20 @@ import dev.jangada.integration.jobs.ExitingJob;
 import dev.jangada.integration.support.CommandProcess;
 import dev.jangada.integration.support.FakeMasters;
 import dev.jangada.integration.support.JobJar;
+import dev.jangada.testsupport.Timeouts;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests how a waiting command ends on a signal. The tests send SIGTERM, which runs the same hooks as Ctrl-C. */
-@Timeout(120)
 @Tag("processes")
 class InterruptIT {
-    private static final Duration LONG = Duration.ofMinutes(4);
 
     @TempDir
     private Path directory;
@@ -47,7 +44,7 @@ class InterruptIT {
         try (FakeMasters masters = new FakeMasters(1)) {
             String addresses = masters.addresses().toString();
             Process process = start("run", "wordcount", "a", "--output", "b", "--masters", addresses);
-            await().atMost(LONG).until(() -> masters.watchers() == 1);
+            await().atMost(Timeouts.LONG).until(() -> masters.watchers() == 1);
             process.destroy();
             assertThat(process.waitFor(10, TimeUnit.SECONDS)).isTrue();
             assertThat(err())
@@ -64,7 +61,7 @@ class InterruptIT {
     void embeddedJobIsCancelledAndNothingIsLeft() throws IOException, InterruptedException {
         String output = directory.resolve("published").toString();
         Process process = start("run", "pause", "--arg", "tasks=100", "--arg", "millis=1000", "--output", output);
-        await().atMost(LONG).until(() -> err().contains("map 0/100"));
+        await().atMost(Timeouts.LONG).until(() -> err().contains("map 0/100"));
         process.destroy();
         assertThat(process.waitFor(20, TimeUnit.SECONDS)).isTrue();
         assertThat(err()).contains("job-1 is cancelled; nothing was published").doesNotContain("\tat ");
@@ -89,7 +86,8 @@ class InterruptIT {
         String output = directory.resolve("published").toString();
         String name = ExitingJob.class.getName();
         Process process = start("run", name, input, "--jar", jar.toString(), "--output", output);
-        assertThat(process.waitFor(60, TimeUnit.SECONDS)).isTrue();
+        assertThat(process.waitFor(Timeouts.MEDIUM.toSeconds(), TimeUnit.SECONDS))
+                .isTrue();
         assertThat(err())
                 .contains(
                         "job-1 failed: user code of job-1/map/0/0 called System.exit",

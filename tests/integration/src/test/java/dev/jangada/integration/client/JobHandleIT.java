@@ -32,10 +32,8 @@ import java.util.concurrent.Executors;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 
 /** Tests the Java client against fake masters, over real connections. */
-@Timeout(60)
 class JobHandleIT {
     private static final Duration SHORT = Duration.ofMillis(400);
 

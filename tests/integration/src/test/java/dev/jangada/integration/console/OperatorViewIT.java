@@ -8,6 +8,7 @@ import dev.jangada.cli.terminal.ExitCode;
 import dev.jangada.client.address.MasterAddresses;
 import dev.jangada.client.internal.rpc.MasterClient;
 import dev.jangada.integration.support.ServerGroup;
+import dev.jangada.testsupport.Timeouts;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -20,12 +21,10 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests the commands and views of an operator while masters are down. */
-@Timeout(300)
 @Tag("processes")
 @Tag("nightly")
 class OperatorViewIT {
@@ -53,16 +52,15 @@ class OperatorViewIT {
         try (ServerGroup group = ServerGroup.founded(directory.resolve("servers"), 3, 0)) {
             ask(group, "run wordcount " + input + " --output " + directory.resolve("out") + " --detach");
             group.kill("m3");
-            await().atMost(ServerGroup.TIMEOUT)
+            await().atMost(Timeouts.MEDIUM)
                     .ignoreExceptionsInstanceOf(IOException.class) // The console may start later than the API.
                     .until(() -> get(group, "/metrics").body().contains("jangada_masters_silent 1"));
-            await().atMost(ServerGroup.TIMEOUT)
-                    .until(() -> get(group, "/readyz").statusCode() == 200);
-            await().atMost(ServerGroup.TIMEOUT) // The surviving master may lag behind.
+            await().atMost(Timeouts.MEDIUM).until(() -> get(group, "/readyz").statusCode() == 200);
+            await().atMost(Timeouts.MEDIUM) // The surviving master may lag behind.
                     .until(() -> get(group, "/v1/jobs").body().contains("job-1"));
 
             group.kill("m2");
-            await().atMost(ServerGroup.TIMEOUT)
+            await().atMost(Timeouts.MEDIUM)
                     .until(() -> get(group, "/metrics").body().contains("jangada_raft_leader_known 0"));
             assertThat(get(group, "/readyz").statusCode()).isEqualTo(503);
             TestTerminal list = ask(group, "jobs list");

@@ -10,6 +10,7 @@ import dev.jangada.client.Job;
 import dev.jangada.client.JobHandle;
 import dev.jangada.client.Stage;
 import dev.jangada.integration.jobs.GatedWordCount;
+import dev.jangada.testsupport.Timeouts;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -18,15 +19,12 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests stopping a cluster, or one worker, while a job runs. */
-@Timeout(180)
 @Tag("processes")
 @Tag("nightly")
 class ClusterStopIT {
-    private static final Duration LONG = Duration.ofMinutes(4);
 
     @TempDir
     private Path directory;
@@ -62,7 +60,7 @@ class ClusterStopIT {
                     .input(text)
                     .output(directory.resolve("out"))
                     .arg("gate", directory.resolve("never").toString()));
-            await().atMost(LONG)
+            await().atMost(Timeouts.LONG)
                     .until(() -> job.status().stages().stream()
                             .anyMatch(stage -> stage.stage() == Stage.MAP
                                     && stage.committed() > 0
@@ -91,7 +89,8 @@ class ClusterStopIT {
         ProcessHandle worker = worker();
         worker.destroy();
         try (Jangada jangada = Jangada.connect(masters)) {
-            await().atMost(LONG).until(() -> jangada.workers().get(0).state().equals("DRAINING"));
+            await().atMost(Timeouts.LONG)
+                    .until(() -> jangada.workers().get(0).state().equals("DRAINING"));
         }
         assertThat(worker.isAlive()).isTrue();
         worker.destroy();

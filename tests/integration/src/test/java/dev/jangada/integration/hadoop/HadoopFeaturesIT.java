@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import dev.jangada.integration.support.UserShell;
+import dev.jangada.testsupport.Timeouts;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
@@ -14,14 +14,12 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Runs the programs in {@code src/test/resources/hadoop} on an embedded cluster. */
-@Timeout(600)
 @Tag("nightly")
 @Tag("processes")
 class HadoopFeaturesIT {
@@ -165,11 +163,10 @@ class HadoopFeaturesIT {
         String mark = "-Dmark=" + UUID.randomUUID();
         Process command =
                 shell.start("exec " + RUN + "Misbehaves -Dmode=hang -Dmapreduce.map.java.opts=" + mark + " in out");
-        await().atMost(Duration.ofMinutes(3))
-                .until(() -> !UserShell.processesWith(mark).isEmpty());
+        await().atMost(Timeouts.LONG).until(() -> !UserShell.processesWith(mark).isEmpty());
         command.destroy();
         command.waitFor();
-        await().atMost(Duration.ofMinutes(1))
+        await().atMost(Timeouts.MEDIUM)
                 .until(() -> UserShell.processesWith(mark).isEmpty());
         shell.assertNoStagingIsLeft();
     }

@@ -9,11 +9,9 @@ import java.nio.file.Path;
 import java.util.Map;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Runs Hadoop programs that read from S3 with Hadoop's client, and whose output Jangada publishes there. */
-@Timeout(900)
 @Tag("nightly")
 @Tag("processes")
 class HadoopS3IT {

@@ -21,10 +21,10 @@ import dev.jangada.protocol.v1.JobRequest;
 import dev.jangada.protocol.v1.ListJobsRequest;
 import dev.jangada.protocol.v1.SubmitJobRequest;
 import dev.jangada.protocol.v1.SubmitJobResponse;
+import dev.jangada.testsupport.Timeouts;
 import io.grpc.ManagedChannel;
 import io.grpc.Status;
 import io.grpc.netty.NettyChannelBuilder;
-import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -42,7 +42,6 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 @Tag("scenario:network-requests-late")
 @Tag("nightly")
 class LateRequestsIT {
-    private static final Duration TIMEOUT = Duration.ofSeconds(90);
 
     @RegisterExtension
     static final JangadaCluster cluster = JangadaCluster.of(3, 2).slots(3).inProcess();
@@ -68,13 +67,13 @@ class LateRequestsIT {
     }
 
     private static ClientGrpc.ClientFutureStub stub(ManagedChannel channel) {
-        return ClientGrpc.newFutureStub(channel).withDeadlineAfter(TIMEOUT.toSeconds(), TimeUnit.SECONDS);
+        return ClientGrpc.newFutureStub(channel).withDeadlineAfter(Timeouts.MEDIUM.toSeconds(), TimeUnit.SECONDS);
     }
 
     /** Asks a single master, because calls to the delayed master are slow. */
     private static <T> T ask(String master, Function<MasterClient, T> question) {
         MasterAddresses address = MasterAddresses.parse(cluster.cluster().masterAddress(master));
-        try (MasterClient client = new MasterClient(address, TIMEOUT)) {
+        try (MasterClient client = new MasterClient(address, Timeouts.MEDIUM)) {
             return question.apply(client);
         }
     }

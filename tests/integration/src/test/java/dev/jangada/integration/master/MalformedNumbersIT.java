@@ -37,6 +37,7 @@ import dev.jangada.protocol.v1.Report;
 import dev.jangada.protocol.v1.SubmitJobRequest;
 import dev.jangada.protocol.v1.TaskStage;
 import dev.jangada.protocol.v1.WorkerDetails;
+import dev.jangada.testsupport.Timeouts;
 import io.grpc.ManagedChannel;
 import io.grpc.netty.NettyChannelBuilder;
 import java.nio.file.Path;
@@ -49,18 +50,15 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Sends out-of-range numbers to a master process, as a client and as a worker. */
 @Tag("processes")
-@Timeout(300)
 class MalformedNumbersIT {
     private static final long NEGATIVE = -1; // on the wire 2^32 - 1, or 2^64 - 1
     private static final List<Long> NUMBERS = List.of(NEGATIVE, 0L, 0x7fff_ffffL, 0x8000_0000L, Long.MAX_VALUE);
-    private static final Duration TIMEOUT = Duration.ofSeconds(90);
 
     @TempDir
     private static Path directory;
@@ -85,12 +83,12 @@ class MalformedNumbersIT {
             stopped.start("m1");
             stopped.leader();
             stopped.startWorker("w1");
-            jangada.submit(Job.builtIn("noop").arg("tasks", "3")).await(TIMEOUT);
+            jangada.submit(Job.builtIn("noop").arg("tasks", "3")).await(Timeouts.MEDIUM);
         }
     }
 
     private static ClientGrpc.ClientBlockingStub client() {
-        return ClientGrpc.newBlockingStub(channel).withDeadlineAfter(TIMEOUT.toSeconds(), TimeUnit.SECONDS);
+        return ClientGrpc.newBlockingStub(channel).withDeadlineAfter(Timeouts.MEDIUM.toSeconds(), TimeUnit.SECONDS);
     }
 
     private static SubmitJobRequest request(JobOptions options) {
@@ -262,7 +260,7 @@ class MalformedNumbersIT {
 
         JobStatus end(Jangada jangada) {
             try {
-                return jangada.job(job).watch(status -> {}, TIMEOUT);
+                return jangada.job(job).watch(status -> {}, Timeouts.MEDIUM);
             } catch (WaitTimedOutException e) {
                 // This worker does not reconnect, so the job waits forever if the master has ended the session.
                 throw new AssertionError(job + " did not end. The master's log:\n" + group.log("m1"), e);

@@ -15,7 +15,6 @@ import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -23,7 +22,6 @@ import org.junit.jupiter.api.io.TempDir;
  * Flips a bit on the disk of a stopped master. The master must refuse to start and name the file. It is then replaced.
  */
 @Tag("processes")
-@Timeout(300)
 @Tag("nightly")
 class MasterCorruptionIT {
     @TempDir(cleanup = CleanupMode.ON_SUCCESS)

@@ -10,6 +10,7 @@ import dev.jangada.client.Job;
 import dev.jangada.client.JobHandle;
 import dev.jangada.client.RefusedException;
 import dev.jangada.integration.support.ServerGroup;
+import dev.jangada.testsupport.Timeouts;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -17,12 +18,10 @@ import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests a master that restarts with the wrong disk. It must report that, and say how to replace it. */
-@Timeout(300)
 @Tag("processes")
 @Tag("nightly")
 class MasterDiskIT {
@@ -33,7 +32,7 @@ class MasterDiskIT {
 
     private static void awaitAcquaintance(ServerGroup group, String of, String line) {
         Path file = group.home(of).resolve("acquaintances");
-        await().atMost(ServerGroup.TIMEOUT)
+        await().atMost(Timeouts.MEDIUM)
                 .until(() -> Files.exists(file) && Files.readString(file).contains(line));
     }
 
@@ -97,7 +96,7 @@ class MasterDiskIT {
             group.copyHome(copied, directory.resolve("old"));
             group.signal(copied, "CONT");
             group.startWorker("w1");
-            await().atMost(ServerGroup.TIMEOUT)
+            await().atMost(Timeouts.MEDIUM)
                     .until(() -> client.workers().stream().anyMatch(worker -> worker.attached()));
             JobHandle job = client.submit(Job.builtIn("wordcount")
                     .output(directory.resolve("out"))
@@ -113,7 +112,7 @@ class MasterDiskIT {
             RefusedException refused = catchThrowableOfType(RefusedException.class, job::status);
             assertThat(refused.reason()).isEqualTo(RefusedException.Reason.DATA_LOSS);
             assertThat(refused).hasMessageContaining("they have lost data");
-            await().atMost(ServerGroup.TIMEOUT).until(() -> group.log("w1").contains("DATA LOSS at "));
+            await().atMost(Timeouts.MEDIUM).until(() -> group.log("w1").contains("DATA LOSS at "));
             assertThat(group.log(group.leader())).contains("DATA LOSS: ");
         }
     }

@@ -8,18 +8,17 @@ import dev.jangada.cli.TestTerminal;
 import dev.jangada.client.Jangada;
 import dev.jangada.client.Job;
 import dev.jangada.integration.support.ServerGroup;
+import dev.jangada.testsupport.Timeouts;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests I/O errors and slow writes on the disk of one of three running masters. No state may be lost. */
 @Tag("processes")
-@Timeout(300)
 @Tag("nightly")
 class MasterStorageIT {
     @TempDir(cleanup = CleanupMode.ON_SUCCESS)
@@ -34,7 +33,7 @@ class MasterStorageIT {
     private static void lead(ServerGroup group, String wanted) {
         group.leader();
         group.awaitEqual("m1", "m2", "m3");
-        await().atMost(ServerGroup.TIMEOUT).until(() -> {
+        await().atMost(Timeouts.MEDIUM).until(() -> {
             new TestTerminal().run("masters", "transfer", wanted, "--masters", group.api());
             return group.leader().equals(wanted);
         });

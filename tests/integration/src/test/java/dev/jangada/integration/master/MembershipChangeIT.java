@@ -14,6 +14,7 @@ import dev.jangada.client.Stage;
 import dev.jangada.integration.jobs.GatedWordCount;
 import dev.jangada.integration.support.Outputs;
 import dev.jangada.integration.support.ServerGroup;
+import dev.jangada.testsupport.Timeouts;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -21,12 +22,10 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests adding and removing masters while jobs run. */
-@Timeout(300)
 @Tag("processes")
 class MembershipChangeIT {
     @TempDir(cleanup = CleanupMode.ON_SUCCESS)
@@ -57,10 +56,10 @@ class MembershipChangeIT {
                         .output(directory.resolve("out"))
                         .reducers(1)
                         .arg("gate", gate.toString()));
-                await().atMost(ServerGroup.TIMEOUT)
+                await().atMost(Timeouts.MEDIUM)
                         .until(() -> job.status().stages().stream()
                                 .anyMatch(stage -> stage.stage() == Stage.MAP && stage.running() == 1));
-                CompletableFuture<JobStatus> end = CompletableFuture.supplyAsync(() -> job.await(ServerGroup.TIMEOUT));
+                CompletableFuture<JobStatus> end = CompletableFuture.supplyAsync(() -> job.await(Timeouts.MEDIUM));
                 for (String old : List.of("m1", "m2", "m3")) {
                     String fresh = "m" + (3 + Integer.parseInt(old.substring(1)));
                     group.start(fresh, "--join");
@@ -79,7 +78,7 @@ class MembershipChangeIT {
             group.awaitEqual("m4", "m5", "m6");
             group.kill(group.leader());
             try (Jangada after = Jangada.connect(group.api())) {
-                await().atMost(ServerGroup.TIMEOUT)
+                await().atMost(Timeouts.MEDIUM)
                         .until(() -> after.workers().stream().anyMatch(worker -> worker.attached()));
                 assertThat(after.job(job.id()).status().attempts().started()).isEqualTo(4);
             }
@@ -107,7 +106,7 @@ class MembershipChangeIT {
                     .findFirst()
                     .orElseThrow();
             group.kill(dead);
-            await().atMost(ServerGroup.TIMEOUT)
+            await().atMost(Timeouts.MEDIUM)
                     .untilAsserted(() -> assertThat(masters(group, ExitCode.FAILED, "remove", other)
                                     .err())
                             .contains("of the 2 masters that would remain, only 1 respond"));

@@ -13,17 +13,16 @@ import dev.jangada.client.Stage;
 import dev.jangada.integration.jobs.GatedWordCount;
 import dev.jangada.integration.support.Outputs;
 import dev.jangada.integration.support.ServerGroup;
+import dev.jangada.testsupport.Timeouts;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests recovery from a single surviving master after the majority is permanently lost. */
-@Timeout(300)
 @Tag("processes")
 class RecoveryIT {
     @TempDir(cleanup = CleanupMode.ON_SUCCESS)
@@ -80,7 +79,7 @@ class RecoveryIT {
             group.awaitEqual("m1", "m4");
             Files.createFile(gate);
             try (Jangada jangada = Jangada.connect(group.api())) {
-                assertThat(jangada.job(job).await(ServerGroup.TIMEOUT).state()).isEqualTo(JobState.SUCCEEDED);
+                assertThat(jangada.job(job).await(Timeouts.MEDIUM).state()).isEqualTo(JobState.SUCCEEDED);
                 assertThat(jangada.workers())
                         .singleElement()
                         .satisfies(worker -> assertThat(worker.epoch()).isGreaterThan(1_000_000_000L));
@@ -99,7 +98,7 @@ class RecoveryIT {
                     .output(directory.resolve("out"))
                     .reducers(1)
                     .arg("gate", gate.toString()));
-            await().atMost(ServerGroup.TIMEOUT)
+            await().atMost(Timeouts.MEDIUM)
                     .until(() -> job.status().stages().stream()
                             .anyMatch(stage -> stage.stage() == Stage.MAP && stage.running() == 1));
             group.awaitEqual("m1", "m2", "m3");

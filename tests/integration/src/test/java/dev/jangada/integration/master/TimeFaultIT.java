@@ -11,6 +11,7 @@ import dev.jangada.integration.support.FakeTimeProbe;
 import dev.jangada.integration.support.GeneratedRuns;
 import dev.jangada.integration.support.GeneratedWords;
 import dev.jangada.integration.support.JobJar;
+import dev.jangada.testsupport.Timeouts;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -122,7 +123,8 @@ class TimeFaultIT {
             }
             RUNS.openGate("client");
             assertNothingRanAgain("client", job);
-            assertThat(client.waitFor(60, TimeUnit.SECONDS)).isTrue();
+            assertThat(client.waitFor(Timeouts.MEDIUM.toSeconds(), TimeUnit.SECONDS))
+                    .isTrue();
             assertThat(client.exitValue()).as(Files.readString(printed)).isZero();
         } finally {
             client.destroyForcibly().waitFor();

@@ -15,12 +15,12 @@ import dev.jangada.integration.jobs.GatedWordCount;
 import dev.jangada.integration.support.Outputs;
 import dev.jangada.integration.support.ServerGroup;
 import dev.jangada.protocol.v1.MasterInfo;
+import dev.jangada.testsupport.Timeouts;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -28,7 +28,6 @@ import org.junit.jupiter.api.io.TempDir;
  * Upgrades masters one at a time while a job runs. The old version is simulated by this build, restricted to the
  * previous log format. The recorded logs of other tests show that both decide the same.
  */
-@Timeout(300)
 @Tag("processes")
 class UpgradeIT {
     private static final List<String> MASTERS = List.of("m1", "m2", "m3");
@@ -59,7 +58,7 @@ class UpgradeIT {
                         .output(directory.resolve("out"))
                         .reducers(2)
                         .arg("gate", gate.toString()));
-                await().atMost(ServerGroup.TIMEOUT)
+                await().atMost(Timeouts.MEDIUM)
                         .until(() -> job.status().stages().stream()
                                 .anyMatch(stage -> stage.stage() == Stage.MAP
                                         && stage.running() == 1
@@ -67,15 +66,15 @@ class UpgradeIT {
                 for (String master : MASTERS) {
                     // Retry, because a master may miss one query. This cannot hide an early upgrade, because the format
                     // never decreases.
-                    await().atMost(ServerGroup.TIMEOUT).until(() -> holds(group, LogFormat.LATEST - 1));
+                    await().atMost(Timeouts.MEDIUM).until(() -> holds(group, LogFormat.LATEST - 1));
                     group.signal(master, "TERM");
                     group.exitCode(master);
                     group.start(master);
                     group.awaitEqual("m1", "m2", "m3");
                 }
-                await().atMost(ServerGroup.TIMEOUT).until(() -> holds(group, LogFormat.LATEST));
+                await().atMost(Timeouts.MEDIUM).until(() -> holds(group, LogFormat.LATEST));
                 Files.createFile(gate);
-                JobStatus status = job.await(ServerGroup.TIMEOUT);
+                JobStatus status = job.await(Timeouts.MEDIUM);
                 assertThat(status.state()).isEqualTo(JobState.SUCCEEDED);
                 assertThat(status.attempts().started()).as("nothing ran again").isEqualTo(status.tasks());
             }

@@ -12,6 +12,7 @@ import dev.jangada.client.Stage;
 import dev.jangada.integration.jobs.Gate;
 import dev.jangada.integration.jobs.Resizing;
 import dev.jangada.integration.support.Outputs;
+import dev.jangada.testsupport.Timeouts;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -28,18 +29,15 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests that the reduce tasks follow the size of each shuffle. The input has 15 kB and grows to 15 MB. */
-@Timeout(300)
 @Tag("nightly")
 @Tag("processes")
 class AdaptiveIT {
 
-    private static final Duration LONG = Duration.ofMinutes(2);
     private static final int LINES = 1_500;
     private static final int PAIRS = LINES * Resizing.COPIES;
     private static final int SLOTS = 4;
@@ -102,7 +100,7 @@ class AdaptiveIT {
     }
 
     private static void awaitAllSlots(JobHandle job, Gate gate) {
-        await().atMost(LONG)
+        await().atMost(Timeouts.LONG)
                 .until(() -> gate.isReached()
                         && job.status().stages().stream()
                                 .anyMatch(stage -> stage.stage() == Stage.REDUCE && stage.running() == SLOTS));
@@ -114,7 +112,7 @@ class AdaptiveIT {
         JobHandle job = jangada.submit(job("grow", "grown"));
         awaitAllSlots(job, gate);
         gate.open();
-        job.await(LONG);
+        job.await(Timeouts.LONG);
         jangada.run(job("grow", "fixed").reducers(SLOTS));
 
         assertThat(lines("grown")).hasSize(PAIRS);
@@ -124,7 +122,7 @@ class AdaptiveIT {
     @Test
     void shrinkingStepHasOneReduceUnlessTheUserAsksForMore() throws IOException {
         JobHandle job = jangada.submit(job("shrink", "shrunk"));
-        job.await(LONG);
+        job.await(Timeouts.LONG);
         jangada.run(job("shrink", "three").reducers(3));
 
         assertThat(job.explain().findings()).anyMatch(finding -> finding.contains("Its data grew"));
@@ -143,7 +141,7 @@ class AdaptiveIT {
         awaitAllSlots(job, gate);
         cluster().kill("w1");
         gate.open();
-        job.await(LONG);
+        job.await(Timeouts.LONG);
 
         assertThat(parts(output)).hasSize(SLOTS).isEqualTo(parts("calm-" + checkpointMillis));
     }
@@ -151,18 +149,18 @@ class AdaptiveIT {
     @Test
     void jobPlannedOnOneWorkerUsesOneThatJoinsLater() throws IOException {
         cluster().kill("w2");
-        await().atMost(LONG)
+        await().atMost(Timeouts.LONG)
                 .until(() -> jangada.workers().stream()
                                 .filter(worker -> worker.state().equals("ACTIVE"))
                                 .count()
                         == 1);
         Gate gate = gate("joined").close();
         JobHandle job = jangada.submit(job("grow", "joined"));
-        await().atMost(LONG).until(gate::isReached);
+        await().atMost(Timeouts.LONG).until(gate::isReached);
         cluster().start();
         awaitAllSlots(job, gate);
         gate.open();
-        job.await(LONG);
+        job.await(Timeouts.LONG);
 
         assertThat(lines("joined")).hasSize(PAIRS);
     }
@@ -186,7 +184,7 @@ class AdaptiveIT {
     @Test
     void hotKeyIsSplitAndKeepsTheOrderOfItsValues() throws IOException {
         JobHandle job = jangada.submit(job("hot", "split").splitSize(4_000));
-        job.await(LONG);
+        job.await(Timeouts.LONG);
         jangada.run(job("hot", "whole").reducers(1));
 
         assertThat(job.explain().findings()).anyMatch(finding -> finding.contains("was split across"));

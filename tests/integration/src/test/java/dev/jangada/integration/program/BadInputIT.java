@@ -19,11 +19,9 @@ import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests bad input. Each case must give one clear message, the right exit code, no stack trace and no output. */
-@Timeout(120)
 class BadInputIT {
     @TempDir
     private Path directory;

@@ -19,6 +19,7 @@ import dev.jangada.integration.jobs.GatedWordCount;
 import dev.jangada.integration.jobs.ThrowingJob;
 import dev.jangada.integration.support.Outputs;
 import dev.jangada.security.CertificateAuthority;
+import dev.jangada.testsupport.Timeouts;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -29,15 +30,12 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests jobs on three masters and two workers, while some of these processes are killed. */
-@Timeout(300)
 @Tag("processes")
 class ClusterIT {
     private static final int MEBIBYTE = 1 << 20;
-    private static final Duration LONG = Duration.ofMinutes(4);
 
     @TempDir
     private static Path directory;
@@ -110,14 +108,14 @@ class ClusterIT {
                     .isEqualTo(Outputs.countsOf(Files.readAllBytes(text)));
 
             JobHandle job = jangada.submit(count(text, "disturbed", gate));
-            await().atMost(LONG).until(() -> committed(job.status(), Stage.MAP) == 3);
+            await().atMost(Timeouts.LONG).until(() -> committed(job.status(), Stage.MAP) == 3);
             String leader =
                     jangada.masters().leader().map(MastersStatus.Master::id).orElseThrow();
             cluster("kill", leader);
-            await().atMost(LONG).until(() -> job.status().failovers() == 1);
+            await().atMost(Timeouts.LONG).until(() -> job.status().failovers() == 1);
             assertThat(committed(job.status(), Stage.MAP)).isEqualTo(3);
             Files.createFile(gate);
-            JobStatus end = job.await(LONG);
+            JobStatus end = job.await(Timeouts.LONG);
 
             assertThat(Outputs.parts(directory.resolve("disturbed")))
                     .isEqualTo(Outputs.parts(directory.resolve("undisturbed")));
@@ -140,10 +138,10 @@ class ClusterIT {
         Path gate = directory.resolve("gate2");
         try (Jangada jangada = Jangada.connect(masters)) {
             JobHandle job = jangada.submit(count(text, "worker-lost", gate));
-            await().atMost(LONG).until(() -> committed(job.status(), Stage.MAP) == 3);
+            await().atMost(Timeouts.LONG).until(() -> committed(job.status(), Stage.MAP) == 3);
             cluster("kill", "w1");
             Files.createFile(gate);
-            job.await(LONG);
+            job.await(Timeouts.LONG);
             assertThat(Outputs.counts(directory.resolve("worker-lost")))
                     .isEqualTo(Outputs.countsOf(Files.readAllBytes(text)));
             cluster("restart", "w1");
@@ -160,7 +158,7 @@ class ClusterIT {
                             .input(text)
                             .output(directory.resolve("exited"))
                             .attempts(2))
-                    .watch(status -> {}, LONG);
+                    .watch(status -> {}, Timeouts.LONG);
             assertThat(end.state()).isEqualTo(JobState.FAILED);
             assertThat(end.reason()).contains("exit");
             assertThat(directory.resolve("exited")).doesNotExist();

@@ -37,7 +37,6 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -46,7 +45,6 @@ import org.junit.jupiter.params.provider.ValueSource;
  * Tests common habits of user code, packaged in jars. Each job runs repeatedly on a cluster, and embedded in
  * {@code jangada run}.
  */
-@Timeout(240)
 @Tag("processes")
 class EverydayJobsIT {
     @TempDir

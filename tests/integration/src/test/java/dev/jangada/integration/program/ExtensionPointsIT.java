@@ -20,11 +20,9 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Runs a job that defines its own formats and operator, in {@link LocalRun} and from a jar on a cluster. */
-@Timeout(240)
 @Tag("processes")
 class ExtensionPointsIT {
 

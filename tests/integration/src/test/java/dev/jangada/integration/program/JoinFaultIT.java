@@ -17,13 +17,11 @@ import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Every join strategy gives the same records, also when the worker that holds the measured side is killed. */
-@Timeout(300)
 @Tag("nightly")
 @Tag("processes")
 class JoinFaultIT {

@@ -12,10 +12,10 @@ import dev.jangada.client.JobStatus;
 import dev.jangada.client.WorkerStatus;
 import dev.jangada.integration.support.Parts;
 import dev.jangada.integration.support.WebSite;
+import dev.jangada.testsupport.Timeouts;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.Arrays;
 import java.util.Collection;
 import java.util.List;
@@ -40,7 +40,6 @@ class ProgramsIT {
             Path.of("../../examples").toAbsolutePath().normalize();
     private static final String DATA = EXAMPLES.resolve("data") + "/";
     private static final int PAGES = 200;
-    private static final Duration TIMEOUT = Duration.ofMinutes(2);
 
     /** Pauses a master after a step has begun and before any of its tasks is assigned. */
     private static final Hook STEP_BEGINS = Hook.pause("dev.jangada.core.state.EventApplier#stepBegan", Position.EXIT);
@@ -125,7 +124,7 @@ class ProgramsIT {
         assertThat(round(held)).isEqualTo(moment.round());
         killAndRestart(holding(moment).get(0));
 
-        assertWasDisturbed(disturbed.await(TIMEOUT));
+        assertWasDisturbed(disturbed.await(Timeouts.LONG));
         assertThat(Parts.of(output)).isEqualTo(Parts.of(undisturbed));
         assertThat(lines(Parts.of(output).values()))
                 .isEqualTo(lines(List.of(
@@ -219,7 +218,7 @@ class ProgramsIT {
             assertThat(round(crawl.status())).isGreaterThan(1);
             killAndRestart(busy().get(0));
 
-            assertWasDisturbed(crawl.await(TIMEOUT));
+            assertWasDisturbed(crawl.await(Timeouts.LONG));
             assertThat(lines(Parts.of(output.resolve("urls")).values()))
                     .isEqualTo(site.urls().map(url -> url + "\t200").sorted().toList());
             assertThat(lines(Parts.of(output.resolve("pages")).values())).hasSize(PAGES);

@@ -15,10 +15,10 @@ import dev.jangada.client.JobState;
 import dev.jangada.integration.jobs.Gate;
 import dev.jangada.integration.jobs.ResumableJob;
 import dev.jangada.integration.support.Outputs;
+import dev.jangada.testsupport.Timeouts;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.function.UnaryOperator;
@@ -28,15 +28,12 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests paused and held jobs. The cluster has one slot, so that tasks finish in order. */
-@Timeout(300)
 @Tag("nightly")
 @Tag("processes")
 class ResumeIT {
-    private static final Duration LONG = Duration.ofMinutes(4);
 
     @TempDir
     private static Path directory;
@@ -190,7 +187,7 @@ class ResumeIT {
                     .hasMessageContaining("jobs resume");
 
             assertThat(handle.resume(ResumeOptions.NONE.skippableRecords(1))).contains("1 of 2 map tasks");
-            assertThat(handle.await(LONG).counters()).containsEntry("jangada.records.skipped", 1L);
+            assertThat(handle.await(Timeouts.LONG).counters()).containsEntry("jangada.records.skipped", 1L);
         }
         assertEqualsFreshRun();
         assertThat(job.log()).hasSize(200).doesNotHaveDuplicates();
@@ -269,7 +266,7 @@ class ResumeIT {
                 .findFirst()
                 .orElseThrow();
         try (Jangada jangada = Jangada.connect(masters)) {
-            await().atMost(LONG).until(() -> jangada.job(id).status().state() == JobState.FAILED);
+            await().atMost(Timeouts.LONG).until(() -> jangada.job(id).status().state() == JobState.FAILED);
         }
 
         assertThat(jobs(0, "explain", id)).contains("failed and is held");
@@ -283,7 +280,7 @@ class ResumeIT {
                 .lines()
                 .findFirst()
                 .orElseThrow();
-        await().atMost(LONG).until(gate::isReached);
+        await().atMost(Timeouts.LONG).until(gate::isReached);
 
         assertThat(jobs(0, "pause", id, "--wait")).contains("is paused", "removing all workers loses no work");
         cluster().kill("w1");

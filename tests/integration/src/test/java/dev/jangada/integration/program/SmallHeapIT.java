@@ -15,11 +15,9 @@ import java.nio.file.Path;
 import java.util.Map;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** Tests workers that have a quarter of the default heap. */
-@Timeout(300)
 @Tag("nightly")
 @Tag("processes")
 class SmallHeapIT {

@@ -18,6 +18,7 @@ import dev.jangada.integration.jobs.GatedLocations;
 import dev.jangada.integration.jobs.GatedRanks;
 import dev.jangada.integration.jobs.GatedTrade;
 import dev.jangada.integration.support.Outputs;
+import dev.jangada.testsupport.Timeouts;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -33,15 +34,12 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests jobs with several steps on three masters and two workers, while some of these processes are killed. */
-@Timeout(300)
 @Tag("nightly")
 @Tag("processes")
 class StepsIT {
-    private static final Duration LONG = Duration.ofMinutes(4);
     /** The number of iterations. {@code -Dsteps.rounds=50} runs more. */
     private static final int ROUNDS = Integer.getInteger("steps.rounds", 5);
 
@@ -74,7 +72,7 @@ class StepsIT {
         try (Jangada jangada = Jangada.connect(masters)) {
             JobHandle ranks = jangada.submit(ranks("ranks"));
             jangada.run(places("places"));
-            ranks.await(LONG);
+            ranks.await(Timeouts.LONG);
             calm = ranks.explain();
         }
     }
@@ -166,7 +164,7 @@ class StepsIT {
             Gate inStep = gate("places-disturbed").close();
             JobHandle ranks = jangada.submit(ranks("ranks-disturbed"));
             JobHandle places = jangada.submit(places("places-disturbed"));
-            await().atMost(LONG).until(() -> inRound.isReached() && inStep.isReached());
+            await().atMost(Timeouts.LONG).until(() -> inRound.isReached() && inStep.isReached());
             WorkerStatus holder = jangada.workers().stream()
                     .max(Comparator.comparingInt(WorkerStatus::outputs))
                     .orElseThrow();
@@ -179,8 +177,8 @@ class StepsIT {
             inRound.open();
             inStep.open();
 
-            ranks.await(LONG);
-            places.await(LONG);
+            ranks.await(Timeouts.LONG);
+            places.await(Timeouts.LONG);
             List<JobExplanation> both = List.of(ranks.explain(), places.explain());
             assertThat(both).anyMatch(StepsIT::isUndone);
             assertThat(both).allSatisfy(StepsIT::assertTellsRestarts);
@@ -211,12 +209,12 @@ class StepsIT {
         Gate third = gate(output).number(3).close();
         Gate gate = gate(output).number(4).close();
         JobHandle job = jangada.submit(trade(output));
-        await().atMost(LONG).until(third::isReached);
+        await().atMost(Timeouts.LONG).until(third::isReached);
         Path stored = storedOutputs(job);
         Path aside = Files.move(stored, stored.resolveSibling("aside"));
         Files.createFile(stored);
         third.open();
-        await().atMost(LONG).until(gate::isReached);
+        await().atMost(Timeouts.LONG).until(gate::isReached);
         assertThat(job.explain().findings()).anyMatch(finding -> finding.startsWith("The upload of"));
         Files.delete(stored);
         try (Stream<Path> files = Files.list(Files.move(aside, stored))) {
@@ -227,9 +225,10 @@ class StepsIT {
                         .max(Comparator.comparingInt(WorkerStatus::outputs))
                         .orElseThrow()
                         .id());
-        await().atMost(LONG).until(() -> job.status().steps().orElseThrow().restarts() > 0);
+        await().atMost(Timeouts.LONG)
+                .until(() -> job.status().steps().orElseThrow().restarts() > 0);
         gate.open();
-        assertThat(job.await(LONG).counters()).containsEntry("early", 3L * PAGES * PAGES);
+        assertThat(job.await(Timeouts.LONG).counters()).containsEntry("early", 3L * PAGES * PAGES);
         assertThat(directory).isDirectoryNotContaining("glob:**-" + job.id());
         return job.explain();
     }
@@ -238,7 +237,7 @@ class StepsIT {
     void jobGoesBackToItsCheckpoint() throws IOException {
         try (Jangada jangada = Jangada.connect(masters)) {
             JobHandle without = jangada.submit(trade("trade").overwrite());
-            without.await(LONG);
+            without.await(Timeouts.LONG);
             JobExplanation back =
                     disturbedTrade(jangada, "back", files -> assertThat(files).isNotEmpty());
 
@@ -295,19 +294,20 @@ class StepsIT {
             int lost = 0;
             for (int round = 2; round <= ROUNDS; round += 2) {
                 Gate gate = gate("stormy").number(round);
-                await().atMost(LONG).until(gate::isReached);
+                await().atMost(Timeouts.LONG).until(gate::isReached);
                 String leader = leader(jangada);
                 cluster.kill(leader);
                 lost++;
                 int failovers = lost;
-                await().atMost(LONG).until(() -> stormy.status().failovers() == failovers);
+                await().atMost(Timeouts.LONG).until(() -> stormy.status().failovers() == failovers);
                 cluster.launch(leader);
                 // Otherwise the next kill would leave no majority until this master has started.
-                assertThat(health.awaitHealthy(LONG)).isEmpty();
+                assertThat(health.awaitHealthy(Timeouts.LONG)).isEmpty();
                 gate.open();
             }
 
-            assertThat(stormy.await(LONG).counters()).isEqualTo(calm.job().counters());
+            assertThat(stormy.await(Timeouts.LONG).counters())
+                    .isEqualTo(calm.job().counters());
             assertSameParts("stormy", "ranks");
             JobExplanation explanation = stormy.explain();
             assertThat(isUndone(explanation)).isFalse();

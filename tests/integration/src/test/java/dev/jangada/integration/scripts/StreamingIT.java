@@ -5,9 +5,9 @@ import static org.awaitility.Awaitility.await;
 
 import dev.jangada.integration.support.ExternalCommand;
 import dev.jangada.integration.support.UserShell;
+import dev.jangada.testsupport.Timeouts;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.concurrent.ThreadLocalRandom;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -104,11 +104,11 @@ class StreamingIT {
         String seconds = "600." + ThreadLocalRandom.current().nextInt(1_000_000_000);
         Process run = shell().start("echo a > in; TMPDIR=$PWD exec jangada run in --output out --mapper '(setsid sleep "
                 + seconds + " &); sleep " + seconds + "'");
-        await().atMost(Duration.ofMinutes(3))
+        await().atMost(Timeouts.LONG)
                 .until(() -> UserShell.processesWith(seconds).size() == 2);
         shell().succeed("kill -" + signal + " " + run.pid());
         assertThat(run.waitFor()).isNotZero();
-        await().atMost(Duration.ofMinutes(1))
+        await().atMost(Timeouts.MEDIUM)
                 .until(() -> UserShell.processesWith(seconds).isEmpty());
     }
 }

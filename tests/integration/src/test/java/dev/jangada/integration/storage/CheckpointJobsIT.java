@@ -10,6 +10,7 @@ import dev.jangada.client.JobHandle;
 import dev.jangada.client.JobStatus;
 import dev.jangada.client.WorkerStatus;
 import dev.jangada.s3server.S3Server;
+import dev.jangada.testsupport.Timeouts;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -22,14 +23,12 @@ import java.util.Random;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
  * Tests an iterative job that loses one of its two workers. Its output and checkpoints are in S3 or HDFS, and the
  * workers share no file system.
  */
-@Timeout(300)
 @Tag("processes")
 @Tag("nightly")
 class CheckpointJobsIT {
@@ -70,14 +69,14 @@ class CheckpointJobsIT {
                     .reducers(4);
 
             JobHandle job = jangada.submit(ranks.output(output).checkpointEvery(Duration.ofMillis(1)));
-            await().atMost(Duration.ofMinutes(4))
+            await().atMost(Timeouts.LONG)
                     .until(() -> job.status()
                             .steps()
                             .filter(steps -> steps.checkpoints() > 4)
                             .isPresent());
             WorkerStatus holder = Collections.max(jangada.workers(), Comparator.comparingInt(WorkerStatus::outputs));
             LocalCluster.open(Path.of(cluster), line -> {}).kill(holder.id());
-            JobStatus end = job.await(Duration.ofMinutes(4));
+            JobStatus end = job.await(Timeouts.LONG);
 
             assertThat(end.steps().orElseThrow().restarts()).isZero();
             assertThat(job.explain().history()).noneMatch(event -> event.kind().equals("CHECKPOINT_ABANDONED"));

@@ -4,6 +4,7 @@ import dev.jangada.chaos.hook.Hook;
 import dev.jangada.chaos.junit.JangadaCluster;
 import dev.jangada.client.JobHandle;
 import dev.jangada.storage.hadoop.HdfsPaths;
+import dev.jangada.testsupport.Timeouts;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
@@ -14,7 +15,6 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -49,7 +49,6 @@ class HdfsFaultsIT extends StorageFaults {
      * publishes.
      */
     @Test
-    @Timeout(900) // HDFS starts three times.
     void jobOutlastsRestartsOfTheNameNode() throws IOException {
         List<Hook> moments = List.of(
                 Hook.pause("dev.jangada.worker.task.MapAttempt#run", Hook.Position.ENTRY),
@@ -63,7 +62,7 @@ class HdfsFaultsIT extends StorageFaults {
             release(moment);
             server = server.startAgain();
         }
-        job.await(TIMEOUT);
+        job.await(Timeouts.LONG);
         assertOutput("sort", "restarted");
     }
 

@@ -2,12 +2,12 @@ package dev.jangada.integration.storage;
 
 import static org.awaitility.Awaitility.await;
 
+import dev.jangada.testsupport.Timeouts;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.List;
 
 /** Runs HDFS in a separate process. */
@@ -55,7 +55,7 @@ public final class HdfsServer implements AutoCloseable {
                 .start();
         HdfsServer server = new HdfsServer(process, directory, port);
         Runtime.getRuntime().addShutdownHook(new Thread(process::destroyForcibly));
-        await().atMost(Duration.ofMinutes(3)).until(() -> {
+        await().atMost(Timeouts.LONG).until(() -> {
             String said = Files.readString(log);
             if (!process.isAlive()) {
                 throw new IOException(said);

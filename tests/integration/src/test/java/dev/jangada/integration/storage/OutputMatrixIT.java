@@ -28,7 +28,6 @@ import org.assertj.core.api.SoftAssertions;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
@@ -36,7 +35,6 @@ import org.junit.jupiter.api.io.TempDir;
  * the spelling of the path, and the kind of cluster. Each sequence must end with the complete result of the last run,
  * or with an error and the previous contents.
  */
-@Timeout(240)
 @Tag("processes")
 class OutputMatrixIT {
     private static final String OLD = "old old words\nof the first run\n";

@@ -13,6 +13,7 @@ import dev.jangada.data.Warehouse;
 import dev.jangada.s3server.S3Gateway;
 import dev.jangada.s3server.S3Server;
 import dev.jangada.storage.s3.client.TestStore;
+import dev.jangada.testsupport.Timeouts;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.List;
@@ -68,7 +69,7 @@ class S3FaultsIT extends StorageFaults {
 
     @Test
     void throttlingAndLostAnswersAreWaitedOutAndExplained() throws IOException {
-        submit("sort", "slow").await(TIMEOUT);
+        submit("sort", "slow").await(Timeouts.LONG);
         GATEWAY.follow((request, server) -> S3Gateway.error(request, 503, "SlowDown", ""));
         JobHandle job = submit("wordcount", "slow");
         CLUSTER.awaitThat(
@@ -79,7 +80,7 @@ class S3FaultsIT extends StorageFaults {
             byte[] answer = server.call();
             return lost.add(request) ? new byte[0] : answer;
         });
-        job.await(TIMEOUT);
+        job.await(Timeouts.LONG);
         assertOutput("wordcount", "slow");
         assertThat(job.explain().findings())
                 .singleElement()

@@ -5,6 +5,7 @@ import static org.awaitility.Awaitility.await;
 
 import dev.jangada.cli.cluster.LocalCluster;
 import dev.jangada.s3server.S3Server;
+import dev.jangada.testsupport.Timeouts;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -22,7 +23,6 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import software.amazon.awssdk.auth.credentials.AwsBasicCredentials;
 import software.amazon.awssdk.auth.credentials.StaticCredentialsProvider;
@@ -32,7 +32,6 @@ import software.amazon.awssdk.regions.Region;
 import software.amazon.awssdk.services.s3.S3Client;
 
 /** Runs jobs from S3 to S3 as a user would: with the command, configured by its environment. */
-@Timeout(300)
 @Tag("processes")
 class S3JobsIT {
 
@@ -183,7 +182,7 @@ class S3JobsIT {
                     masters);
             String job = Files.readString(directory.resolve("out.txt")).strip();
             for (int least : new int[] {1, 50, 100}) {
-                await().atMost(Duration.ofMinutes(4))
+                await().atMost(Timeouts.LONG)
                         .pollInterval(Duration.ofMillis(10))
                         .until(() -> keys("many/part-") >= least);
                 for (String worker : List.of("w1", "w2")) {

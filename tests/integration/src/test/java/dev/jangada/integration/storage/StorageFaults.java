@@ -10,6 +10,7 @@ import dev.jangada.chaos.junit.JangadaCluster;
 import dev.jangada.client.Job;
 import dev.jangada.client.JobHandle;
 import dev.jangada.client.JobState;
+import dev.jangada.testsupport.Timeouts;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -31,17 +32,14 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The contract for jobs that read and write any storage, on a cluster of processes whose leaders and workers fail. */
 @Tag("nightly")
 @Tag("processes")
-@Timeout(400)
 abstract class StorageFaults {
 
-    static final Duration TIMEOUT = Duration.ofMinutes(3);
     private static final int PARTS = 2;
     private static final int MAX_STEPS = 20;
 
@@ -72,7 +70,7 @@ abstract class StorageFaults {
     void jobRunsEmbeddedAndOnTheCluster(String program) throws Exception {
         commands().succeed("run", program, path("in"), "--output", path(program + "-embedded"));
         assertOutput(program, program + "-embedded");
-        submit(program, program).await(TIMEOUT);
+        submit(program, program).await(Timeouts.LONG);
         assertOutput(program, program);
     }
 
@@ -88,14 +86,14 @@ abstract class StorageFaults {
         new Thread(watcher).start();
         List<String> old;
         try {
-            submit("sort", "led").await(TIMEOUT);
+            submit("sort", "led").await(Timeouts.LONG);
             old = list("led");
             List<Hook> steps =
                     IntStream.rangeClosed(1, MAX_STEPS).mapToObj(this::step).toList();
             steps.forEach(this::hook);
             JobHandle job = submit("wordcount", "led");
             assertThat(killLeaders(job, steps)).isBetween(11, MAX_STEPS - 1);
-            job.await(TIMEOUT);
+            job.await(Timeouts.LONG);
         } finally {
             isOver.set(true);
         }
@@ -132,7 +130,7 @@ abstract class StorageFaults {
 
     @Test
     void publisherThatWakesUpAfterALaterJobChangesNothing() throws Exception {
-        submit("sort", "late").await(TIMEOUT);
+        submit("sort", "late").await(Timeouts.LONG);
         Hook step = step(1);
         hook(step);
         JobHandle job = submit("sort", "late");
@@ -141,8 +139,8 @@ abstract class StorageFaults {
         cluster().hook(late, end);
         cluster().pause(late);
         release(step);
-        job.await(TIMEOUT);
-        submit("wordcount", "late").await(TIMEOUT);
+        job.await(Timeouts.LONG);
+        submit("wordcount", "late").await(Timeouts.LONG);
         cluster().resume(late);
         cluster().awaitReached(late, end);
         assertOutput("wordcount", "late");
@@ -189,7 +187,7 @@ abstract class StorageFaults {
                             .arg("delay", "0"));
             cluster().restart(awaitHeld(fetched));
             release(fetched);
-            job.await(TIMEOUT);
+            job.await(Timeouts.LONG);
             assertThat(lines("crawl/pages")).hasSize(3);
             assertThat(requests).containsExactly("/robots.txt", "/", "/a", "/b");
         } finally {

@@ -14,6 +14,7 @@ import dev.jangada.integration.jobs.GatedReduce;
 import dev.jangada.integration.jobs.SlowRounds;
 import dev.jangada.s3server.S3Server;
 import dev.jangada.storage.hadoop.HdfsPaths;
+import dev.jangada.testsupport.Timeouts;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -29,15 +30,12 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests that finished tasks outlive their workers, on a cluster of processes with the default security. */
-@Timeout(600)
 @Tag("processes")
 @Tag("nightly")
 class StoredOutputsIT {
-    private static final Duration LONG = Duration.ofMinutes(4);
 
     @TempDir
     private Path directory;
@@ -116,24 +114,25 @@ class StoredOutputsIT {
                 .withoutSpeculation();
         try (Jangada jangada = start(1)) {
             JobHandle job = jangada.submit(counts.output(output));
-            await().atMost(LONG)
+            await().atMost(Timeouts.LONG)
                     .until(() -> tasks(job, Stage.REDUCE)
                             .anyMatch(task -> !task.attempts().isEmpty()));
             assertThat(storedFiles()).as("an ordinary worker stores nothing").isEmpty();
             jangada.drain("w1");
-            await().atMost(LONG).until(() -> jangada.workers().get(0).outputs() == 0);
+            await().atMost(Timeouts.LONG).until(() -> jangada.workers().get(0).outputs() == 0);
             ProcessHandle worker = LocalCluster.open(directory.resolve("cluster"), line -> {})
                     .pid("w1")
                     .flatMap(ProcessHandle::of)
                     .orElseThrow();
             worker.destroy();
-            await().atMost(LONG).until(() -> jangada.workers().get(0).state().equals("GONE"));
+            await().atMost(Timeouts.LONG)
+                    .until(() -> jangada.workers().get(0).state().equals("GONE"));
             assertThat(storedFiles()).isNotEmpty();
             withStored.accept(storedFiles());
             Files.createFile(gate);
             cluster("restart", "w1");
 
-            assertThat(job.await(LONG).parts())
+            assertThat(job.await(Timeouts.LONG).parts())
                     .isNotEmpty()
                     .isEqualTo(jangada.run(counts.output(directory.resolve("calm")))
                             .parts());
@@ -182,7 +181,7 @@ class StoredOutputsIT {
             for (int kill = 0; kill < 9; kill++) {
                 next += Duration.ofSeconds(10).toNanos();
                 long due = next;
-                await().atMost(LONG).until(() -> System.nanoTime() - due >= 0);
+                await().atMost(Timeouts.LONG).until(() -> System.nanoTime() - due >= 0);
                 assertThat(job.status().isTerminal())
                         .as("the job has ended before kill %d", kill)
                         .isFalse();
@@ -190,7 +189,7 @@ class StoredOutputsIT {
                 LocalCluster.open(directory.resolve("cluster"), line -> {}).kill(worker);
                 cluster("restart", worker);
             }
-            JobStatus end = job.await(LONG);
+            JobStatus end = job.await(Timeouts.LONG);
             System.out.println("attempts: " + end.attempts() + ", undisturbed: " + calm.attempts());
 
             assertThat(end.parts()).isNotEmpty().isEqualTo(calm.parts());

@@ -8,11 +8,9 @@ import java.nio.file.Path;
 import java.util.Map;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Every table format is written to, and read from, a real S3 server and a real HDFS. */
-@Timeout(400)
 @Tag("nightly")
 @Tag("processes")
 class TablesOnStorageIT {

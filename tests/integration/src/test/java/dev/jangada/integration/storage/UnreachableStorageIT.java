@@ -5,6 +5,7 @@ import static org.awaitility.Awaitility.await;
 
 import dev.jangada.s3server.S3Gateway;
 import dev.jangada.s3server.S3Server;
+import dev.jangada.testsupport.Timeouts;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -15,13 +16,11 @@ import java.util.Map;
 import java.util.concurrent.CountDownLatch;
 import java.util.function.Predicate;
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** One of two workers cannot reach the S3 server. Jobs must succeed, and the cluster must name that worker. */
-@Timeout(480)
 @Tag("processes")
 @Tag("nightly")
 class UnreachableStorageIT {
@@ -74,7 +73,7 @@ class UnreachableStorageIT {
     }
 
     private static void awaitStatus(Commands commands, Predicate<String> condition) {
-        await().atMost(Duration.ofMinutes(2))
+        await().atMost(Timeouts.LONG)
                 .pollInterval(Duration.ofSeconds(2))
                 .until(
                         () -> {

@@ -2,12 +2,12 @@ package dev.jangada.integration.support;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.jangada.testsupport.Timeouts;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -61,7 +61,7 @@ public final class Browser implements AutoCloseable {
                         .withEnvironment(Map.of("TZ", "America/Fortaleza"))
                         .build(),
                 options);
-        driver.manage().timeouts().scriptTimeout(Duration.ofMinutes(2));
+        driver.manage().timeouts().scriptTimeout(Timeouts.LONG);
         resize(1280, 800);
     }
 

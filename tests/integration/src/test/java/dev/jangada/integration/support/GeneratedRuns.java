@@ -9,16 +9,15 @@ import dev.jangada.client.JobStatus;
 import dev.jangada.client.Stage;
 import dev.jangada.client.StageProgress;
 import dev.jangada.client.WorkerStatus;
+import dev.jangada.testsupport.Timeouts;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
 
 /** Runs {@link GeneratedWords} on one cluster, and compares each run with an undisturbed run. */
 public final class GeneratedRuns {
-    private static final Duration TIMEOUT = Duration.ofMinutes(2);
 
     private final JangadaCluster cluster;
     private Map<String, String> parts = Map.of();
@@ -81,7 +80,7 @@ public final class GeneratedRuns {
 
     /** Waits until the job succeeds, and checks that its output and counters equal those of the undisturbed run. */
     public JobStatus awaitSame(String name, JobHandle job) {
-        JobStatus disturbed = job.await(TIMEOUT);
+        JobStatus disturbed = job.await(Timeouts.LONG);
         assertSameParts(name);
         assertThat(disturbed.counters()).isEqualTo(end.orElseThrow().counters());
         return disturbed;

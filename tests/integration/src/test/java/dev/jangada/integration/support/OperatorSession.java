@@ -8,6 +8,7 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.jangada.chaos.junit.JangadaCluster;
 import dev.jangada.client.address.MasterAddresses;
 import dev.jangada.security.LoginToken;
+import dev.jangada.testsupport.Timeouts;
 import java.io.IOException;
 import java.math.BigDecimal;
 import java.net.URI;
@@ -38,7 +39,7 @@ public record OperatorSession(JangadaCluster cluster) {
             HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
 
     public static ConditionFactory soon() {
-        return await().atMost(Duration.ofSeconds(Long.getLong("timeout.seconds", 90)))
+        return await().atMost(Timeouts.MEDIUM)
                 .pollInterval(Duration.ofMillis(250))
                 .pollDelay(Duration.ZERO)
                 .pollInSameThread();

@@ -8,6 +8,7 @@ import dev.jangada.protocol.v1.Report;
 import dev.jangada.protocol.v1.Welcome;
 import dev.jangada.protocol.v1.WorkerGrpc;
 import dev.jangada.protocol.v1.WorkerMessage;
+import dev.jangada.testsupport.Timeouts;
 import io.grpc.ManagedChannel;
 import io.grpc.netty.NettyChannelBuilder;
 import io.grpc.stub.StreamObserver;
@@ -22,7 +23,6 @@ import java.util.concurrent.TimeUnit;
  * A fake worker that sends arbitrary messages to a master. It renews its lease until it is closed. Used by one thread.
  */
 public final class RawWorker implements AutoCloseable {
-    private static final int TIMEOUT_SECONDS = 60;
 
     private final ManagedChannel channel;
     private final BlockingQueue<LeaderMessage> heard = new LinkedBlockingQueue<>();
@@ -94,7 +94,7 @@ public final class RawWorker implements AutoCloseable {
     /** Returns the first matching message, and drops the messages before it. */
     public <T> T await(Wanted<T> wanted) throws InterruptedException {
         while (true) {
-            LeaderMessage message = heard.poll(TIMEOUT_SECONDS, TimeUnit.SECONDS);
+            LeaderMessage message = heard.poll(Timeouts.MEDIUM.toSeconds(), TimeUnit.SECONDS);
             if (message == null) {
                 throw new AssertionError("the master did not say what was waited for");
             }
@@ -112,7 +112,7 @@ public final class RawWorker implements AutoCloseable {
 
     /** Waits for the next assignment and returns it. */
     public Assignment next() throws InterruptedException {
-        Assignment assignment = work.poll(TIMEOUT_SECONDS, TimeUnit.SECONDS);
+        Assignment assignment = work.poll(Timeouts.MEDIUM.toSeconds(), TimeUnit.SECONDS);
         if (assignment == null) {
             throw new AssertionError("the master assigned nothing");
         }

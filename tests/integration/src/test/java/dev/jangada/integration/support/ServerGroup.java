@@ -10,6 +10,7 @@ import dev.jangada.client.address.MasterAddresses;
 import dev.jangada.client.internal.rpc.MasterClient;
 import dev.jangada.master.FreePorts;
 import dev.jangada.protocol.v1.MasterInfo;
+import dev.jangada.testsupport.Timeouts;
 import java.io.File;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -30,7 +31,6 @@ import java.util.stream.Stream;
 
 /** Runs masters and workers as separate processes, each with its own directory and log. Used by one thread. */
 public final class ServerGroup implements AutoCloseable {
-    public static final Duration TIMEOUT = Duration.ofSeconds(90);
 
     private static final Duration ASK = Duration.ofMillis(1_500);
 
@@ -221,7 +221,7 @@ public final class ServerGroup implements AutoCloseable {
     public int exitCode(String name) {
         Process process = process(name);
         try {
-            assertThat(process.waitFor(TIMEOUT.toSeconds(), TimeUnit.SECONDS))
+            assertThat(process.waitFor(Timeouts.MEDIUM.toSeconds(), TimeUnit.SECONDS))
                     .as("%s ends:%n%s", name, log(name))
                     .isTrue();
         } catch (InterruptedException e) {
@@ -257,7 +257,7 @@ public final class ServerGroup implements AutoCloseable {
 
     /** Waits for a leader other than {@code former}, and returns its id. */
     public String leaderOtherThan(String former) {
-        return await().atMost(TIMEOUT)
+        return await().atMost(Timeouts.MEDIUM)
                 .until(() -> findLeader(former), Optional::isPresent)
                 .orElseThrow();
     }
@@ -287,7 +287,7 @@ public final class ServerGroup implements AutoCloseable {
 
     /** Waits until a master has opened its ports. There need not be a leader. */
     public void awaitServing(String id) {
-        await().atMost(TIMEOUT).until(() -> {
+        await().atMost(Timeouts.MEDIUM).until(() -> {
             String api = node(id).api();
             try (Socket unused = new Socket()) {
                 unused.connect(new InetSocketAddress(
@@ -301,7 +301,7 @@ public final class ServerGroup implements AutoCloseable {
 
     /** Waits until exactly these masters form the group, are running, and have the same state. */
     public void awaitEqual(String... ids) {
-        await().atMost(TIMEOUT).until(() -> {
+        await().atMost(Timeouts.MEDIUM).until(() -> {
             List<MasterInfo> seen = seenBy(ids[0]);
             return seen.stream().map(MasterInfo::getId).sorted().toList().equals(List.of(ids))
                     && seen.stream()

@@ -18,11 +18,9 @@ import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Runs {@code examples/jdbc} against a real PostgreSQL server, and makes an attempt fail after it has committed rows. */
-@Timeout(240)
 @Tag("processes")
 class JdbcExampleIT {
 

@@ -8,10 +8,10 @@ import dev.jangada.cli.TestTerminal;
 import dev.jangada.client.InvalidJobException;
 import dev.jangada.client.Jangada;
 import dev.jangada.client.Job;
+import dev.jangada.testsupport.Timeouts;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
 import java.util.stream.Collectors;
@@ -21,13 +21,11 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Source files, results on the screen and in a program, and table outputs, in an embedded and in a remote cluster. */
-@Timeout(240)
 @Tag("processes")
 class TablesIT {
 
@@ -93,7 +91,7 @@ class TablesIT {
                     .hasMessageContaining("two components");
 
             Path results = Path.of(jangada.warehouse().location(), "_results");
-            await().atMost(Duration.ofMinutes(1))
+            await().atMost(Timeouts.MEDIUM)
                     .until(() ->
                             !isRemote || Objects.requireNonNull(results.toFile().list()).length == 0);
         }

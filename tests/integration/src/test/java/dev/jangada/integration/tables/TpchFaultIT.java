@@ -13,13 +13,11 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Comparator;
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** TPC-H queries give the same bytes when the leader and a worker are killed in the middle of them. */
-@Timeout(600)
 @Tag("nightly")
 @Tag("processes")
 class TpchFaultIT {

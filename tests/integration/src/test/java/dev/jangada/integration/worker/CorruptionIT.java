@@ -17,13 +17,13 @@ import dev.jangada.engine.run.RunIndex;
 import dev.jangada.integration.jobs.GatedReduce;
 import dev.jangada.integration.jobs.GatedWordCount;
 import dev.jangada.integration.support.Outputs;
+import dev.jangada.testsupport.Timeouts;
 import java.io.IOException;
 import java.io.RandomAccessFile;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
-import java.time.Duration;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Random;
@@ -33,15 +33,12 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests flipped bits in the files of a real cluster. */
-@Timeout(240)
 @Tag("processes")
 class CorruptionIT {
     private static final int MEBIBYTE = 1 << 20;
-    private static final Duration LONG = Duration.ofMinutes(4);
 
     @TempDir
     private static Path directory;
@@ -123,7 +120,7 @@ class CorruptionIT {
                 .reducers(3)
                 .withoutSpeculation() // Keeps one output per map task.
                 .arg("gate", gate.toString()));
-        await().atMost(LONG).until(() -> committed(job.status(), Stage.MAP) == 3);
+        await().atMost(Timeouts.LONG).until(() -> committed(job.status(), Stage.MAP) == 3);
         List<Path> outputs = files(cluster().resolve("nodes"), "map-*.run").stream()
                 .filter(file -> file.toString().contains(job.id()))
                 .toList();
@@ -133,7 +130,7 @@ class CorruptionIT {
         flipBit(outputs.get(2), Files.size(outputs.get(2)) - 20);
         Files.createFile(gate);
 
-        JobStatus end = job.await(LONG);
+        JobStatus end = job.await(Timeouts.LONG);
 
         assertThat(end.state()).isEqualTo(JobState.SUCCEEDED);
         assertThat(Outputs.counts(directory.resolve("counts"))).isEqualTo(Outputs.countsOf(Files.readAllBytes(text)));
@@ -183,7 +180,7 @@ class CorruptionIT {
         Path output = directory.resolve("not-published");
         JobHandle job = jangada.submit(
                 Job.of(GatedReduce.class).input(text).output(output).reducers(3).arg("gate", gate.toString()));
-        await().atMost(LONG).until(() -> committed(job.status(), Stage.REDUCE) == 2);
+        await().atMost(Timeouts.LONG).until(() -> committed(job.status(), Stage.REDUCE) == 2);
         Path staged = files(directory, "part-r-*").stream()
                 .filter(file -> file.toString().contains("not-published") && sizeOf(file) > 0)
                 .findFirst()
@@ -191,7 +188,7 @@ class CorruptionIT {
         flipBit(staged, 10);
         Files.createFile(gate);
 
-        JobStatus end = job.watch(status -> {}, LONG);
+        JobStatus end = job.watch(status -> {}, Timeouts.LONG);
 
         assertThat(end.state()).isEqualTo(JobState.FAILED);
         String part = staged.getFileName().toString().replaceAll("[.]\\d+$", "");

@@ -6,6 +6,7 @@ import dev.jangada.cli.CommandExtension;
 import dev.jangada.cli.JangadaCommand;
 import dev.jangada.cli.terminal.ExitCode;
 import dev.jangada.cli.terminal.Terminal;
+import dev.jangada.testsupport.Timeouts;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -70,7 +71,8 @@ class FatalErrorIT {
                 .redirectOutput(log.toFile())
                 .start();
         try {
-            assertThat(process.waitFor(1, TimeUnit.MINUTES)).isTrue();
+            assertThat(process.waitFor(Timeouts.MEDIUM.toSeconds(), TimeUnit.SECONDS))
+                    .isTrue();
             assertThat(process.exitValue()).isEqualTo(ExitCode.FAILED);
             assertThat(Files.readString(log))
                     .startsWith("jangada: cannot create more threads: raise the limit")

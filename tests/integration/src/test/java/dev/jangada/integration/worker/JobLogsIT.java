@@ -9,21 +9,18 @@ import dev.jangada.client.Jangada;
 import dev.jangada.client.Job;
 import dev.jangada.client.JobHandle;
 import dev.jangada.integration.jobs.LoggingJob;
+import dev.jangada.testsupport.Timeouts;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests that the output of attempts can be read while they run, after they failed, and after their worker has died. */
-@Timeout(240)
 @Tag("processes")
 @Tag("nightly")
 class JobLogsIT {
-    private static final Duration LONG = Duration.ofMinutes(4);
 
     @TempDir
     private Path directory;
@@ -51,17 +48,17 @@ class JobLogsIT {
                     .input(text)
                     .output(directory.resolve("out"))
                     .arg("gate", gate.toString()));
-            await().atMost(LONG)
+            await().atMost(Timeouts.LONG)
                     .untilAsserted(() -> assertThat(logs(masters, job.id()))
                             .contains("map/0/0 on w1, RUNNING", "read from worker w1", "reading one"));
 
             cluster("kill", "w1");
-            await().atMost(LONG)
+            await().atMost(Timeouts.LONG)
                     .untilAsserted(() -> assertThat(logs(masters, job.id()))
                             .contains("map/0/0 on w1, LOST", "stored by the masters", "reading one", "map-0-0.log"));
             cluster("restart", "w1");
             Files.createFile(gate);
-            job.await(LONG);
+            job.await(Timeouts.LONG);
 
             TestTerminal one = new TestTerminal();
             assertThat(one.run("logs", job.id(), "map/0/0", "-o", "json", "--masters", masters))

@@ -14,10 +14,10 @@ import dev.jangada.client.JobStatus;
 import dev.jangada.integration.jobs.BadPartitioner;
 import dev.jangada.integration.jobs.Misbehaving;
 import dev.jangada.integration.support.Outputs;
+import dev.jangada.testsupport.Timeouts;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
@@ -25,14 +25,11 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests misbehaving user code in the executor JVMs of a real worker. */
-@Timeout(240)
 @Tag("processes")
 class MisbehaviourIT {
-    private static final Duration LONG = Duration.ofMinutes(4);
     private static final int ABOVE_A_SPLIT = 1_300_000;
 
     @TempDir
@@ -71,7 +68,7 @@ class MisbehaviourIT {
 
     private static JobHandle ended(Job job, JobState state) {
         JobHandle handle = jangada.submit(job);
-        JobStatus end = handle.watch(status -> {}, LONG);
+        JobStatus end = handle.watch(status -> {}, Timeouts.LONG);
         assertThat(end.state()).as("%s", end.reason()).isEqualTo(state);
         return handle;
     }
@@ -157,7 +154,7 @@ class MisbehaviourIT {
         failed(job(input("spawns", "!spawn")).attempts(1).arg("notes", notes.toString()));
 
         String word = Files.readString(notes);
-        await().atMost(LONG)
+        await().atMost(Timeouts.LONG)
                 .until(() -> ProcessHandle.allProcesses()
                         .noneMatch(process ->
                                 process.info().commandLine().orElse("").contains(word)));

@@ -14,6 +14,7 @@ import dev.jangada.client.Stage;
 import dev.jangada.integration.jobs.GatedWordCount;
 import dev.jangada.integration.jobs.SlowAttemptWordCount;
 import dev.jangada.integration.support.Outputs;
+import dev.jangada.testsupport.Timeouts;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -29,15 +30,12 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests slow and hung attempts on a cluster of processes. */
-@Timeout(300)
 @Tag("processes")
 @Tag("nightly")
 class StragglerIT {
-    private static final Duration LONG = Duration.ofMinutes(4);
 
     @TempDir
     private static Path directory;
@@ -111,7 +109,8 @@ class StragglerIT {
         public void close() throws InterruptedException {
             slices.cancel(false);
             timer.shutdown();
-            assertThat(timer.awaitTermination(10, TimeUnit.SECONDS)).isTrue();
+            assertThat(timer.awaitTermination(Timeouts.SHORT.toSeconds(), TimeUnit.SECONDS))
+                    .isTrue();
             signal("CONT", pids());
         }
     }
@@ -165,7 +164,7 @@ class StragglerIT {
     }
 
     private static void assertNobodyRuns(Jangada jangada) {
-        await().atMost(LONG)
+        await().atMost(Timeouts.LONG)
                 .untilAsserted(() -> assertThat(jangada.workers())
                         .allSatisfy(worker -> assertThat(worker.liveAttempts()).isZero()));
     }
@@ -178,7 +177,7 @@ class StragglerIT {
             try (Throttle throttle = new Throttle(pid("w1"))) {
                 // Each map task needs a few seconds of CPU, which takes over a minute at 5%.
                 JobHandle job = jangada.submit(count(text, "slow").arg("work", "2"));
-                job.await(LONG);
+                job.await(Timeouts.LONG);
                 assertThat(job.explain().findings())
                         .as("%s", job.explain().findings())
                         .anyMatch(finding -> finding.contains("got a speculative attempt")
@@ -199,7 +198,7 @@ class StragglerIT {
         Path gate = directory.resolve("still-gate");
         try (Jangada jangada = Jangada.connect(masters)) {
             JobHandle job = jangada.submit(count(text, "still").arg("gate", gate.toString()));
-            String busy = await().atMost(LONG)
+            String busy = await().atMost(Timeouts.LONG)
                     .until(
                             () -> jangada.workers().stream()
                                     .filter(worker -> worker.liveAttempts() > 0)
@@ -211,7 +210,7 @@ class StragglerIT {
                             worker -> !worker.isEmpty() && isMapping(job));
             signal("STOP", executors(pid(busy)));
             Files.createFile(gate);
-            job.await(LONG);
+            job.await(Timeouts.LONG);
             assertCounted(text, "still");
             assertThat(job.explain().findings())
                     .as("%s", job.explain().findings())
@@ -233,7 +232,7 @@ class StragglerIT {
                     .arg("mark", directory.resolve("mark").toString())
                     .withoutSpeculation()
                     .attemptTimeout(Duration.ofSeconds(6)));
-            JobStatus end = job.await(LONG);
+            JobStatus end = job.await(Timeouts.LONG);
             // On a very slow machine, a healthy attempt may also time out.
             assertThat(end.attempts().failed())
                     .as("%s", job.explain().findings())
@@ -252,7 +251,7 @@ class StragglerIT {
             JobStatus end = jangada.submit(count(text, "late")
                             .arg("gate", directory.resolve("never").toString())
                             .deadline(Duration.ofSeconds(3)))
-                    .watch(status -> {}, LONG);
+                    .watch(status -> {}, Timeouts.LONG);
             assertThat(end.state()).isEqualTo(JobState.FAILED);
             assertThat(end.reason()).contains("it took longer than its deadline of 3000 ms");
             assertThat(directory.resolve("late")).doesNotExist();

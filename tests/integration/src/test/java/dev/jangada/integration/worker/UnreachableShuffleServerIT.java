@@ -12,6 +12,7 @@ import dev.jangada.client.WorkerStatus;
 import dev.jangada.integration.jobs.GatedWordCount;
 import dev.jangada.integration.support.Outputs;
 import dev.jangada.security.Security;
+import dev.jangada.testsupport.Timeouts;
 import dev.jangada.worker.DataPortSettings;
 import dev.jangada.worker.ExecutorKind;
 import dev.jangada.worker.ExecutorSettings;
@@ -30,15 +31,12 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests a worker that reaches the masters, but whose map outputs no other worker can fetch. */
-@Timeout(240)
 @Tag("processes")
 @Tag("nightly")
 class UnreachableShuffleServerIT {
-    private static final Duration LONG = Duration.ofMinutes(4);
     private static final long MEMORY = 256L << 20;
 
     @TempDir
@@ -87,7 +85,7 @@ class UnreachableShuffleServerIT {
         Path text = text();
         Path gate = directory.resolve("gate");
         try (Jangada jangada = Jangada.connect(masters)) {
-            await().atMost(LONG)
+            await().atMost(Timeouts.LONG)
                     .until(() -> jangada.workers().stream()
                             .filter(worker -> worker.reason().contains("cut off"))
                             .map(WorkerStatus::id)
@@ -101,7 +99,7 @@ class UnreachableShuffleServerIT {
                     .withoutSpeculation());
             Files.createFile(gate);
 
-            assertThat(job.await(LONG).state()).isEqualTo(JobState.SUCCEEDED);
+            assertThat(job.await(Timeouts.LONG).state()).isEqualTo(JobState.SUCCEEDED);
             assertThat(Outputs.counts(directory.resolve("counts")))
                     .isEqualTo(Outputs.countsOf(Files.readAllBytes(text)));
             assertThat(job.status().attempts().failed()).isZero();

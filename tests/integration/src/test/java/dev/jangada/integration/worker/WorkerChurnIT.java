@@ -11,6 +11,7 @@ import dev.jangada.client.JobHandle;
 import dev.jangada.client.JobState;
 import dev.jangada.client.JobStatus;
 import dev.jangada.client.WorkerStatus;
+import dev.jangada.testsupport.Timeouts;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -28,7 +29,6 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("processes")
 @Tag("nightly")
 class WorkerChurnIT {
-    private static final Duration TIMEOUT = Duration.ofMinutes(3);
     private static final int PAGES = 20_000;
     private static final int ROUNDS = 16;
     private static final int ROUNDS_BETWEEN_LOSSES = 5;
@@ -55,13 +55,13 @@ class WorkerChurnIT {
                         Collections.max(jangada.workers(), Comparator.comparingInt(WorkerStatus::outputs));
                 cluster.kill(holder.id());
                 cluster.restart(holder.id());
-                await().atMost(TIMEOUT)
+                await().atMost(Timeouts.LONG)
                         .until(() -> jangada.workers().stream()
                                 .anyMatch(
                                         worker -> worker.id().equals(holder.id()) && worker.epoch() > holder.epoch()));
             }
 
-            JobStatus end = job.await(TIMEOUT);
+            JobStatus end = job.await(Timeouts.LONG);
             System.out.println(losses + " workers were lost: " + end.steps());
             assertThat(end.state()).isEqualTo(JobState.SUCCEEDED);
             assertThat(losses).isGreaterThan(1);
@@ -82,7 +82,7 @@ class WorkerChurnIT {
     /** Waits until the job is a few iterations past its last rollback. Returns false if it has ended. */
     private static boolean awaitRounds(JobHandle job) {
         int[] lowest = {Integer.MAX_VALUE};
-        return !await().atMost(TIMEOUT)
+        return !await().atMost(Timeouts.LONG)
                 .pollInterval(Duration.ofMillis(20))
                 .until(job::status, status -> {
                     Optional<Integer> round =

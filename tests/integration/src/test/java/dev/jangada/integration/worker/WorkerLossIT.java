@@ -9,6 +9,7 @@ import dev.jangada.client.Jangada;
 import dev.jangada.client.Job;
 import dev.jangada.client.JobState;
 import dev.jangada.client.WorkerStatus;
+import dev.jangada.testsupport.Timeouts;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -18,14 +19,11 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests that lost workers are detected, and that healthy workers are not fenced. */
-@Timeout(240)
 @Tag("nightly")
 class WorkerLossIT {
-    private static final Duration LONG = Duration.ofMinutes(4);
     private static final Duration THREE_LEASES = Duration.ofSeconds(15);
 
     @TempDir
@@ -73,12 +71,14 @@ class WorkerLossIT {
             worker("w1").destroyForcibly();
             ProcessHandle stopped = worker("w2");
             signal("STOP", stopped);
-            await().atMost(LONG).until(() -> status(jangada, "w1").state().equals("FENCED"));
+            await().atMost(Timeouts.LONG)
+                    .until(() -> status(jangada, "w1").state().equals("FENCED"));
             assertThat(status(jangada, "w1").reason()).startsWith("its connection broke");
-            await().atMost(LONG).until(() -> status(jangada, "w2").state().equals("FENCED"));
+            await().atMost(Timeouts.LONG)
+                    .until(() -> status(jangada, "w2").state().equals("FENCED"));
             assertThat(status(jangada, "w2").reason()).startsWith("silent for ");
             signal("CONT", stopped);
-            await().atMost(LONG)
+            await().atMost(Timeouts.LONG)
                     .until(() -> status(jangada, "w2").state().equals("ACTIVE")
                             && status(jangada, "w2").epoch() == 2);
         }
@@ -92,7 +92,7 @@ class WorkerLossIT {
                 busy.add(new ProcessBuilder("sh", "-c", "while :; do :; done").start());
             }
             await().during(THREE_LEASES)
-                    .atMost(LONG)
+                    .atMost(Timeouts.LONG)
                     .until(() -> jangada.workers().stream()
                             .allMatch(worker ->
                                     worker.epoch() == 1 && worker.state().equals("ACTIVE")));

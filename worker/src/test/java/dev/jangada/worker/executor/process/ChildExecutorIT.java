@@ -12,6 +12,7 @@ import dev.jangada.protocol.v1.FailureKind;
 import dev.jangada.protocol.v1.JobOptions;
 import dev.jangada.protocol.v1.Outcome;
 import dev.jangada.protocol.v1.WorkerToken;
+import dev.jangada.testsupport.Timeouts;
 import dev.jangada.worker.TestJobs;
 import dev.jangada.worker.attempt.Outcomes;
 import dev.jangada.worker.executor.Executor;
@@ -256,7 +257,7 @@ class ChildExecutorIT {
         executor.stop(map(0));
 
         assertThat(listener.awaitOutcome(map(0)).hasReleased()).isTrue();
-        executor.closeJob(TestJobs.JOB).get(10, TimeUnit.SECONDS);
+        executor.closeJob(TestJobs.JOB).get(Timeouts.SHORT.toSeconds(), TimeUnit.SECONDS);
         assertThat(listener.awaitOutcome(map(2)).hasReleased()).isTrue();
         await().until(() -> children().isEmpty());
     }
@@ -401,10 +402,10 @@ class ChildExecutorIT {
                 TestJobs.request(TestJobs.Endless.class, Map.of()).setOutput(output), 2, 1));
         executor.start(assignMap(0));
         executor.start(assignMap(1));
-        await().atMost(Duration.ofMinutes(1)).until(() -> listener.signs.getOrDefault(map(1), 0) >= 6);
+        await().atMost(Timeouts.MEDIUM).until(() -> listener.signs.getOrDefault(map(1), 0) >= 6);
         // Lets the code before the user function finish.
         int ofTheHangingOne = listener.signs.getOrDefault(map(0), 0);
-        await().atMost(Duration.ofMinutes(1)).until(() -> listener.signs.getOrDefault(map(1), 0) >= 12);
+        await().atMost(Timeouts.MEDIUM).until(() -> listener.signs.getOrDefault(map(1), 0) >= 12);
 
         assertThat(listener.signs.getOrDefault(map(0), 0)).isEqualTo(ofTheHangingOne);
     }
@@ -414,7 +415,7 @@ class ChildExecutorIT {
         describe("loop");
         executor.start(assignMap(0));
         listener.awaitStarted(map(0));
-        executor.closeJob(TestJobs.JOB).get(10, TimeUnit.SECONDS);
+        executor.closeJob(TestJobs.JOB).get(Timeouts.SHORT.toSeconds(), TimeUnit.SECONDS);
 
         await().until(() -> children().isEmpty());
         assertThat(listener.awaitOutcome(map(0)).hasReleased()).isTrue();
@@ -449,7 +450,7 @@ class ChildExecutorIT {
 
         executor.start(assignMap(1));
         assertThat(listener.awaitOutcome(map(1)).hasCommitted()).isTrue();
-        executor.closeJob(TestJobs.JOB).get(10, TimeUnit.SECONDS);
+        executor.closeJob(TestJobs.JOB).get(Timeouts.SHORT.toSeconds(), TimeUnit.SECONDS);
         assertThat(listener.outcomes).hasSize(2);
     }
 
@@ -480,8 +481,8 @@ class ChildExecutorIT {
         await().until(() -> children().size() == 1);
 
         assertThat(children()).doesNotContainAnyElementsOf(first);
-        executor.closeJob("job-1").get(10, TimeUnit.SECONDS);
-        executor.closeJob("job-2").get(10, TimeUnit.SECONDS);
+        executor.closeJob("job-1").get(Timeouts.SHORT.toSeconds(), TimeUnit.SECONDS);
+        executor.closeJob("job-2").get(Timeouts.SHORT.toSeconds(), TimeUnit.SECONDS);
         executor.close();
         await().until(() -> children().isEmpty());
     }

@@ -9,6 +9,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import dev.jangada.api.internal.JobLabels;
 import dev.jangada.protocol.v1.AttemptRef;
 import dev.jangada.protocol.v1.JobDescription;
+import dev.jangada.testsupport.Timeouts;
 import dev.jangada.worker.TestJobs;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -112,7 +113,7 @@ class ExecutorPoolIT {
         keepSpare();
         Path warmth = directory.resolve("warm").resolve("1");
         await().until(() -> Files.exists(warmth));
-        await().atMost(Duration.ofMinutes(1)).until(() -> !Files.exists(warmth));
+        await().atMost(Timeouts.MEDIUM).until(() -> !Files.exists(warmth));
     }
 
     @Test
@@ -131,7 +132,7 @@ class ExecutorPoolIT {
 
     private ProcessHandle childOfJob(JobDescription described) throws Exception {
         ProcessHandle child = busyChildOf(described);
-        executor.closeJob(described.getJob()).get(10, TimeUnit.SECONDS);
+        executor.closeJob(described.getJob()).get(Timeouts.SHORT.toSeconds(), TimeUnit.SECONDS);
         return child;
     }
 
@@ -192,7 +193,7 @@ class ExecutorPoolIT {
         restart(NEVER_EXPIRES);
         ProcessHandle child = busyChildOf(builtIn("job-1", "behave"));
         executor.describe(reusing("job-1", "ana").toBuilder().setVersion(1).build());
-        executor.closeJob("job-1").get(10, TimeUnit.SECONDS);
+        executor.closeJob("job-1").get(Timeouts.SHORT.toSeconds(), TimeUnit.SECONDS);
 
         await().until(() -> !child.isAlive());
     }
@@ -233,8 +234,8 @@ class ExecutorPoolIT {
         restart(new ChildExecutor.IdlePolicy(4, A_LOOK, A_LOOK, Duration.ofDays(1), 0));
         ProcessHandle first = busyChildOf(builtIn("job-1", "behave"));
         ProcessHandle last = busyChildOf(builtIn("job-2", "behave"));
-        executor.closeJob("job-1").get(10, TimeUnit.SECONDS);
-        executor.closeJob("job-2").get(10, TimeUnit.SECONDS);
+        executor.closeJob("job-1").get(Timeouts.SHORT.toSeconds(), TimeUnit.SECONDS);
+        executor.closeJob("job-2").get(Timeouts.SHORT.toSeconds(), TimeUnit.SECONDS);
         await().until(() -> !first.isAlive());
         assertThat(last.isAlive()).isTrue();
 

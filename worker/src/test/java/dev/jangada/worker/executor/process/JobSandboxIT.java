@@ -15,6 +15,7 @@ import dev.jangada.protocol.v1.JobRequest;
 import dev.jangada.protocol.v1.Outcome;
 import dev.jangada.protocol.v1.TaskStage;
 import dev.jangada.protocol.v1.WorkerToken;
+import dev.jangada.testsupport.Timeouts;
 import dev.jangada.worker.TestJobs;
 import dev.jangada.worker.attempt.AttemptNames;
 import dev.jangada.worker.job.ExecutorContext;
@@ -29,7 +30,6 @@ import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -125,7 +125,7 @@ class JobSandboxIT {
     void stop() {
         if (executor != null) {
             executor.close();
-            await().atMost(Duration.ofMinutes(1))
+            await().atMost(Timeouts.MEDIUM)
                     .until(() -> names(worker.resolve("sandboxes")).isEmpty());
             assertThat(names(worker.resolve("jobs"))).isEmpty();
             assertThat(names(root.resolve("memory/w1"))).isEmpty();
@@ -163,8 +163,7 @@ class JobSandboxIT {
 
     @Test
     void jobSeesNoFileOfAnotherJob() throws IOException {
-        await().atMost(Duration.ofMinutes(1))
-                .until(() -> ChildExecutorIT.children().size() == 1); // the spare
+        await().atMost(Timeouts.MEDIUM).until(() -> ChildExecutorIT.children().size() == 1); // the spare
         describe("job-1", shell("echo secret").addArtifacts("secret.jar"), 1);
         assertThat(run(map("job-1", 0))).isEqualTo("secret\n");
         Path other = worker.resolve("jobs/job-1").toRealPath();
@@ -219,7 +218,7 @@ class JobSandboxIT {
         describe("job-1", builtIn, 0);
         run(map("job-1", 0));
         Path directory = worker.resolve("jobs/job-1").toRealPath();
-        executor.closeJob("job-1").get(1, TimeUnit.MINUTES);
+        executor.closeJob("job-1").get(Timeouts.MEDIUM.toSeconds(), TimeUnit.SECONDS);
         describe("job-2", builtIn, 0);
         run(map("job-2", 0));
 

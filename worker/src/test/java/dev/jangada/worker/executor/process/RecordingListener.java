@@ -6,8 +6,8 @@ import dev.jangada.protocol.v1.AttemptRef;
 import dev.jangada.protocol.v1.LostOutput;
 import dev.jangada.protocol.v1.Outcome;
 import dev.jangada.protocol.v1.PlanChunk;
+import dev.jangada.testsupport.Timeouts;
 import dev.jangada.worker.attempt.AttemptListener;
-import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
@@ -55,11 +55,11 @@ final class RecordingListener implements AttemptListener {
     }
 
     void awaitStarted(AttemptRef attempt) {
-        await().atMost(Duration.ofSeconds(30)).until(() -> started.contains(attempt));
+        await().atMost(Timeouts.SHORT).until(() -> started.contains(attempt));
     }
 
     Outcome awaitOutcome(AttemptRef attempt) {
-        await().atMost(Duration.ofSeconds(60)).until(() -> outcomes.containsKey(attempt));
+        await().atMost(Timeouts.MEDIUM).until(() -> outcomes.containsKey(attempt));
         Outcome outcome = outcomes.get(attempt);
         if (outcome == null) {
             throw new AssertionError("no outcome of " + attempt);

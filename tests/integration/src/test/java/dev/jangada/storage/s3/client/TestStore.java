@@ -1,8 +1,7 @@
 package dev.jangada.storage.s3.client;
 
 import dev.jangada.s3server.S3Server;
-import java.io.IOException;
-import java.io.UncheckedIOException;
+import dev.jangada.testsupport.TestProcesses;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -28,14 +27,8 @@ public final class TestStore {
     private TestStore() {}
 
     private static S3Server start() {
-        try {
-            S3Server server = S3Server.start(
-                    Path.of("target", "s3-" + ProcessHandle.current().pid()).toAbsolutePath());
-            Runtime.getRuntime().addShutdownHook(new Thread(server::close));
-            return server;
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
+        Path directory = Path.of("target", "s3-" + ProcessHandle.current().pid());
+        return TestProcesses.startShared(() -> S3Server.start(directory.toAbsolutePath()));
     }
 
     /** Returns a client whose requests are intercepted. */
