@@ -101,6 +101,14 @@ public final class RequestGuard {
      * Returns a data loss error if a caller has seen an acknowledged log entry that this leader does not have. A
      * different entry at the same index also counts as a loss. An entry that was purged from the log cannot be checked.
      *
+     * <p>The masters cannot detect by themselves that all of them have lost the same entries:
+     *
+     * <ol>
+     *   <li>A client submits a job and receives the id job-7.
+     *   <li>All masters are restored from backups that end at job-6.
+     *   <li>Another job gets the id job-7, and the client would take its result for its own.
+     * </ol>
+     *
      * @param who a description of the caller
      * @param term the entry's term, or 0 if it is unknown
      * @param index the entry's index, or 0 if the caller has seen none

@@ -20,6 +20,9 @@ import java.util.concurrent.atomic.AtomicLong;
  * Limits the memory held by responses that clients have not read yet. Each unary call gets a deadline, and new unary
  * calls are refused while too many bytes are unread. Streams are not counted, because they use flow control.
  * Thread-safe.
+ *
+ * <p>Without the limit, a client that keeps asking for lists of jobs and never reads them would fill the master's heap.
+ * It could then do the same to each new leader.
  */
 final class UnreadResponseLimiter extends ServerStreamTracer.Factory implements ServerInterceptor {
     private static final long RESPONSE_TIMEOUT_SECONDS = 30;

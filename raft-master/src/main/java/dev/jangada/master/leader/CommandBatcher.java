@@ -95,6 +95,14 @@ final class CommandBatcher {
     /**
      * Handles an applied batch: runs its callbacks and then {@code learn}. A batch that completes before an older one
      * is held back, so that results are delivered in log order.
+     *
+     * <p>In another order, a worker could keep an epoch that is no longer valid:
+     *
+     * <ol>
+     *   <li>Batch 1 registers a worker, and batch 2 fences it.
+     *   <li>The result of batch 2 comes first. There is no registered session to notify.
+     *   <li>The result of batch 1 welcomes the worker, which never learns that it was fenced.
+     * </ol>
      */
     void applied(Batch batch, AppliedBatch applied, Consumer<AppliedBatch> learn) {
         batch.applied = applied;

@@ -167,6 +167,8 @@ public final class LeaderSession {
         } catch (InterruptedException e) {
             end(new NotLeadingException("this master is stopping"));
         } catch (RuntimeException | Error e) {
+            // The process must end. Ratis would keep sending heartbeats, so no other master would take over, and no job
+            // would make progress.
             LOG.error("leader loop of term {} failed; the master stops", term, e);
             end(new NotLeadingException("this leader failed: " + e));
             context.fatal()

@@ -197,12 +197,23 @@ public final class LeaderTerm {
     private void register(WorkerSession session) {
         Command register = new Command.RegisterWorker(session.worker(), session.incarnation(), session.profile());
         sessions.add(session);
-        // Record the contact before registering, so that the silence of a previous process cannot get the worker
-        // fenced.
+        // Record the contact before registering. Otherwise:
+        //  1. The previous process of this worker was last heard more than a lease ago.
+        //  2. The registration is applied, and the worker has a new epoch.
+        //  3. A tick runs before the loop learns of that. It sees the old contact and fences the new epoch.
         soft.heard(session.worker(), false, clock.getAsLong());
         proposals.add(register, (decision, applied) -> welcome(session, decision));
     }
 
+    /**
+     * Tells a worker its epoch, once the registration is committed. With an earlier Welcome:
+     *
+     * <ol>
+     *   <li>A process gets epoch 4, and the leader fails before the registration commits.
+     *   <li>Another process with the same worker id gets epoch 4 from the next leader.
+     *   <li>The core cannot tell the reports and outputs of the two processes apart.
+     * </ol>
+     */
     private void welcome(WorkerSession session, Decision decision) {
         boolean isCurrent =
                 sessions.on(session.channel()).filter(known -> known == session).isPresent();

@@ -94,6 +94,8 @@ final class Scheduler implements WorkerReports.Listener {
         this.leaseMillis = settings.lease().toMillis();
         this.tickMillis = settings.tick().toMillis();
         this.liveness = new Liveness(leaseMillis, settings.detachedGrace().toMillis());
+        // A new leader has heard from no worker yet. Without a grace period, its first tick would fence them all, and
+        // every failover would discard their map outputs.
         this.fencingSuspendedUntil = soft.readyAtMillis() + leaseMillis;
         this.lastTickMillis = soft.readyAtMillis();
     }
@@ -105,8 +107,11 @@ final class Scheduler implements WorkerReports.Listener {
 
     /** Returns the commands that depend on time: fencing, speculative attempts, timeouts and retention. */
     List<Command> atTick(ClusterState state, long nowMillis) {
+        // A late tick means that this process was paused, so the workers' silence proves nothing:
+        //  1. The leader pauses for longer than a lease, and no other master takes over.
+        //  2. The workers' heartbeats wait in its sockets.
+        //  3. This tick runs before they are read, and could fence healthy workers.
         if (nowMillis - lastTickMillis > Math.max(2 * tickMillis, leaseMillis / 4)) {
-            // This process was paused, so the workers' silence proves nothing.
             fencingSuspendedUntil = Math.max(fencingSuspendedUntil, nowMillis + leaseMillis);
         }
         lastTickMillis = nowMillis;
@@ -244,8 +249,13 @@ final class Scheduler implements WorkerReports.Listener {
     }
 
     /**
-     * Returns the tasks that must not be assigned now. A job's cleanup waits until its uploads have stopped, so that
-     * they leave no files behind.
+     * Returns the tasks that must not be assigned now. A job's cleanup waits until its uploads have stopped. Otherwise:
+     *
+     * <ol>
+     *   <li>A worker is uploading a map output when the job is cancelled.
+     *   <li>The abort task deletes the job's temporary files.
+     *   <li>The upload then creates its file, which stays behind.
+     * </ol>
      */
     private Set<TaskId> withheld(ClusterState state) {
         Set<TaskId> tasks = new HashSet<>();

@@ -115,8 +115,12 @@ final class WorkerReports {
         for (PlanChunk chunk : report.getPlanChunksList()) {
             addSplits(worker, chunk);
         }
+        // Lost outputs go before outcomes. In the other order:
+        //  1. A reduce attempt fails because it cannot fetch a map output.
+        //  2. The core ignores its report of that output, because the attempt has ended.
+        //  3. The map task does not run again, and the next reduce attempt fails in the same way.
         for (LostOutput lost : report.getLostOutputsList()) {
-            take(worker, lost); // must precede the reader's outcome, after which the core ignores it
+            take(worker, lost);
         }
         for (AttemptRef request : report.getCommitRequestsList()) {
             requestCommit(worker, IdCodec.decode(request));
@@ -249,6 +253,17 @@ final class WorkerReports {
                 new Command.FailAttempt(attempt, worker, failure), (next, applied) -> settle(attempt, worker, next));
     }
 
+    /**
+     * Acknowledges an outcome whose command was decided. An earlier acknowledgement could lose the outcome:
+     *
+     * <ol>
+     *   <li>A worker reports that an attempt has finished. The leader acknowledges it, and the worker forgets the
+     *       attempt.
+     *   <li>The leader fails before the command commits, or the command is refused because its term is over.
+     *   <li>The next leader finds a live attempt that the worker does not hold, and sends the assignment again. The
+     *       same attempt runs twice.
+     * </ol>
+     */
     private void settle(AttemptId attempt, WorkerRef worker, Decision decision) {
         firstRefusals.remove(attempt);
         if (isOfAnotherTerm(decision)) {

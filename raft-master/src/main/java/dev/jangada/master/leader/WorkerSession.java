@@ -152,7 +152,18 @@ final class WorkerSession {
         return ref.isPresent() && ref.get().equals(other);
     }
 
-    /** Records the registration. If the epoch has changed, stops all attempts that the worker holds. */
+    /**
+     * Records the registration. If the epoch has changed, stops all attempts that the worker holds.
+     *
+     * <p>What the worker knew in its old epoch must not count, because it may come from entries that no longer exist:
+     *
+     * <ol>
+     *   <li>The worker holds an attempt and version 9 of a job's map outputs.
+     *   <li>A quorum recovery loses the last entries. The state is back at version 7, and does not have the attempt.
+     *   <li>The new leader creates an attempt with the same id, and different versions 8 and 9.
+     *   <li>The worker seems to have all of them, so it would never receive them.
+     * </ol>
+     */
     void registered(WorkerRef now, long term) {
         ref = Optional.of(now);
         isDirty = true;
@@ -281,6 +292,10 @@ final class WorkerSession {
                 assign(attempt, state, outputs, out, terms);
                 liveAndGiven++;
             }
+            // The grant comes from the state, not from the worker's request. Otherwise:
+            //  1. The leader grants the request at once, and fails before it is committed.
+            //  2. The next leader grants the right to another attempt of the same task.
+            //  3. Both attempts commit their output.
             if (attempt.holdsCommitRight() && granted.add(id)) {
                 out.grantCommit(IdCodec.encode(id));
             }

@@ -71,7 +71,12 @@ final class WorkerSessions {
         return byChannel.values().stream().map(WorkerSession::worker).collect(Collectors.toSet());
     }
 
-    /** Records the registration of the session's worker, and closes that worker's previous session. */
+    /**
+     * Records the registration of the session's worker, and closes that worker's previous session.
+     *
+     * <p>The session of another process is refused, which tells that process to stop. If its stream were only closed,
+     * it would reconnect and fence the new process, and the two would keep fencing each other.
+     */
     void registered(WorkerSession session, WorkerRef worker) {
         WorkerSession before = byWorker.put(worker.worker(), session);
         if (before != null && before.channel() != session.channel()) {

@@ -143,6 +143,8 @@ final class CoordinatorStateMachine extends BaseStateMachine {
     @Override
     public TransactionContext startTransaction(RaftClientRequest request) throws IOException {
         TransactionContext transaction = super.startTransaction(request);
+        // RaftServiceFilter already rejects remote clients. An entry from one would bypass authorization, and the
+        // leader loop would never learn of its events.
         if (!request.getClientId().equals(localClient)) {
             transaction.setException(new IOException("only the leader itself may write to the log"));
         }
@@ -159,6 +161,8 @@ final class CoordinatorStateMachine extends BaseStateMachine {
                     new AppliedCore.LogPosition(entry.getTerm(), entry.getIndex()),
                     entry.getStateMachineLogEntry().getLogData().asReadOnlyByteBuffer());
         } catch (RuntimeException | Error e) {
+            // The entry may be half applied, and the failure may be local, such as an exhausted heap. If this master
+            // went on, its state would differ from that of the others, and it could later be elected with that state.
             fatal.end(
                     FatalErrorHandler.INVARIANT_BROKEN,
                     "master " + masterId + " could not apply log entry " + place.getIndex() + " of term "
@@ -180,8 +184,13 @@ final class CoordinatorStateMachine extends BaseStateMachine {
     }
 
     /**
-     * Ends the process. After a log failure, Ratis would keep running as a follower that looks alive but accepts no
-     * entries.
+     * Ends the process. After a log failure, Ratis would keep the replica running:
+     *
+     * <ol>
+     *   <li>The disk of follower m2 fills up, and a write fails.
+     *   <li>m2 accepts no more entries, but it looks alive, so nothing restarts it.
+     *   <li>An operator stops m3 for maintenance, and the cluster commits nothing.
+     * </ol>
      */
     @Override
     public void notifyLogFailed(Throwable cause, LogEntryProto entry) {

@@ -7,6 +7,10 @@ import org.apache.ratis.proto.RaftProtos.RoleInfoProto;
 /**
  * Tracks when this master last heard from a leader, on its monotonic clock. The time is sampled, because Ratis discards
  * it when an election starts. Guarded by this object's lock.
+ *
+ * <p>A new leader writes this time to the log in {@code BeginTerm}, so that every master reports the same duration for
+ * a failover, even after that leader is gone. If all masters restarted together, none saw the outage, and the duration
+ * is too short.
  */
 final class LeaderContactTracker {
     private boolean heard;

@@ -34,7 +34,15 @@ final class LeadershipTracker {
         configurationTerm = term;
     }
 
-    /** Records that this master leads the term of the last configuration entry and has applied all earlier entries. */
+    /**
+     * Records that this master leads the term of the last configuration entry and has applied all earlier entries.
+     *
+     * <p>A master must not lead as soon as it is elected. Its state could lack an assignment that its predecessor
+     * committed, and it would tell the worker to stop that attempt.
+     *
+     * <p>The term comes from the applied entry, not from the replica. The replica may have moved to a later term by
+     * now, in which this master is not ready.
+     */
     synchronized void ready(long outage) {
         if (readyTerm == configurationTerm) {
             return;

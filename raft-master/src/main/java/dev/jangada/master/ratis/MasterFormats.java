@@ -51,6 +51,14 @@ final class MasterFormats {
 
     /**
      * Returns the formats that the group's members support. During a membership change, both old and new members count.
+     *
+     * <p>An old report does not count. Otherwise:
+     *
+     * <ol>
+     *   <li>During an upgrade, m3 reports the new format. It is then stopped in order to be rolled back.
+     *   <li>The last of the other masters is upgraded, and the leader raises the format.
+     *   <li>m3 returns with the previous release and cannot read the log.
+     * </ol>
      */
     FormatUpgrade.SupportedFormats of(RaftConfiguration group, RaftPeerId self, long nowNanos) {
         List<Integer> others = Stream.concat(group.getCurrentPeers().stream(), group.getPreviousPeers().stream())

@@ -97,6 +97,16 @@ final class Membership {
         return List.copyOf(division.getRaftConf().getCurrentPeers());
     }
 
+    /**
+     * Replaces the members, provided that they are still {@code current}. A request lists all members, so without the
+     * comparison:
+     *
+     * <ol>
+     *   <li>A request to add m4 is built from m1, m2 and m3.
+     *   <li>The removal of m3 completes.
+     *   <li>The request sets the members to m1, m2, m3 and m4, which brings m3 back.
+     * </ol>
+     */
     private CompletableFuture<Void> change(List<RaftPeer> current, List<RaftPeer> next) {
         SetConfigurationRequest request = new SetConfigurationRequest(
                 client,

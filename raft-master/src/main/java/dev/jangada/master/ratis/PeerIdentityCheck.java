@@ -81,6 +81,10 @@ public final class PeerIdentityCheck {
     private void check(PeerHandshake other) {
         formats.note(other, System.nanoTime());
         StaleDiskCheck.whileRunning(self(), other).ifPresent(this::end);
+        // A master that is still starting is not recorded, because it has not written its boot count yet:
+        //  1. m2 announces boot count 8, and crashes before it writes that count.
+        //  2. At its next start, it announces 8 again.
+        //  3. A record of the first attempt would make its healthy disk look like an old copy.
         if (!other.runs() || ended) {
             return;
         }
@@ -107,6 +111,14 @@ public final class PeerIdentityCheck {
 
     /**
      * Returns this master's handshake. It claims only entries that are committed and synced, which no crash can remove.
+     *
+     * <p>If it claimed its last entry, a healthy disk could look like an old copy:
+     *
+     * <ol>
+     *   <li>This master reports the uncommitted entry 100, and a peer records that.
+     *   <li>A new leader truncates this log to entry 98.
+     *   <li>This master restarts. The peer remembers a higher index, so the start is refused.
+     * </ol>
      */
     private PeerHandshake self() {
         long held = Math.min(

@@ -260,6 +260,18 @@ public final class RatisNode implements ReplicatedCore, MasterGroup, AutoCloseab
     /**
      * Gives up a term after one of its batches was rejected, so that no later batch is applied.
      *
+     * <p>The leader loop has several batches in flight, and later ones depend on earlier ones:
+     *
+     * <ol>
+     *   <li>Batch 1 carries the splits of a plan. Ratis rejects it, because a leadership transfer has begun.
+     *   <li>The transfer fails, and this master remains the leader in the same term.
+     *   <li>Batch 2 commits the planning attempt. Ratis would accept it, and the core would see a plan without its
+     *       splits.
+     * </ol>
+     *
+     * <p>The master must also step down. Its leader loop ends at the first failed batch, and only a new term starts
+     * another. Until then, Ratis would keep sending heartbeats for a leader that serves nobody.
+     *
      * @param inTransfer whether a leadership transfer is in progress, which ends the term anyway if it succeeds
      */
     private void abandonTerm(long term, String why, boolean inTransfer) {
@@ -321,7 +333,15 @@ public final class RatisNode implements ReplicatedCore, MasterGroup, AutoCloseab
         return point;
     }
 
-    /** In a group of one, Ratis serves reads before the leader knows its commit index, so this is checked here. */
+    /**
+     * In a group of one, Ratis serves reads before the leader knows its commit index. Without this check:
+     *
+     * <ol>
+     *   <li>The master accepts a job and restarts.
+     *   <li>It elects itself, but has not applied its log yet.
+     *   <li>A client asks for the job, and is told that it does not exist.
+     * </ol>
+     */
     private boolean leadsButIsNotReady() {
         return division.getInfo().isLeader() && tracker.readyTerm() == 0;
     }

@@ -163,8 +163,19 @@ final class ReplicaWatchdog {
     }
 
     /**
-     * Steps down if the term's first entry does not commit although all followers have it. Until the leader is ready,
-     * that entry is its last one.
+     * Steps down if the term's first entry does not commit although no follower needs an older one. Until the leader is
+     * ready, that entry is its last one. Ratis 3.3.0 sends it only once, which can stop the cluster permanently:
+     *
+     * <ol>
+     *   <li>m3 is down. m1 is elected and sends its first entry to m2.
+     *   <li>m2 stores the entry, but the connection breaks before its answer arrives.
+     *   <li>Heartbeats succeed again, so there is no election. Their answers carry no match index.
+     *   <li>Only a later entry would reveal what m2 has, and a leader that is not ready writes none.
+     * </ol>
+     *
+     * <p>The next leader writes a new first entry. Adding a match index to heartbeat answers would also work, but a
+     * wrong index loses data, whereas a needless election loses a second. {@code StaleConnectionIT} plays this
+     * sequence.
      */
     private void stepDownIfNeverReady(DivisionInfo info) {
         long[] next = info.getFollowerNextIndices(); // null on a follower

@@ -78,6 +78,10 @@ public final class AppliedCore {
                 throw new IllegalStateException(
                         "entry " + place.index() + " comes after entry " + appliedIndex + " was applied");
             }
+            // The flag stays set if a command throws. Without it:
+            //  1. A command fails after it has changed half of the state.
+            //  2. Ratis takes a snapshot while the master shuts down.
+            //  3. The master restarts from that snapshot, with a state that no other master has.
             broken = true;
             Outcome outcome = applyParsed(place, bytes);
             appliedIndex = place.index();
@@ -94,8 +98,11 @@ public final class AppliedCore {
         try {
             entry = LogEntryCodec.parse(bytes);
         } catch (MalformedMessageException e) {
+            // Every master skips the same bytes. An exception would end all of them at this entry, and again at every
+            // restart.
             return new Outcome("", 0, 0, List.of());
         }
+        // This master must stop instead of refusing the entry. Newer masters apply it, so the states would diverge.
         if (entry.getFormat() > knownFormat) {
             throw new IllegalStateException(
                     "it has log format " + entry.getFormat() + ", but this version supports only formats up to "
@@ -115,6 +122,12 @@ public final class AppliedCore {
                     Refusal.INVALID,
                     "the entry is meant for cluster '" + entry.getClusterId() + "', and this is " + clusterId);
         }
+        // Ratis appends an entry in its current term, whichever term the leader loop meant. Without this check:
+        //  1. In term 5, m1 decides to fence a silent worker, and its thread stalls just before it passes the batch to
+        //     Ratis.
+        //  2. m2 leads term 6. The worker connects to it and keeps working.
+        //  3. m1 is elected for term 7, and Ratis appends the old batch.
+        //  4. A healthy worker is fenced. Earlier batches of term 5, on which this one may depend, may also be missing.
         if (entry.getLeaderTerm() != place.term()) {
             return new Reply.Refused(
                     Refusal.STALE_TERM,

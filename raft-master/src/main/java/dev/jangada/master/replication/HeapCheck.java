@@ -7,8 +7,17 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Checks that a master's heap can hold the largest replicated state that the cluster allows. That limit is the same on
- * all masters, so a master with less memory would crash when the state grows, and again at every restart.
+ * Checks that a master's heap can hold the largest replicated state that the cluster allows. Without the limit and this
+ * check:
+ *
+ * <ol>
+ *   <li>A client submits hundreds of large jobs, each within the limits for one job.
+ *   <li>Every master applies them and runs out of memory.
+ *   <li>Every master restarts, reads the same state, and runs out of memory again.
+ * </ol>
+ *
+ * <p>The limit is a constant, because all masters must refuse the same jobs. A share of the smallest heap would have to
+ * be agreed on, and would shrink when a smaller master joins.
  */
 public final class HeapCheck {
     private static final Logger LOG = LoggerFactory.getLogger(HeapCheck.class);

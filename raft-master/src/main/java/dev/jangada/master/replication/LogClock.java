@@ -5,10 +5,16 @@ import java.util.function.LongSupplier;
 /**
  * The clock for log timestamps and scheduling. It normally equals the wall clock. Thread-safe.
  *
- * <p>The time in the replicated state never goes backwards. If the leader's wall clock is behind it, because the clock
- * jumped or the previous leader's clock was ahead, all backoffs and timeouts would freeze until the wall clock caught
- * up. This clock therefore never falls behind the state and never stops. While it is ahead of the wall clock, it runs
- * 10% slower.
+ * <p>The time in the replicated state never goes backwards, so the wall clock alone could stop all timers:
+ *
+ * <ol>
+ *   <li>The leader's wall clock jumps back by an hour, or the previous leader's clock was an hour ahead.
+ *   <li>The state keeps its later time, whatever the new entries say.
+ *   <li>A task fails, and its backoff of 100 ms ends an hour later.
+ * </ol>
+ *
+ * <p>This clock therefore never falls behind the state and never stops. While it is ahead of the wall clock, it runs
+ * 10% slower, so timeouts are at most about a tenth too long. At full speed, it would stay ahead forever.
  */
 public final class LogClock {
     private static final long TENTHS = 10;

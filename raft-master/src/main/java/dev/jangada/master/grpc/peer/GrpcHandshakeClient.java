@@ -28,7 +28,10 @@ import org.slf4j.LoggerFactory;
  */
 public final class GrpcHandshakeClient implements HandshakeClient, AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(GrpcHandshakeClient.class);
-    /** A closed port fails immediately, so this can be generous: the response of a busy master must not be missed. */
+    /**
+     * A closed port fails immediately, so this can be generous. With a short timeout, a master with an old disk could
+     * miss the answer of a busy peer that remembers it, and start.
+     */
     private static final Duration HANDSHAKE_TIMEOUT = Duration.ofSeconds(5);
 
     private final Map<String, ManagedChannel> channels = new ConcurrentHashMap<>();

@@ -208,6 +208,9 @@ public final class PeerCalls implements AutoCloseable {
     /**
      * Returns whether the response came from the intended master. With containers, another master may have taken over
      * its IP address. In that case the next call resolves the name again.
+     *
+     * <p>Without this check, m2 would answer in place of a stopped m3 whose address it has, and m3 would be reported as
+     * healthy.
      */
     private boolean isFrom(MasterAddress asked, MasterInfo answer) {
         if (answer.getId().equals(asked.id())) {

@@ -160,6 +160,10 @@ public final class MembershipChanges {
             if (left == 0) {
                 return refused("master " + id + " is the only master: add another one first");
             }
+            // Without this check, one command could stop the cluster:
+            //  1. m3 is down, and an operator removes m2.
+            //  2. The remaining group of m1 and m3 needs both for a majority.
+            //  3. Nothing commits until m3 returns, not even a change that would add another master.
             if (answering.size() * 2 <= left) {
                 return refused("of the " + left + " masters that would remain, only " + answering.size()
                         + " respond, which is not a majority: start or replace the others first");

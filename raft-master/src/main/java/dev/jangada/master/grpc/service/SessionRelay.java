@@ -23,6 +23,17 @@ import org.jspecify.annotations.Nullable;
 /**
  * Relays the session of a worker that can reach this follower but not the leader.
  *
+ * <p>Raft does not replace a leader that only the workers have lost. Without a relay:
+ *
+ * <ol>
+ *   <li>The leader loses its links to the workers, but still reaches the other masters.
+ *   <li>No election takes place, and the followers keep sending the workers to that leader.
+ *   <li>The leader fences the workers. No job makes progress, although all processes are healthy.
+ * </ol>
+ *
+ * <p>Transferring leadership instead would fail if different workers reach different masters. It would also need a rule
+ * that keeps leadership from moving back and forth.
+ *
  * <p>The relay makes no decisions and buffers at most two messages in each direction. The leader authorizes the stream
  * as the worker's own. Pings pass through, so the worker detects a silent relay just as it detects a silent leader.
  * Thread-safe.

@@ -59,6 +59,15 @@ public final class ArtifactTransfers implements AutoCloseable {
     /**
      * Returns the {@code digests} that are not stored on a majority of the masters. A master that does not respond
      * counts as storing none.
+     *
+     * <p>Jars are too large for log entries, so Raft does not protect them. A job is accepted only if none is missing.
+     * Otherwise:
+     *
+     * <ol>
+     *   <li>The leader stores a jar on its own disk and commits the job.
+     *   <li>That disk fails.
+     *   <li>The next leader has a job whose code no master can provide.
+     * </ol>
      */
     public CompletableFuture<List<String>> missing(List<String> digests) {
         if (digests.isEmpty()) {

@@ -14,8 +14,11 @@ import org.jspecify.annotations.Nullable;
  * Converts between master addresses and Ratis peers.
  *
  * <p>Ratis replicates four addresses per peer, but uses only the Raft address in this configuration. The client address
- * therefore carries the API address, and the data stream address carries the HTTP address. All peers have the same
- * priority, so a healthy leader is never displaced.
+ * therefore carries the API address, and the data stream address carries the HTTP address. Members and their addresses
+ * then change in one log entry, whereas a separate list could contradict the group. Using the Ratis client port or data
+ * streams would require another place for these addresses.
+ *
+ * <p>All peers have the same priority, so a healthy leader is never displaced.
  */
 public final class RaftPeers {
     private RaftPeers() {}

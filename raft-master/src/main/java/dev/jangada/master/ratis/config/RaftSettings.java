@@ -43,6 +43,10 @@ public final class RaftSettings {
         setLog(properties, tuning);
         setSnapshots(properties, tuning);
         RaftServerConfigKeys.Read.setOption(properties, RaftServerConfigKeys.Read.Option.LINEARIZABLE);
+        // A majority confirms every read. A lease would depend on the leader's clock:
+        //  1. The leader's machine is suspended, and its clock stops.
+        //  2. The others elect a new leader, which accepts a job.
+        //  3. The old leader resumes with an unexpired lease, and answers that the job does not exist.
         RaftServerConfigKeys.Read.setLeaderLeaseEnabled(properties, false);
         // Only this process proposes, and it never retries through Ratis. Requests are deduplicated in the core.
         RaftServerConfigKeys.RetryCache.setExpiryTime(properties, TimeDuration.valueOf(10, TimeUnit.SECONDS));
@@ -56,6 +60,8 @@ public final class RaftSettings {
         RaftServerConfigKeys.Rpc.setFirstElectionTimeoutMin(properties, millis(tuning.firstElectionMin()));
         RaftServerConfigKeys.Rpc.setFirstElectionTimeoutMax(properties, millis(tuning.firstElectionMax()));
         RaftServerConfigKeys.Rpc.setRequestTimeout(properties, TimeDuration.valueOf(1, TimeUnit.SECONDS));
+        // Without a pre-vote, a master that is cut off raises its term at every timeout. When it returns, its higher
+        // term deposes a healthy leader.
         RaftServerConfigKeys.LeaderElection.setPreVote(properties, true);
         RaftServerConfigKeys.LeaderElection.setLeaderStepDownWaitTime(properties, millis(tuning.stepDownAfter()));
     }
@@ -67,13 +73,21 @@ public final class RaftSettings {
         RaftServerConfigKeys.Log.Appender.setBufferByteLimit(properties, size(APPENDER_BYTES));
         RaftServerConfigKeys.Log.Appender.setInstallSnapshotEnabled(properties, true);
         RaftServerConfigKeys.Log.Appender.setSnapshotChunkSizeMax(properties, size(SNAPSHOT_CHUNK_BYTES));
-        // The default waits 5 s after 30 failures, and not at all after 1,030.
+        // The default waits 5 s after 30 failures, which delays a follower that has just returned. After 1,030 failures
+        // it does not wait at all.
         RaftServerConfigKeys.Log.Appender.setRetryPolicy(properties, "1ms,10, 200ms,2000000000");
         RaftServerConfigKeys.Log.setLogMetadataEnabled(properties, false);
+        // A damaged log stops the master. If it kept only the entries before the damage, it could forget an entry that
+        // it had acknowledged, and then vote for a candidate that lacks the entry.
         RaftServerConfigKeys.Log.setCorruptionPolicy(properties, RaftServerConfigKeys.Log.CorruptionPolicy.EXCEPTION);
-        // With composition enabled, a follower chains appends through an update that may run twice. The second run
-        // fails, and so does every later append.
+        // By default, Ratis 3.3.0 chains a follower's appends in a future, with AtomicReference.updateAndGet:
+        //  1. Two requests arrive together, so the update function of one runs twice.
+        //  2. Its entries are appended twice at once, and the second append fails.
+        //  3. Every later append is chained to that failure. The follower still votes, but accepts no entry.
+        // Without the chain, only the colliding request fails, and the leader sends it again.
         RaftServerConfigKeys.Log.setAppendEntriesComposeEnabled(properties, false);
+        // An entry is synced before it is acknowledged. Otherwise a power failure on a majority could erase an entry
+        // that the leader has already confirmed to a client.
         RaftServerConfigKeys.Log.setUnsafeFlushEnabled(properties, false);
         RaftServerConfigKeys.Log.setAsyncFlushEnabled(properties, false);
         RaftServerConfigKeys.Log.setPurgeUptoSnapshotIndex(properties, true);
@@ -97,7 +111,10 @@ public final class RaftSettings {
         GrpcConfigKeys.Server.setPort(properties, raft.port());
         GrpcConfigKeys.setMessageSizeMax(properties, size(MESSAGE_BYTES_MAX));
         GrpcConfigKeys.Server.setLeaderOutstandingAppendsMax(properties, OUTSTANDING_APPENDS);
-        // With separate connections for heartbeats and entries, one could work while the other is dead.
+        // Heartbeats and entries share a connection. With two, one can work while the other is dead:
+        //  1. The connection for heartbeats fails, and the leader opens new streams on both at every retry.
+        //  2. The follower answers requests on streams that the leader has already abandoned.
+        //  3. These late answers move the index that the leader sends next.
         GrpcConfigKeys.Server.setHeartbeatChannel(properties, false);
         GrpcConfigKeys.Server.setBossGroupSize(properties, 1);
         GrpcConfigKeys.Server.setWorkerGroupSize(properties, 2);

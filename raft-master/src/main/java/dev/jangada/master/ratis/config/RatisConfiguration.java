@@ -101,6 +101,15 @@ public record RatisConfiguration(
      * Derives a cluster id from a name and the initial members. All founders compute the same id independently, and
      * masters with different member lists never form a group.
      *
+     * <p>The id names the Raft group. If it did not depend on the members, one mistake could give a cluster two
+     * leaders:
+     *
+     * <ol>
+     *   <li>m1 is started with the founders m1, m2 and m3, and is elected with the vote of m2.
+     *   <li>m3 is started with the founders m3, m4 and m5, and is elected with the vote of m4.
+     *   <li>Both commit entries for the same cluster, and workers cannot tell them apart.
+     * </ol>
+     *
      * <p>Two clusters with the same name, members and addresses get the same id. {@code jangada cluster start}
      * therefore adds a random part to the name.
      */

@@ -11,8 +11,19 @@ import org.apache.ratis.proto.RaftProtos.ServerRpcProto;
 import org.apache.ratis.protocol.RaftPeerId;
 
 /**
- * Decides when to reconnect to silent masters. Ratis keeps a connection even if its address now belongs to another
- * master or its host has vanished.
+ * Decides when to reconnect to silent masters. Ratis has no keep-alive or idle timeout for its connections. Without
+ * this policy:
+ *
+ * <ol>
+ *   <li>The host of follower m2 vanishes without closing its connections.
+ *   <li>m2 starts again under the same name, at another IP address.
+ *   <li>The leader keeps writing to the old connection. It looks up a name only when it connects, so m2 does not catch
+ *       up.
+ *   <li>When another follower stops, the cluster commits nothing, although a majority is running.
+ * </ol>
+ *
+ * <p>With the default times, a dead connection delays a follower by about seven seconds. Three pass in silence, and
+ * Ratis waits three more for the old streams to end.
  *
  * <p>The caller supplies the time. Not thread-safe.
  */

@@ -30,8 +30,14 @@ import org.slf4j.LoggerFactory;
  * the file {@code lock}, the {@link MasterIdentity} in {@code identity}, the {@link KnownPeers} in
  * {@code acquaintances}, and the Ratis log and snapshots under {@code raft/}.
  *
- * <p>Ratis silently creates a log wherever it finds none. A master that has lost its disk could then vote without its
- * history; the identity file prevents this.
+ * <p>Ratis silently creates a log wherever it finds none. The identity file and the explicit {@link StartMode} prevent
+ * this sequence:
+ *
+ * <ol>
+ *   <li>m1 and m2 commit entry 10, while m3 lags.
+ *   <li>m2 restarts with its disk not mounted, or with {@code raft/} deleted. Ratis creates an empty log.
+ *   <li>m1 fails. m2 votes for m3, which becomes the leader without entry 10.
+ * </ol>
  *
  * <p>Used first by the starting thread and then by the background checks, and closed by the stopping thread.
  */
@@ -76,8 +82,10 @@ public final class DataDirectory {
             }
             DataDirectory opened =
                     new DataDirectory(directory, lockFile, identity.atNextBoot(), KnownPeers.in(directory));
-            // A refused start must not increment the boot count, or repeated attempts would make an old copy look
-            // current.
+            // The boot count is written only after the peers have accepted it. Otherwise:
+            //  1. A disk with boot count 5 is restored, while the peers remember 8.
+            //  2. A supervisor restarts the refused master again and again, and each attempt increments the count.
+            //  3. At 9, the count no longer reveals the old copy.
             opened.handshakeWithPeers(configuration, handshakes);
             opened.identity.write(directory);
             return opened;
@@ -229,6 +237,8 @@ public final class DataDirectory {
                     directory + " belongs to cluster " + identity.clusterId() + ", not to " + cluster
                             + ": name that cluster, or give this master an empty directory");
         }
+        // A vote belongs to a disk. If m1 voted in term 5 and then started on the disk of m2, which did not, it could
+        // vote in term 5 again.
         if (!identity.masterId().equals(configuration.self().id())) {
             throw new MasterStartException(
                     Reason.WRONG_MASTER,

@@ -70,6 +70,8 @@ public final class KnownPeers {
     /**
      * Records a master's handshake. If the handshake contradicts the existing record (another disk, a lower boot count,
      * or the same count with another start id), the existing record is kept.
+     *
+     * <p>Otherwise a master with an old disk would overwrite the only evidence against it, and pass its next check.
      */
     public synchronized void note(PeerHandshake met, long nowNanos) throws IOException {
         KnownPeer before = known.get(met.master());

@@ -59,8 +59,15 @@ public final class OfflineLog {
     }
 
     /**
-     * Deletes the open segment if it ends before the snapshot. A crash while installing the leader's snapshot can leave
-     * such a segment. Ratis deletes only closed segments, and would then reject every entry after the snapshot.
+     * Deletes the open segment if it ends before the snapshot. Otherwise a follower could never catch up after this
+     * sequence:
+     *
+     * <ol>
+     *   <li>Its log ends at entry 50, and it installs the leader's snapshot at entry 400.
+     *   <li>It crashes before it has discarded its log.
+     *   <li>At the restart, Ratis deletes only closed segments. The open one still ends at 50, so Ratis rejects entry
+     *       401.
+     * </ol>
      */
     public void deleteObsoleteSegment(long snapshotIndex) throws IOException {
         for (LogSegmentPath segment : segments()) {

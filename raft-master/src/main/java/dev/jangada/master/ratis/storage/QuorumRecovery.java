@@ -22,9 +22,21 @@ import org.jspecify.annotations.Nullable;
  * generation. All entries in its log become committed; entries that only other masters had are lost. An interrupted
  * recovery can be repeated, and the master does not start until it is complete.
  *
- * <p>Each generation has its own Raft group id, so the old members never replicate to the new group. Recovery renames
- * the group's directory and writes a Ratis configuration file that lists only the survivor, at an index after the last
- * log entry.
+ * <p>The lost masters may return. If the survivor only changed its list of members:
+ *
+ * <ol>
+ *   <li>m2 and m3 are believed lost, and m1 continues alone.
+ *   <li>m2 and m3 return. They are a majority of the old group and elect a leader with a higher term.
+ *   <li>That leader overwrites what m1 has committed since the recovery, and the workers follow it.
+ * </ol>
+ *
+ * <p>Each generation therefore has its own Raft group id, so the old members never replicate to the new group. It also
+ * starts at a term above all terms of the old one ({@link Generations}), so workers that have seen it reject the old
+ * leader.
+ *
+ * <p>Recovery renames the group's directory and writes a Ratis configuration file that lists only the survivor, at an
+ * index after the last log entry. Committing the survivor's uncommitted entries is safe, because no client was told
+ * that they were refused.
  */
 public final class QuorumRecovery implements AutoCloseable {
     private final DataDirectory directory;

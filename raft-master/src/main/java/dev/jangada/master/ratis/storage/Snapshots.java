@@ -132,7 +132,12 @@ public final class Snapshots {
         return storage;
     }
 
-    /** Checks that the log continues where the latest snapshot ends. Ratis does not detect such a gap. */
+    /**
+     * Checks that the log continues where the latest snapshot ends. Ratis does not detect such a gap.
+     *
+     * <p>Suppose that the log was purged up to entry 30,000 and the snapshot files were then deleted. This master could
+     * never apply the first 30,000 entries, so its state would differ from that of the others.
+     */
     private void refuseGap() throws IOException {
         SingleFileSnapshotInfo latest = storage.loadLatestSnapshot();
         long next = latest == null ? 0 : latest.getIndex() + 1;
@@ -225,6 +230,9 @@ public final class Snapshots {
      * Starts writing a snapshot, or reports the result of the previous write. Ratis calls this repeatedly until a
      * recent enough snapshot is reported.
      *
+     * <p>An index is reported only when its snapshot is durable, because Ratis then purges the log before it. After an
+     * earlier report, a crash during the write would leave neither the entries nor the snapshot.
+     *
      * @param state supplies a copy of the state at {@code place}
      * @return the index of a durable snapshot, or {@link RaftLog#INVALID_LOG_INDEX} if there is none to report yet
      * @throws IOException if the previous write failed; the next call tries again
@@ -306,7 +314,8 @@ public final class Snapshots {
         ByteBuffer content = content(place, frozen);
         File file = storage.getSnapshotFile(place.getTerm(), place.getIndex());
         MD5Hash digest = digest(content.duplicate());
-        // Write the digest first, so that a snapshot never exists without one.
+        // Write the digest first. In the other order, a crash between the two files would leave a snapshot without a
+        // digest, and the master would refuse to start.
         MD5FileUtil.saveMD5File(file, digest);
         Path path = file.toPath();
         int bytes = content.remaining();
@@ -361,7 +370,18 @@ public final class Snapshots {
         return (int) crc.getValue();
     }
 
-    /** Syncs a snapshot that was installed from the leader. Ratis renames it into place without syncing it. */
+    /**
+     * Syncs a snapshot that was installed from the leader. Ratis renames it into place without syncing it.
+     *
+     * <p>Without this:
+     *
+     * <ol>
+     *   <li>A follower installs the snapshot and discards its log.
+     *   <li>It acknowledges later entries, which are synced.
+     *   <li>The power fails, and the snapshot is empty or missing. The follower has lost the state that those entries
+     *       build on.
+     * </ol>
+     */
     public void syncInstalled() throws IOException {
         Path directory = directory();
         try (DirectoryStream<Path> files = Files.newDirectoryStream(directory)) {

@@ -9,8 +9,16 @@ import java.util.Optional;
 /**
  * Detects that a master's disk was replaced or restored from an old copy, by comparing it with another master's record.
  *
- * <p>Such a master has lost its votes and acknowledged entries. Raft would treat it as unchanged and could lose
- * committed data. The check works only if another master has such a record and can be reached.
+ * <p>Raft assumes that a master never forgets a vote or an entry, and a disk cannot tell by itself that it is old:
+ *
+ * <ol>
+ *   <li>m1 and m2 commit entry 10, while m3 lags.
+ *   <li>The disk of m2 is restored from yesterday's backup, or m2 is bootstrapped again on an empty one.
+ *   <li>m1 fails. m2 votes for m3, which becomes the leader without entry 10. No error appears anywhere.
+ * </ol>
+ *
+ * <p>One reachable master with a record is enough to refuse step 2. If none answers, the master starts, because a
+ * cluster could otherwise never start after a power failure.
  */
 public final class StaleDiskCheck {
     private static final String REMEDY =
@@ -32,7 +40,20 @@ public final class StaleDiskCheck {
         }
     }
 
-    /** Checks a running master. Returns empty if nothing is wrong. */
+    /**
+     * Checks a running master. Returns empty if nothing is wrong.
+     *
+     * <p>This catches an old copy that passed the check at its start:
+     *
+     * <ol>
+     *   <li>m2 runs with boot count 6, and m1 records that.
+     *   <li>The disk of m2 is restored from a copy with boot count 5.
+     *   <li>m2 starts while m1 is down, and has boot count 6 again.
+     *   <li>m1 returns. The counts are equal, but the random start ids differ.
+     * </ol>
+     *
+     * <p>The log index is not compared here, because the peer's record may be newer than {@code self}.
+     */
     public static Optional<MasterStartException> whileRunning(PeerHandshake self, PeerHandshake other) {
         Optional<MasterStartException> generation = generation(self, other);
         Optional<KnownPeer> memory = other.known(self.master());
@@ -65,6 +86,10 @@ public final class StaleDiskCheck {
         }
     }
 
+    /**
+     * Stops a master that a {@link QuorumRecovery} has left behind. Two such masters would otherwise elect a leader of
+     * their own, and give work to the workers that have not met the new generation.
+     */
     private static Optional<MasterStartException> generation(PeerHandshake self, PeerHandshake other) {
         return other.generation() <= self.generation()
                 ? Optional.empty()

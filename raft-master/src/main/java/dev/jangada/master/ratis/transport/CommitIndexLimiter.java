@@ -11,8 +11,19 @@ import org.apache.ratis.thirdparty.io.grpc.ServerInterceptor;
  * Limits the commit index of an AppendEntries request to the entries that the request verifies.
  *
  * <p>A follower may commit only entries known to match the leader's log: the request's previous entry and the entries
- * that it carries. If a request has no previous entry, Ratis commits one entry too many; for a heartbeat, that is the
- * first entry of the log. A former leader with a conflicting first entry would then keep it permanently.
+ * that it carries. If a request has no previous entry, Ratis 3.3.0 commits one entry too many ({@code
+ * ServerImplUtils.effectiveCommitIndex}). That can disable a follower in a new cluster:
+ *
+ * <ol>
+ *   <li>m1 is elected and writes entry 0, but reaches nobody.
+ *   <li>m2 is elected and commits a different entry 0 with m3.
+ *   <li>m2 sends m1 a heartbeat without a previous entry. m1 marks its own entry 0 as committed.
+ *   <li>m1 can no longer replace that entry, and rejects every append. It still votes and answers heartbeats, so it
+ *       looks healthy.
+ *   <li>When m3 stops, the cluster commits nothing.
+ * </ol>
+ *
+ * <p>{@code UnverifiedCommitIT} plays this case. Delete this class when Ratis passes that test without it.
  */
 final class CommitIndexLimiter implements ServerInterceptor {
     private static final long NOTHING = -1;

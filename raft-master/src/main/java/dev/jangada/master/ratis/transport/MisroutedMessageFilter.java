@@ -18,8 +18,18 @@ import org.apache.ratis.thirdparty.io.grpc.Status;
 /**
  * Rejects Raft messages that are addressed to another master.
  *
- * <p>After a restart, a master may get the IP address that another master had. Ratis does not check the recipient, so a
- * leader could count one follower's acknowledgement twice and never reach the other follower.
+ * <p>Each message names its recipient, but Ratis does not check it. In a group of five, that can lose a committed
+ * entry:
+ *
+ * <ol>
+ *   <li>The containers of m2 and m3 restart, and m2 gets the IP address that m3 had.
+ *   <li>The connections of leader m1 to both followers now lead to m2.
+ *   <li>m2 acknowledges an entry on both. m1 counts three copies and commits the entry, but only two disks have it.
+ *   <li>m1 and m2 fail, and the other three elect a leader that lacks the entry.
+ * </ol>
+ *
+ * <p>In a group of any size, m3 also receives nothing while the connection lasts. This filter only closes the stream.
+ * {@code ReconnectPolicy} then makes the leader look up the right address.
  */
 final class MisroutedMessageFilter implements ServerInterceptor {
     private final RaftPeerId self;

@@ -19,9 +19,9 @@ import org.apache.ratis.thirdparty.io.grpc.Status;
 /**
  * Allows only other masters, and only the replication service, on the Raft port.
  *
- * <p>Ratis also offers client and admin services on this port. A caller could use them to delete a master's log, change
- * the group, or append entries that bypass the leader loop. Masters do not need them, because they call their own
- * replica in-process.
+ * <p>Ratis also offers client and admin services on this port. With one call to them, a caller could delete a master's
+ * log or change the group. Masters do not need these services, because they call their own replica in-process. Ratis
+ * has no setting that disables them: it can only move them to other ports.
  */
 final class RaftServiceFilter implements ServerInterceptor {
     private final RaftPeerId self;
