@@ -1,4 +1,4 @@
-"""Computes PageRank with a loop: python3 pagerank.py LINKS --output DIR [--arg rounds=50] [--arg tolerance=0.001]
+"""Computes PageRank with a loop: python3 pagerank.py LINKS --output DIR [--arg iterations=50] [--arg tolerance=0.001]
 
 Each input line has a page, a tab, and a page that it links to. The second column is empty for a page without links.
 """
@@ -39,7 +39,7 @@ def define(job: Job) -> None:
         received = links.join(ranks).flat_map(shares).as_pairs().sum()
         return ranks.left_join(received).map_values(update)
 
-    links.map_values(lambda targets: 1.0).iterate(job.arg("rounds", 50), iteration).write_text()
+    links.map_values(lambda targets: 1.0).iterate(job.arg("iterations", 50), iteration).write_text()
 
 
 if __name__ == "__main__":

@@ -4,7 +4,7 @@ from common import given, rows, write
 
 points = [(float(x), float(y)) for x, y in rows([given["points"]])]
 centres = {name: (float(x), float(y)) for name, x, y in rows([given["centres"]])}
-for _ in range(int(given.get("rounds", 100))):
+for _ in range(int(given.get("iterations", 100))):
     nearest = {name: [] for name in centres}
     for x, y in points:
         least = min(((a - x) * (a - x) + (b - y) * (b - y), name) for name, (a, b) in centres.items())

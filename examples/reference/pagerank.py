@@ -8,7 +8,7 @@ for page, target in rows():
     if target:
         links.setdefault(target, [])
 ranks = dict.fromkeys(links, 1.0)
-for _ in range(int(given.get("rounds", 50))):
+for _ in range(int(given.get("iterations", 50))):
     shares = {page: [] for page in links}
     for page, targets in links.items():
         for target in targets:

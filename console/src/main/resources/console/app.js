@@ -3,7 +3,7 @@ import { html, render, useEffect, useState } from './preact.js';
 import { here, to } from './address.js';
 import { connect, live, may, report, useLive } from './api.js';
 import { clock, day, duration, time, words, zone } from './format.js';
-import { Pending, Verdict } from './parts.js';
+import { Pending, Summary } from './parts.js';
 import { Cluster } from './pages/cluster.js';
 import { Data } from './pages/data.js';
 import { Events } from './pages/events.js';
@@ -21,13 +21,13 @@ function Page({ path, filters }) {
   const page = job ? (view === 'logs' ? Logs : Job) : !report && PAGES.get(path);
   return page
     ? html`<${page} key=${job ?? path} job=${job} view=${view} filters=${filters} />`
-    : html`<${Verdict} of=${{ severity: 'DEGRADED', sentence: report ? `This report contains only the pages of ${report.job}.` : 'There is no such page.' }} />`;
+    : html`<${Summary} of=${{ severity: 'DEGRADED', message: report ? `This report contains only the pages of ${report.job}.` : 'There is no such page.' }} />`;
 }
 
 /** Shows a notice whenever the page does not display current data from the leader. */
 function Freshness() {
   const header = live.status?.header;
-  const notice = (tone, text) => html`<section class="verdict ${tone}" role="status"><p>${text}</p></section>`;
+  const notice = (tone, text) => html`<section class="summary ${tone}" role="status"><p>${text}</p></section>`;
   if (live.isLost) {
     return notice('DOWN', `No master is responding; retrying.${header ? ` The data shown is from ${time(live.status.nowMillis)}.` : ''}`);
   }
@@ -69,8 +69,8 @@ function App() {
   const { status, caller, isLost, refusal } = useLive();
   const [, moved] = useState({});
   const { path, filters } = here();
-  const health = isLost ? 'NO_ANSWER' : (status?.verdict?.severity ?? (refusal ? 'LOGGED_OUT' : 'LOADING'));
-  const healthLabel = health === 'WELL' ? 'healthy' : words(health);
+  const health = isLost ? 'NO_ANSWER' : (status?.summary?.severity ?? (refusal ? 'LOGGED_OUT' : 'LOADING'));
+  const healthLabel = words(health);
   useEffect(() => {
     addEventListener('hashchange', () => moved({}));
     matchMedia('(prefers-color-scheme: dark)').addEventListener('change', () => moved({})); // redraws the canvases

@@ -59,7 +59,7 @@ function options(element, width, latest, point) {
   };
 }
 
-/** `series` are {name, values}, with null for a missing value. `x` is in seconds if `isTime`, and otherwise in rounds. */
+/** `series` are {name, values}, with null for a missing value. `x` is in seconds if `isTime`, and otherwise in iterations. */
 export function Chart(props) {
   const { title, x, series, format, isTime } = props;
   const [element, width] = useWidth();

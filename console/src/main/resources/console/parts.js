@@ -5,7 +5,7 @@ import { live, now, report, useGet } from './api.js';
 import { bytes, clock, day, measure, time, words } from './format.js';
 
 const TONES = {
-  WELL: ['SUCCEEDED', 'COMMITTED', 'FINISHED', 'ACTIVE', 'LEADER'],
+  HEALTHY: ['SUCCEEDED', 'COMMITTED', 'FINISHED', 'ACTIVE', 'LEADER'],
   NOTICE: ['PLANNING', 'RUNNING', 'RESUMING', 'PUBLISHING'],
   DEGRADED: ['PAUSED', 'CANCELLING', 'CANCELLED', 'DRAINING', 'DRAINED', 'CANDIDATE', 'OUTPUT_LOST', 'VOIDED', 'UNDONE'],
   DOWN: ['FAILING', 'FAILED', 'HELD', 'LOST', 'FENCED', 'UNREACHABLE'],
@@ -77,27 +77,27 @@ function Headline({ text }) {
 }
 
 /** The summary at the top of each page. */
-export const Verdict = ({ of, children }) => html`
-  <section class="verdict ${toneOf(of) ?? ''}"><h1><${Headline} text=${of.sentence} /></h1><${Fix} of=${of} />${children}</section>`;
+export const Summary = ({ of, children }) => html`
+  <section class="summary ${toneOf(of) ?? ''}"><h1><${Headline} text=${of.message} /></h1><${Fix} of=${of} />${children}</section>`;
 
 export const Problems = ({ of }) => of.length > 0 && html`
   <${Card} title="Needs attention">
     ${of.map((problem) => html`
       <div class="stack problem ${toneOf(problem)}" key=${problem.kind + problem.subject}>
-        <p><strong><${Headline} text=${problem.sentence} /></strong></p><${Fix} of=${problem} />
+        <p><strong><${Headline} text=${problem.message} /></strong></p><${Fix} of=${problem} />
       </div>`)}
   <//>`;
 
 /** Shows the problems of a subject such as `worker` or `worker/w1`, most severe first, or `otherwise` if it has none. */
-export function VerdictOn({ subject, otherwise }) {
+export function SummaryOn({ subject, otherwise }) {
   const [worst, ...others] = live.status.problems.filter((problem) =>
     [problem.subject, ...(problem.otherSubjects ?? [])].some((each) => `${each}/`.startsWith(`${subject}/`)));
-  return html`<${Verdict} of=${worst ?? { severity: 'WELL', sentence: otherwise }} /><${Problems} of=${others} />`;
+  return html`<${Summary} of=${worst ?? { severity: 'HEALTHY', message: otherwise }} /><${Problems} of=${others} />`;
 }
 
 /** The placeholder for a page that is loading or failed to load. */
 export const Pending = ({ error, children }) => error
-  ? html`<${Verdict} of=${{ severity: 'DEGRADED', sentence: `This page cannot be shown: ${error.message}.`, remedy: error.remedy }}>${children}<//>`
+  ? html`<${Summary} of=${{ severity: 'DEGRADED', message: `This page cannot be shown: ${error.message}.`, remedy: error.remedy }}>${children}<//>`
   : html`<p class="quiet" aria-busy="true">Loading…</p>`;
 
 /** The placeholder for a part of a page that is loading or failed to load. */
@@ -172,7 +172,7 @@ export function Period({ of, children }) {
 export const EventTable = ({ of }) => html`
   <${Table} rows=${of} id=${(event) => event.sequence} none="No matching events in this period." columns=${[
     ['time', (event) => time(event.atMillis), 'plain quiet'],
-    ['event', (event) => html`<span class="tone ${event.severity === 'WELL' ? '' : toneOf(event)}">${words(event.kind)}${event.over && ': ended'}</span>`, 'plain'],
+    ['event', (event) => html`<span class="tone ${event.severity === 'HEALTHY' ? '' : toneOf(event)}">${words(event.kind)}${event.resolved && ': ended'}</span>`, 'plain'],
     ['subject', (event) => event.subject.includes('/') && html`<a href=${toSubject(event.subject)}>${event.subject.split('/')[1]}</a>`, 'plain'],
     ['details', (event) => html`<${Linked} text=${event.text} />`, 'plain long'],
   ]} />`;

@@ -15,7 +15,7 @@ const length = (attempt) => (attempt.startedAtMillis ? (attempt.endedAtMillis ||
 const stepOf = (attempt) => attempt.id.split('/', 1)[0];
 const total = (rows) => rows.reduce((sum, row) => sum + row.count, 0);
 const isUnsuccessful = (attempt) => attempt.endedAtMillis > 0 && attempt.state !== 'COMMITTED';
-const SHOWN = new Map([['troubles', isUnsuccessful], ['live', (attempt) => !attempt.endedAtMillis], ['committed', (attempt) => attempt.state === 'COMMITTED']]);
+const SHOWN = new Map([['unsuccessful', isUnsuccessful], ['live', (attempt) => !attempt.endedAtMillis], ['committed', (attempt) => attempt.state === 'COMMITTED']]);
 const ORDERS = new Map([['longest', length], ['records', (attempt) => attempt.records]]);
 
 async function load(job, before) {
@@ -91,7 +91,7 @@ export function Attempts({ explained, filters, children }) {
     <${Card} title="Attempts: ${number(total(chosen))}">
       <div class="row" aria-busy=${!data}>
         <${Field} label="Task or worker" type="search" value=${filters.search} change=${(search) => filter({ search })} />
-        <${Choice} label="Show" name="show" options=${{ '': 'all', troubles: 'unsuccessful', live: 'live', committed: 'committed' }} />
+        <${Choice} label="Show" name="show" options=${{ '': 'all', unsuccessful: 'unsuccessful', live: 'live', committed: 'committed' }} />
         <${Choice} label="Sort" name="order" options=${{ '': 'unsuccessful first', longest: 'longest first', records: 'most records first' }} />
       </div>
       <${List} rows=${chosen} job=${job} />

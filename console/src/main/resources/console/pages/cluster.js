@@ -4,7 +4,7 @@ import { to } from '../address.js';
 import { live, useGet } from '../api.js';
 import { History } from '../charts.js';
 import { count } from '../format.js';
-import { Card, LatestEvents, Problems, Table, Verdict } from '../parts.js';
+import { Card, LatestEvents, Problems, Table, Summary } from '../parts.js';
 import { JobTable } from './jobs.js';
 import { masterColumns } from './masters.js';
 import { Slots, workerColumns } from './workers.js';
@@ -19,8 +19,8 @@ export function Cluster({ filters }) {
   const ended = useGet('jobs', { limit: JOBS_SHOWN }).data?.jobs.filter((job) => job.finishedAtMillis && !running?.jobs.some((other) => other.id === job.id)) ?? [];
   const waiting = status.readyTasks ? `, ${count(status.readyTasks, 'task')} waiting` : '';
   return html`
-    <${Verdict} of=${status.verdict} />
-    <${Problems} of=${status.problems.slice(status.verdict.kind ? 1 : 0)} />
+    <${Summary} of=${status.summary} />
+    <${Problems} of=${status.problems.slice(status.summary.kind ? 1 : 0)} />
     <div class="columns">
       <${Card} title="Masters">
         <${Table} rows=${status.masters} columns=${masterColumns()} />
@@ -38,5 +38,5 @@ export function Cluster({ filters }) {
       <p><a href=${to('jobs')}>All jobs</a></p>
     <//>
     <${History} title="Metrics" filters=${filters} />
-    <${LatestEvents} title="Recent problems" troubles=${true} limit=${5} />`;
+    <${LatestEvents} title="Recent problems" problemsOnly=${true} limit=${5} />`;
 }

@@ -3,7 +3,7 @@ import { html } from '../preact.js';
 import { to } from '../address.js';
 import { live, useGet } from '../api.js';
 import { bytes, count, number, time } from '../format.js';
-import { Card, Facts, Pending, Table, Verdict, Waiting } from '../parts.js';
+import { Card, Facts, Pending, Table, Summary, Waiting } from '../parts.js';
 
 const isNumeric = (table, column) => table.rows.every((row) => /^(-?\d[\d.E-]*|null|)$/.test(row.cells[column]));
 
@@ -40,12 +40,12 @@ export function Data({ filters: { id } }) {
   const { data, error } = useGet('data', {}, { version: 0, seconds: live.status.liveJobs ? 30 : 300 });
   if (!data) return html`<${Pending} error=${error} />`;
   const { dataSets, warehouse, more } = data;
-  const verdict = warehouse
-    ? { sentence: `The warehouse has ${count(dataSets.length + more, 'data set')}.`, ...(!dataSets.length && { remedy: 'A job creates one with --output data:NAME. To store files as one:', command: 'jangada data put NAME FILE' }) }
-    : { sentence: 'This cluster has no warehouse for data sets.', remedy: "Start the masters with --warehouse. The output of a job is on that job's page." };
+  const summary = warehouse
+    ? { message: `The warehouse has ${count(dataSets.length + more, 'data set')}.`, ...(!dataSets.length && { remedy: 'A job creates one with --output data:NAME. To store files as one:', command: 'jangada data put NAME FILE' }) }
+    : { message: 'This cluster has no warehouse for data sets.', remedy: "Start the masters with --warehouse. The output of a job is on that job's page." };
   const chosen = dataSets.find((each) => each.name === id);
   return html`
-    <${Verdict} of=${{ severity: 'NOTICE', ...verdict }} />
+    <${Summary} of=${{ severity: 'NOTICE', ...summary }} />
     ${id && html`<${Preview} key=${id} title="First records of ${id}" path="data/${encodeURIComponent(id)}" version=${chosen?.version} facts=${[['version', chosen?.version]]} />`}
     ${dataSets.length > 0 && html`
       <${Card} title="Data sets">

@@ -4,12 +4,12 @@ import { to } from '../address.js';
 import { download, may, post, report, useGet } from '../api.js';
 import { MetricCharts } from '../charts.js';
 import { bytes, count, duration, number, share, time, words, zone } from '../format.js';
-import { Action, Card, Counters, Facts, Linked, Pending, State, Table, Verdict, isRuntimeJob, whileLive } from '../parts.js';
+import { Action, Card, Counters, Facts, Linked, Pending, State, Table, Summary, isRuntimeJob, whileLive } from '../parts.js';
 import { Attempts } from './attempts.js';
 import { Output } from './data.js';
 import { Labels, Progress, position, remaining, took } from './jobs.js';
 import { Profile, Threads, withoutPackage } from './profile.js';
-import { Graph, Rounds, Step, StepTable, WorkerShares } from './steps.js';
+import { Graph, Iterations, Step, StepTable, WorkerShares } from './steps.js';
 
 const INPUTS_SHOWN = 20;
 const MIN_SLOW_MILLIS = 2000;
@@ -41,7 +41,7 @@ const Definition = ({ job }) => html`
       ['labels', Object.keys(job.labels).length && html`<${Labels} of=${job.labels} />`],
       ['submitted', time(job.submittedAtMillis)],
       ['first task assigned', job.startedAtMillis && `after ${duration(job.startedAtMillis - job.submittedAtMillis)}`],
-      ['keeps', job.suspension?.kept],
+      ['keeps', job.suspension?.finishedWork],
       ['held until', job.suspension?.heldUntilMillis && time(job.suspension.heldUntilMillis)],
       ['workers', job.suspension && (job.suspension.unstoredOutputs ? `needed for ${count(job.suspension.unstoredOutputs, 'task output')}` : 'not needed')],
       ['trace', job.traceId],
@@ -129,7 +129,7 @@ function Overview({ explained, filters }) {
     <//>
     ${graph && summaries ? html`
       <${StepTable} job=${job} graph=${graph} summaries=${summaries} />
-      ${graph.loops.map((loop) => html`<${Rounds} key=${loop.loop.id} of=${loop} graph=${graph} summaries=${summaries} />`)}
+      ${graph.loops.map((loop) => html`<${Iterations} key=${loop.loop.id} of=${loop} graph=${graph} summaries=${summaries} />`)}
       <${WorkerShares} of=${summaries.workers} />` : null}
     <${Attempts} explained=${explained} filters=${filters}>
       ${history?.series.length > 0 && history.times.length > 2 && html`<${Card} title="The cluster during this job"><${MetricCharts} history=${history} kind="job" /><//>`}
@@ -141,13 +141,13 @@ export function Job({ job: id, view, filters }) {
   const hasEnded = useRef(false);
   const { data, error } = useGet(`jobs/${id}/explain`, { zone }, { version: 0, seconds: hasEnded.current || report ? 0 : 1 });
   if (!data) return html`<${Pending} error=${error}><p><a href=${to('events', { subject: id, last: '30d' })}>Events of this job</a></p><//>`;
-  const { job, verdict } = data;
+  const { job, summary } = data;
   hasEnded.current = job.finishedAtMillis > 0;
-  const isInterrupted = verdict.severity === 'WELL' && ['CANCELLING', 'CANCELLED', 'PAUSED'].includes(job.state);
+  const isInterrupted = summary.severity === 'HEALTHY' && ['CANCELLING', 'CANCELLED', 'PAUSED'].includes(job.state);
   const [name, entry] = view.split('/');
   const page = { profile: Profile, threads: Threads, output: Output, steps: Step }[name] ?? Overview;
   return html`
-    <${Verdict} of=${isInterrupted ? { ...verdict, severity: 'DEGRADED' } : verdict}>
+    <${Summary} of=${isInterrupted ? { ...summary, severity: 'DEGRADED' } : summary}>
       <${FailedAt} job=${job} />
       <div class="row status">
         <${State} of=${job.state} /><span>${took(job)}</span>

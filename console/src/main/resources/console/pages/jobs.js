@@ -3,7 +3,7 @@ import { html } from '../preact.js';
 import { filter, to, withFilters } from '../address.js';
 import { live, now, useGet } from '../api.js';
 import { count, duration, time } from '../format.js';
-import { Card, Choice, Field, Linked, Pending, State, Table, Verdict } from '../parts.js';
+import { Card, Choice, Field, Linked, Pending, State, Table, Summary } from '../parts.js';
 
 export const Progress = ({ of }) => html`<progress value=${of} aria-label="progress" />${Math.floor(of * 100)} %`;
 export const took = (job) => duration((job.finishedAtMillis || now()) - job.submittedAtMillis);
@@ -11,7 +11,7 @@ export const took = (job) => duration((job.finishedAtMillis || now()) - job.subm
 /** Returns where a job with several steps is, such as "iteration 12 of at most 50". */
 export function position({ steps, mayEndEarly }) {
   if (!steps || steps.all === 1) return '';
-  return steps.round ? `iteration ${steps.round} of ${mayEndEarly ? 'at most ' : ''}${steps.mostRounds}` : `step ${steps.number}${steps.all ? ` of ${steps.all}` : ''}`;
+  return steps.iteration ? `iteration ${steps.iteration} of ${mayEndEarly ? 'at most ' : ''}${steps.maxIterations}` : `step ${steps.number}${steps.all ? ` of ${steps.all}` : ''}`;
 }
 
 export const remaining = ({ remainingMillis, mayEndEarly }) =>
@@ -32,10 +32,10 @@ export const JobTable = ({ jobs, none }) => html`
 export function Jobs({ filters: { state, search, before } }) {
   const { liveJobs, problems } = live.status;
   const { data, error } = useGet('jobs', { state, search, before, limit: 50 }, { seconds: liveJobs ? 1 : 0 });
-  const healthy = { severity: 'WELL', sentence: `${count(liveJobs, 'live job')}; none is stuck, and none has failed in the last hour.` };
+  const healthy = { severity: 'HEALTHY', message: `${count(liveJobs, 'live job')}; none is stuck, and none has failed in the last hour.` };
   const worst = problems.find((problem) => problem.severity === 'DOWN' || problem.subject.startsWith('job/'));
   return html`
-    ${error && !data ? html`<${Pending} error=${error} />` : html`<${Verdict} of=${worst ?? healthy} />`}
+    ${error && !data ? html`<${Pending} error=${error} />` : html`<${Summary} of=${worst ?? healthy} />`}
     <${Card} title="Jobs">
       <div class="row">
         <${Field} label="Id, name, submitter or key=value" type="search" value=${search} change=${(text) => filter({ search: text, before: '' })} />

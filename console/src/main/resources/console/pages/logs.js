@@ -3,7 +3,7 @@ import { html, useRef } from '../preact.js';
 import { to, toLog } from '../address.js';
 import { live, report, useGet } from '../api.js';
 import { count, words } from '../format.js';
-import { Card, Gaps, Pending, State, Verdict } from '../parts.js';
+import { Card, Gaps, Pending, State, Summary } from '../parts.js';
 
 const name = ({ attempt }) => `${attempt.job}/${words(attempt.stage)}/${attempt.index}/${attempt.number}`;
 const ENDS = { COMMITTED: 'succeeded', FAILED: 'failed', LOST: 'was lost', STOPPED: 'was stopped', RUNNING: 'is running', ASSIGNED: 'is waiting' };
@@ -18,15 +18,15 @@ function Text({ text }) {
   return html`<pre>${shown.current}</pre>`;
 }
 
-function verdict(job, attempt, { logs, gaps }) {
+function summary(job, attempt, { logs, gaps }) {
   const [log] = logs;
-  const sentence = attempt && logs.length === 1
+  const message = attempt && logs.length === 1
     ? `${name(log)} ${ENDS[log.state] ?? 'has ended'} on ${log.worker.worker}${log.message && `: ${log.message}`}.`
     : !logs.some((each) => each.text) && !gaps.length
       ? `No log output is available for ${attempt ?? job}.`
       : `${attempt ?? job} has ${count(logs.filter((each) => each.text).length, 'log')} with output.`;
   // Build the command only from the masters' response, because the URL is untrusted.
-  return { sentence, severity: logs.some((each) => each.state === 'FAILED') ? 'DOWN' : 'NOTICE', command: `jangada logs ${job} ${logs.length === 1 ? name(log) : ''}`.trim() };
+  return { message, severity: logs.some((each) => each.state === 'FAILED') ? 'DOWN' : 'NOTICE', command: `jangada logs ${job} ${logs.length === 1 ? name(log) : ''}`.trim() };
 }
 
 export function Logs({ job, filters: { attempt } }) {
@@ -35,7 +35,7 @@ export function Logs({ job, filters: { attempt } }) {
   const data = all && report && attempt ? { ...all, logs: all.logs.filter((log) => `${name(log)}/`.startsWith(`${attempt}/`)) } : all; // A report has one list of logs.
   if (!data) return html`<${Pending} error=${error} />`;
   return html`
-    <${Verdict} of=${verdict(job, attempt, data)}>
+    <${Summary} of=${summary(job, attempt, data)}>
       <${Gaps} of=${data.gaps} />
       <div class="row"><a href=${to(`jobs/${job}`)}>Back to ${job}</a>${attempt && html`<a href=${to(`jobs/${job}/logs`)}>All logs of this job</a>`}</div>
     <//>

@@ -4,7 +4,7 @@ import { to } from '../address.js';
 import { live, may, pause, post } from '../api.js';
 import { History } from '../charts.js';
 import { number, time } from '../format.js';
-import { Action, Card, Command, Field, LatestEvents, Pending, State, Table, VerdictOn, disk, heap } from '../parts.js';
+import { Action, Card, Command, Field, LatestEvents, Pending, State, Table, SummaryOn, disk, heap } from '../parts.js';
 
 const CHANGE_TRIES = 120;
 const known = (cell) => (master) => master.alive && cell(master);
@@ -63,9 +63,9 @@ export function Masters({ filters }) {
   const subject = id ? `master/${id}` : 'master';
   const lead = (master) => html`<${Action} label="Make leader" question="Transfer leadership to ${master.id}? Jobs keep running." act=${() => post(`masters/${master.id}/lead`)} />`;
   return html`
-    <${VerdictOn} subject=${subject} otherwise=${id ? `Master ${id} is responding and up to date.` : `${header.leaderId} is the leader, and all masters are up to date.`} />
+    <${SummaryOn} subject=${subject} otherwise=${id ? `Master ${id} is responding and up to date.` : `${header.leaderId} is the leader, and all masters are up to date.`} />
     <${Card} title=${id ? `Master ${id}` : 'Masters'}>
-      <${Table} rows=${shown} note=${(master) => html`<p class="quiet">${about(master)}${master.certificate && `Certificate issued ${time(master.certificate.issuedAtMillis)}, valid until ${time(master.certificate.endsAtMillis)}. `}API ${master.apiAddress}, Raft ${master.raftAddress}.</p>`} columns=${[
+      <${Table} rows=${shown} note=${(master) => html`<p class="quiet">${about(master)}${master.certificate && `Certificate issued ${time(master.certificate.issuedAtMillis)}, valid until ${time(master.certificate.expiresAtMillis)}. `}API ${master.apiAddress}, Raft ${master.raftAddress}.</p>`} columns=${[
         ...masterColumns(),
         ['sync, median', known((master) => millis(master.syncP50Seconds)), 'number'],
         ['sync, p99', known((master) => millis(master.syncP99Seconds)), 'number'],

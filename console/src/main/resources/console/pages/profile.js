@@ -78,7 +78,7 @@ export function FlameGraph({ job, entry, aside }) {
 }
 
 export function Profile({ job, filters: { entry } }) {
-  const steps = useGet(`jobs/${job.id}/graph`, {}, whileLive(job, 5)).data?.nodes.filter((node) => node.rounds) ?? [];
+  const steps = useGet(`jobs/${job.id}/graph`, {}, whileLive(job, 5)).data?.nodes.filter((node) => node.iterations) ?? [];
   const options = [['', 'all steps'], ...steps.map((node) => [String(node.step.entry), `${node.position}. ${node.title} (${node.subtitle})`])];
   return html`<${FlameGraph} job=${job} entry=${entry} aside=${steps.length > 1 && html`<${Choice} label="Step" name="entry" options=${options} />`} />`;
 }

@@ -1,4 +1,4 @@
-// The steps of a job: its graph, its loops by round, its workers, and the page of one step.
+// The steps of a job: its graph, its loops by iteration, its workers, and the page of one step.
 import { h, html, useMemo } from '../preact.js';
 import { to, toLog } from '../address.js';
 import { getGraph, useGet, useLoaded } from '../api.js';
@@ -56,16 +56,16 @@ export function Graph({ job, graph, children }) {
 }
 
 export function StepTable({ job, graph, summaries }) {
-  const nodes = graph.nodes.filter((node) => node.rounds);
+  const nodes = graph.nodes.filter((node) => node.iterations);
   const total = nodes.reduce((sum, node) => sum + node.activeMillis, 0);
-  const undone = summaries.steps.filter((step) => step.outcome === 'UNDONE').reduce((sum, step) => sum + step.rounds, 0);
+  const undone = summaries.steps.filter((step) => step.outcome === 'UNDONE').reduce((sum, step) => sum + step.iterations, 0);
   const sum = (node, value) => summaries.steps.filter((step) => step.entry === node.step.entry && step.outcome !== 'UNDONE').reduce((all, step) => all + (value(step) ?? 0), 0);
   return nodes.length > 0 && html`
     <${Card} title="Steps">
       <${Table} rows=${nodes} columns=${[
         ['step', (node) => html`<a href=${toStep(job, node)}>${node.position}. ${node.title}</a> <span class="quiet">${node.subtitle}</span>`, 'plain long'],
         ['state', (node) => html`<${State} of=${node.state} />`, 'plain'],
-        ...(graph.loops.length ? [['iterations', (node) => (node.step.loop ? number(node.rounds) : null), 'number']] : []),
+        ...(graph.loops.length ? [['iterations', (node) => (node.step.loop ? number(node.iterations) : null), 'number']] : []),
         ['attempts', (node) => number(sum(node, (step) => step.attempts)), 'number'],
         ['records read', (node) => number(sum(node, (step) => step.counters['map.input.records'] ?? step.counters['reduce.input.records'])), 'number'],
         ['shuffle', (node) => bytes(sum(node, (step) => step.counters['shuffle.bytes'])), 'number'],
@@ -77,21 +77,21 @@ export function StepTable({ job, graph, summaries }) {
     <//>`;
 }
 
-/** Charts the time and the counters of a loop by round. A summary of several rounds gives one point with their mean. */
-export function Rounds({ of: { loop }, graph, summaries }) {
+/** Charts the time and the counters of a loop by iteration. A summary of several iterations gives one point with their mean. */
+export function Iterations({ of: { loop }, graph, summaries }) {
   const charts = useMemo(() => {
     const nodes = graph.nodes.filter((node) => node.step?.loop?.id === loop.id);
     const finished = nodes.map((node) => summaries.steps.filter((step) => step.entry === node.step.entry && step.outcome === 'FINISHED'));
-    const x = [...new Set(finished.flat().map((step) => step.round))].sort((one, other) => one - other);
-    const values = (steps, value) => x.map((round) => {
-      const step = steps.find((each) => each.round <= round && round < each.round + each.rounds);
+    const x = [...new Set(finished.flat().map((step) => step.iteration))].sort((one, other) => one - other);
+    const values = (steps, value) => x.map((iteration) => {
+      const step = steps.find((each) => each.iteration <= iteration && iteration < each.iteration + each.iterations);
       return step ? value(step) : null;
     });
     const byStep = (value) => nodes.slice(0, 8).map((node, at) => ({ name: `${node.position}. ${node.title}`, values: values(finished[at], value) })).filter((each, at) => finished[at].length > 1);
-    const total = (name) => finished.map((steps) => values(steps, (step) => (step.counters[name] ?? 0) / step.rounds)).reduce((sums, more) => sums.map((sum, at) => sum + more[at]));
+    const total = (name) => finished.map((steps) => values(steps, (step) => (step.counters[name] ?? 0) / step.iterations)).reduce((sums, more) => sums.map((sum, at) => sum + more[at]));
     const names = [...new Set(finished.flat().flatMap((step) => Object.keys(step.counters)))].filter((name) => !BUILT_IN_COUNTER.test(name)).sort();
     return x.length < 2 ? [] : [
-      { title: 'Time per iteration', format: duration, series: byStep((step) => step.activeMillis / step.rounds) },
+      { title: 'Time per iteration', format: duration, series: byStep((step) => step.activeMillis / step.iterations) },
       ...names.slice(0, COUNTER_CHARTS).map((name) => ({ title: `Counter ${name}`, format: (value) => measure(name, value, compact), isWhole: true, series: [{ name, values: total(name) }] })),
       { title: 'Records passed on', format: compact, isWhole: true, series: byStep((step) => step.resultRecords) },
     ].map((chart) => ({ ...chart, x }));
@@ -146,17 +146,17 @@ function StageDetails({ stage, id }) {
     <//>`;
 }
 
-function Round({ job, step }) {
+function Iteration({ job, step }) {
   const { data, error } = useGet(`jobs/${job.id}/steps/${step.number}`, {}, { version: step.outcome, seconds: step.outcome === 'RUNNING' ? 1 : 0 });
   if (!data?.details?.stages.length) {
     return html`<${Card} title="Tasks">${data ? html`<p class="quiet">${data.details ? 'No task has finished.' : 'The details of this step are no longer kept.'}</p>` : html`<${Waiting} error=${error} />`}<//>`;
   }
   return html`
-    ${data.findings.map((text) => html`<section class="verdict DEGRADED"><p><${Linked} text=${text} /></p></section>`)}
+    ${data.findings.map((text) => html`<section class="summary DEGRADED"><p><${Linked} text=${text} /></p></section>`)}
     ${data.details.stages.map((stage) => html`<${StageDetails} key=${stage.stage} stage=${stage} id=${stepId(job, step)} />`)}`;
 }
 
-/** One step. In a loop, it shows the chosen round, or else the slowest. */
+/** One step. In a loop, it shows the chosen iteration, or else the slowest. */
 export function Step({ job, entry, filters }) {
   const { data: graph, error } = useGet(`jobs/${job.id}/graph`, {}, whileLive(job, 1));
   const summaries = useGet(`jobs/${job.id}/steps`, {}, whileLive(job, 1)).data;
@@ -165,23 +165,23 @@ export function Step({ job, entry, filters }) {
   const runs = summaries.steps.filter((step) => step.entry === Number(entry));
   if (!node || !runs.length) return html`<${Waiting} error=${{ message: 'the job has no such step, or it has not begun' }} />`;
   const detailed = runs.filter((step) => summaries.detailed.includes(step.number));
-  const step = runs.find((each) => String(each.number) === filters.step) ?? (detailed.length ? detailed : runs).reduce((slowest, each) => (each.activeMillis / each.rounds > slowest.activeMillis / slowest.rounds ? each : slowest));
-  const name = (each) => `${each.round ? `iteration ${each.round}${each.rounds > 1 ? ` to ${each.round + each.rounds - 1}` : ''}` : stepId(job, each)}, ${duration(each.activeMillis)}${each.outcome === 'FINISHED' ? '' : `, ${words(each.outcome)}`}`;
+  const step = runs.find((each) => String(each.number) === filters.step) ?? (detailed.length ? detailed : runs).reduce((slowest, each) => (each.activeMillis / each.iterations > slowest.activeMillis / slowest.iterations ? each : slowest));
+  const name = (each) => `${each.iteration ? `iteration ${each.iteration}${each.iterations > 1 ? ` to ${each.iteration + each.iterations - 1}` : ''}` : stepId(job, each)}, ${duration(each.activeMillis)}${each.outcome === 'FINISHED' ? '' : `, ${words(each.outcome)}`}`;
   const choice = runs.length > 1 && html`<${Choice} label="Show" name="step" options=${[['', 'the slowest'], ...runs.map((each) => [String(each.number), name(each)])]} />`;
   return html`
     <${Card} title="Step ${node.position}: ${node.title}${node.subtitle && ` (${node.subtitle})`}" aside=${choice}>
       <${Facts} of=${[
         ['runs', node.step.operators.join(' → ')],
         ['joins', node.step.joins.length && node.step.joins.map((join) => html`<div>${join.reason}</div>`)],
-        ['all iterations', node.rounds > 1 && `${duration(node.activeMillis)} in ${count(node.rounds, 'iteration')}`],
+        ['all iterations', node.iterations > 1 && `${duration(node.activeMillis)} in ${count(node.iterations, 'iteration')}`],
         ['shown', runs.length > 1 && name(step)],
         ['state', html`<${State} of=${step.outcome} />`],
-        ['time', `${duration(step.activeMillis)}, from ${time(step.beganAtMillis)}`],
+        ['time', `${duration(step.activeMillis)}, from ${time(step.startedAtMillis)}`],
         ['result', step.outcome === 'FINISHED' && `${count(step.resultRecords, 'record')}, ${bytes(step.resultBytes)}`],
         ['attempts', html`<a href=${to(`jobs/${job.id}/logs`, { attempt: stepId(job, step) })}>${number(step.attempts)}, with their logs</a>`],
       ]} />
     <//>
-    <${Round} key=${step.number} job=${job} step=${step} />
-    ${!isRuntimeJob(job) && html`<${FlameGraph} job=${job} entry=${entry} aside=${node.rounds > 1 && html`<span class="quiet">all iterations</span>`} />`}
+    <${Iteration} key=${step.number} job=${job} step=${step} />
+    ${!isRuntimeJob(job) && html`<${FlameGraph} job=${job} entry=${entry} aside=${node.iterations > 1 && html`<span class="quiet">all iterations</span>`} />`}
     <${Counters} of=${step.counters} />`;
 }

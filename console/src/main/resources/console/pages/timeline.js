@@ -67,7 +67,7 @@ function draw(canvas, lanes, view, { job, history, steps }) {
   pen.fillStyle = colours[5];
   pen.globalAlpha = 0.2;
   for (const step of view.dropped.filter((each) => each.endedAtMillis > from)) {
-    const left = Math.max(LEFT, x(step.beganAtMillis));
+    const left = Math.max(LEFT, x(step.startedAtMillis));
     pen.fillRect(left, 0, x(step.endedAtMillis) - left, height - AXIS);
   }
   pen.globalAlpha = 1;
@@ -80,7 +80,7 @@ function draw(canvas, lanes, view, { job, history, steps }) {
   });
   const mark = (millis, thickness) => millis > from && pen.fillRect(x(millis), 0, thickness, height - AXIS + 4);
   pen.fillStyle = colours[5];
-  if (steps.filter((step) => step.beganAtMillis > from && step.beganAtMillis < to).length * 8 < width) steps.forEach((step) => mark(step.beganAtMillis, 0.5));
+  if (steps.filter((step) => step.startedAtMillis > from && step.startedAtMillis < to).length * 8 < width) steps.forEach((step) => mark(step.startedAtMillis, 0.5));
   const spacing = TICKS.find((millis) => (millis / (to - from)) * (width - LEFT) >= 80) ?? TICKS.at(-1) * Math.ceil((to - from) / TICKS.at(-1) / 4);
   for (let tick = Math.ceil((from - job.submittedAtMillis) / spacing) * spacing; job.submittedAtMillis + tick <= to; tick += spacing) {
     const at = x(job.submittedAtMillis + tick);
@@ -100,7 +100,7 @@ export function Timeline({ rows, workers, explained, zoom }) {
   const [pointed, point] = useState(null);
   const lanes = useMemo(() => pack(rows, workers), [rows, workers]);
   const known = useMemo(() => new Set(explained.steps.length ? rows.map((row) => row.id.split('/', 1)[0]) : []), [rows]);
-  const dropped = explained.steps.filter((step) => step.endedAtMillis && step.rounds === 1 && !known.has(step.id));
+  const dropped = explained.steps.filter((step) => step.endedAtMillis && step.iterations === 1 && !known.has(step.id));
   const [, first = 0, last] = /^(\d+)-(\d+)$/.exec(zoom) ?? [];
   const from = job.submittedAtMillis + Number(first);
   const end = useMemo(now, [explained]);

@@ -3,7 +3,7 @@ import { html } from '../preact.js';
 import { to } from '../address.js';
 import { get, live, now, query, useLoaded } from '../api.js';
 import { duration, time } from '../format.js';
-import { Card, Choice, HOUR, Pending, Period, Table, Verdict, period } from '../parts.js';
+import { Card, Choice, HOUR, Pending, Period, Table, Summary, period } from '../parts.js';
 
 const COLOURED = 6;
 const BARS = 60;
@@ -38,7 +38,7 @@ export function Usage({ filters }) {
     ${coloured.includes(share) && html`<span class="swatch hue-${coloured.indexOf(share)}" />`}
     ${share.name === '(none)' ? share.name : html`<a href=${to('jobs', { search: share.name })}>${share.name}</a>`}`;
   return html`
-    <div>${data ? html`<${Verdict} of=${{ severity: 'NOTICE', sentence: data.summary }} />` : html`<${Pending} error=${error} />`}</div>
+    <div>${data ? html`<${Summary} of=${{ severity: 'NOTICE', message: data.summary }} />` : html`<${Pending} error=${error} />`}</div>
     <${Period} of=${times}><${Choice} label="By" name="by" options=${{ '': 'submitter', label: 'label', job: 'job' }} /><//>
     ${data?.shares.length > 0 && html`
       <${Card} title="Slot time">
@@ -51,7 +51,7 @@ export function Usage({ filters }) {
         ]} />
         <p class="quiet">
           ${`The period is widened to whole hours, and failed attempts are included.${filters.by === 'label' ? ' A job counts for each of its labels.' : ''}`}
-          ${data.keptSinceMillis > times.fromMillis && ` There is no data from before ${time(data.keptSinceMillis)}.`}
+          ${data.retainedSinceMillis > times.fromMillis && ` There is no data from before ${time(data.retainedSinceMillis)}.`}
         </p>
       <//>`}`;
 }

@@ -4,7 +4,7 @@ import { to, toLog } from '../address.js';
 import { live, may, post, useGet } from '../api.js';
 import { History } from '../charts.js';
 import { bytes, count, duration, number, time } from '../format.js';
-import { Action, Card, Facts, LatestEvents, Pending, State, Table, VerdictOn, disk, heap } from '../parts.js';
+import { Action, Card, Facts, LatestEvents, Pending, State, Table, SummaryOn, disk, heap } from '../parts.js';
 
 const state = (worker) => (worker.state === 'GONE' && worker.resumable ? 'DRAINED' : worker.state);
 const busy = (worker) => Math.min(worker.liveAttempts, worker.details.slots);
@@ -39,7 +39,7 @@ const Details = ({ of: { details, metrics, epoch, outputs } }) => html`
     <${Facts} of=${[
       ['epoch', epoch],
       ['version', details.version],
-      ['certificate', metrics?.certificate && `issued ${time(metrics.certificate.issuedAtMillis)}, valid until ${time(metrics.certificate.endsAtMillis)}`],
+      ['certificate', metrics?.certificate && `issued ${time(metrics.certificate.issuedAtMillis)}, valid until ${time(metrics.certificate.expiresAtMillis)}`],
       ['data port', details.address],
       ['probes', metrics?.probeAddress && `http://${metrics.probeAddress}/readyz`],
       ['directory', details.directory],
@@ -60,7 +60,7 @@ export function Workers({ filters }) {
   const subject = id ? `worker/${id}` : 'worker';
   const healthy = id ? `Worker ${id} is ${state(workers[0]).toLowerCase()}.` : `${count(status.workers, 'worker')} active, with ${status.busySlots} of ${count(status.slots, 'slot')} busy.`;
   return html`
-    <${VerdictOn} subject=${subject} otherwise=${healthy} />
+    <${SummaryOn} subject=${subject} otherwise=${healthy} />
     <${Card} title=${id ? `Worker ${id}` : 'Workers'}>
       <${Table} rows=${workers} note=${(worker) => html`<p class="quiet">${trust(worker)}</p>${worker.running.length > 0 && html`<${Slots} of=${worker} />`}`} columns=${[
         ...workerColumns,

@@ -17,7 +17,7 @@ class RequireConvergenceIT {
         TestTerminal terminal = new TestTerminal();
         String output = "--output=" + directory.resolve("ranks");
 
-        int code = terminal.run("run", "pagerank", "../examples/data/links.tsv", "--arg=rounds=1", output, flag);
+        int code = terminal.run("run", "pagerank", "../examples/data/links.tsv", "--arg=iterations=1", output, flag);
 
         assertThat(code).as(terminal.err()).isEqualTo(ExitCode.NOT_CONVERGED);
         assertThat(terminal.out()).contains("without converging");

@@ -17,7 +17,7 @@ import java.util.List;
  * initial centres, and the output has the same columns. The loop ends when no centre moves. If several centres are
  * equally near to a point, the smallest id wins. A centre without points stays in place.
  *
- * <p>Argument: {@code rounds}, the maximum number of iterations (default 100).
+ * <p>Argument: {@code iterations}, the maximum number of iterations (default 100).
  */
 public final class KMeans implements JobDefinition {
 
@@ -55,7 +55,7 @@ public final class KMeans implements JobDefinition {
 
     @Override
     public void define(JobBuilder job) {
-        int maxIterations = job.arguments().intValue("rounds", DEFAULT_ITERATIONS, 1, Integer.MAX_VALUE);
+        int maxIterations = job.arguments().intValue("iterations", DEFAULT_ITERATIONS, 1, Integer.MAX_VALUE);
         Counter moved = job.counter("moved");
         DataSet<Point> points = job.readTsv(Point.class, "points");
         KeyedDataSet<String, Centre> initial =

@@ -17,7 +17,7 @@ import java.util.Optional;
  * <p>Arguments:
  *
  * <ul>
- *   <li>{@code rounds}: the maximum number of iterations (default 50)
+ *   <li>{@code iterations}: the maximum number of iterations (default 50)
  *   <li>{@code tolerance}: the loop ends when no rank changes by more than this (default 0.001)
  * </ul>
  */
@@ -63,7 +63,7 @@ public final class PageRank implements JobDefinition {
                 });
         pages.mapValues(page -> 1.0)
                 .iterate(
-                        job.arguments().intValue("rounds", DEFAULT_ITERATIONS, 1, Integer.MAX_VALUE),
+                        job.arguments().intValue("iterations", DEFAULT_ITERATIONS, 1, Integer.MAX_VALUE),
                         (ranks, iteration) -> {
                             iteration.until(moved, n -> n == 0);
                             // Split the rank of each page among its links, and add up the shares by target.

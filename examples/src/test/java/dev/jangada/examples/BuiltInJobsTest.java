@@ -75,9 +75,9 @@ class BuiltInJobsTest {
         assertRefused(new TopUrls(), Map.of("top", "0"), "'top' is '0', but must be a whole number from 1 to 100000");
         assertRefused(new TermVector(), Map.of("top", "many"), "must be a whole number");
         assertRefused(new PageRank(), Map.of("tolerance", "NaN"), "must be a finite number of at least 0.0");
-        assertRefused(new PageRank(), Map.of("rounds", "0"), "must be a whole number from 1");
+        assertRefused(new PageRank(), Map.of("iterations", "0"), "must be a whole number from 1");
         assertRefused(new Crawl(), Map.of("delay", "-1"), "must be a finite number of at least 0.0");
-        assertRefused(new KMeans(), Map.of("rounds", "0"), "must be a whole number from 1");
+        assertRefused(new KMeans(), Map.of("iterations", "0"), "must be a whole number from 1");
         assertRefused(new WordCount(), Map.of("pattern", "x"), "unknown job argument 'pattern'");
     }
 

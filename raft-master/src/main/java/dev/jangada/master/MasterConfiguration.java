@@ -36,7 +36,7 @@ import org.jspecify.annotations.Nullable;
  * @param snapshots the snapshot interval, or null for the default that suits the group's size
  * @param logFormat the newest log format to agree to; a value below {@link LogFormat#LATEST} keeps a downgrade possible
  * @param fatal ends the master after an unrecoverable error
- * @param home the warehouse (the location of named data sets) that is advertised to clients; may be empty
+ * @param warehouse the warehouse (the location of named data sets) that is advertised to clients; may be empty
  * @param otlpEndpoint the URL of an OTLP/HTTP trace collector; empty to disable tracing
  * @param restartCommand the command suggested to operators for a stopped process, with {@code {}} for its id; may be
  *     empty
@@ -53,7 +53,7 @@ public record MasterConfiguration(
         @Nullable SnapshotInterval snapshots,
         int logFormat,
         FatalErrorHandler fatal,
-        String home,
+        String warehouse,
         String otlpEndpoint,
         String restartCommand) {
     public MasterConfiguration {
@@ -99,7 +99,7 @@ public record MasterConfiguration(
                 snapshots,
                 logFormat,
                 fatal,
-                home,
+                warehouse,
                 otlpEndpoint,
                 restartCommand);
     }

@@ -28,7 +28,7 @@ final class MasterInfoSource implements Function<DescribeRequest, MasterInfo> {
     private final RatisNode replica;
     private final MasterAddress self;
     private final String version;
-    private final String home;
+    private final String warehouse;
     private final String restartCommand;
     private final Path directory;
     private final Security security;
@@ -38,7 +38,7 @@ final class MasterInfoSource implements Function<DescribeRequest, MasterInfo> {
     private long hashedAt;
 
     MasterInfoSource(RatisNode replica, MasterConfiguration configuration, RefusalCounter refusals) {
-        this.home = configuration.home();
+        this.warehouse = configuration.warehouse();
         this.restartCommand = configuration.restartCommand();
         this.directory = configuration.directory();
         this.refusals = refusals;
@@ -68,7 +68,7 @@ final class MasterInfoSource implements Function<DescribeRequest, MasterInfo> {
                 .setCommitIndex(Math.max(0, here.commitIndex()))
                 .setAlive(here.alive())
                 .setVersion(version)
-                .setHome(home)
+                .setWarehouse(warehouse)
                 .setRestartCommand(restartCommand)
                 .setKnownFormat(replica.knownFormats().own())
                 .setAgreedFormat(replica.read(ClusterState::format))

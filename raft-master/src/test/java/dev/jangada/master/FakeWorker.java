@@ -52,7 +52,7 @@ public final class FakeWorker implements WorkerChannel {
                 .setIncarnation(incarnation)
                 .setDetails(WorkerDetails.newBuilder()
                         .setAddress("127.0.0.1:1")
-                        .setMachine("here")
+                        .setHostId("here")
                         .setDirectory("/tmp/" + id)
                         .setSlots(slots)
                         .setVersion("0"));

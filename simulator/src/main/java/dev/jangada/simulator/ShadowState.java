@@ -92,7 +92,7 @@ final class ShadowState {
         private final SimJobPlan plan;
         private final Map<TaskId, AttemptId> winners = new LinkedHashMap<>();
         private final Map<AttemptId, WorkerRef> live = new LinkedHashMap<>();
-        private final Set<AttemptId> backups = new HashSet<>();
+        private final Set<AttemptId> speculative = new HashSet<>();
         /** The attempts that were ever granted the right to commit. Those that are live still hold it. */
         private final Set<AttemptId> granted = new HashSet<>();
 
@@ -415,7 +415,7 @@ final class ShadowState {
             job.live.put(event.attempt(), event.worker());
             checkHolderIsAlone(job, event.attempt().task());
             if (event.isSpeculative()) {
-                job.backups.add(event.attempt());
+                job.speculative.add(event.attempt());
                 sim.cover(Coverage.SPECULATION_STARTED);
             }
         }
@@ -459,12 +459,12 @@ final class ShadowState {
                     before == null,
                     SimCheck.ONE_COMMIT_PER_TASK,
                     before + " and " + event.attempt() + " are both committed");
-            if (job.backups.contains(event.attempt())) {
+            if (job.speculative.contains(event.attempt())) {
                 sim.cover(Coverage.SPECULATION_WON);
             }
             if (event.result() instanceof AttemptResult.Reduced reduced) {
                 checkVersion(event, job, reduced.consumedVersion());
-            } else if (event.result() instanceof AttemptResult.Kept kept) {
+            } else if (event.result() instanceof AttemptResult.Intermediate kept) {
                 checkVersion(event, job, kept.consumedVersion());
             }
             if (task.kind() == TaskKind.MAP && job.plan.reduces() > 0) {

@@ -7,7 +7,7 @@ import dev.jangada.protocol.v1.AttemptOutcome;
 import dev.jangada.protocol.v1.AttemptRef;
 import dev.jangada.protocol.v1.FailureKind;
 import dev.jangada.protocol.v1.FollowingStep;
-import dev.jangada.protocol.v1.KeptOutcome;
+import dev.jangada.protocol.v1.IntermediateOutcome;
 import dev.jangada.protocol.v1.MapOutcome;
 import dev.jangada.protocol.v1.Nothing;
 import dev.jangada.protocol.v1.Outcome;
@@ -387,8 +387,9 @@ final class SimAttempt {
         if (job.hasNextStep()) {
             keep(DataPlane.runFile(plan, reduced));
             outcome.setShuffled(SimSizing.size(plan, reduced.size()));
-            commit(outcome.setKept(
-                    KeptOutcome.newBuilder().setOutputBytes(1 + reduced.size()).setConsumedVersion(consumedVersion)));
+            commit(outcome.setIntermediate(IntermediateOutcome.newBuilder()
+                    .setOutputBytes(1 + reduced.size())
+                    .setConsumedVersion(consumedVersion)));
             return;
         }
         ReduceOutcome.Builder result = ReduceOutcome.newBuilder().setConsumedVersion(consumedVersion);

@@ -124,7 +124,7 @@ final class SimFetch {
         SimWorker holder = sim.workerAt(Integer.parseInt(place.holder().getAddress()));
         SimWorker self = executor.worker();
         SimWorker.Output name = SimWorker.Output.of(place.holder().getWorker().getEpoch(), place.attempt());
-        if (holder.machine().equals(self.machine())) {
+        if (holder.hostId().equals(self.hostId())) {
             @Nullable RunFile file = holder.find(name);
             if (file != null) {
                 supply(map, file);
@@ -214,7 +214,7 @@ final class SimFetch {
                     .lost(LostOutput.newBuilder()
                             .setReader(attempt.attempt())
                             .setLost(lost)
-                            .setTrouble(errorKind)
+                            .setErrorKind(errorKind)
                             .setCause(why)
                             .build());
         }

@@ -74,7 +74,7 @@ record SimStep(
             MapOutputTable.Location place =
                     table.location(i).orElseThrow(() -> new Violation(SimCheck.STEPS_READ_WHOLE_RESULTS, missing));
             AttemptRef part =
-                    place.attempt().toBuilder().setStage(result.getMadeBy()).build();
+                    place.attempt().toBuilder().setStage(result.getStage()).build();
             parts.add(new MapOutputTable.Location(part, place.holder()));
         }
     }

@@ -20,7 +20,7 @@ final class SimWorker extends SimProcess {
     private final Simulation sim;
     private final String id;
     private final int slots;
-    private final String machine;
+    private final String hostId;
     private final Map<Output, RunFile> disk = new LinkedHashMap<>();
     private @Nullable SimSession session;
     private String incarnation = "";
@@ -34,20 +34,20 @@ final class SimWorker extends SimProcess {
         }
     }
 
-    SimWorker(int node, String id, int slots, int machine, Simulation sim) {
+    SimWorker(int node, String id, int slots, int hostId, Simulation sim) {
         super(node);
         this.sim = sim;
         this.id = id;
         this.slots = slots;
-        this.machine = "machine" + machine;
+        this.hostId = "machine" + hostId;
     }
 
     String id() {
         return id;
     }
 
-    String machine() {
-        return machine;
+    String hostId() {
+        return hostId;
     }
 
     int slots() {
@@ -76,7 +76,7 @@ final class SimWorker extends SimProcess {
         }
         WorkerDetails details = WorkerDetails.newBuilder()
                 .setAddress(Integer.toString(node()))
-                .setMachine(machine)
+                .setHostId(hostId)
                 .setDirectory(Integer.toString(node()))
                 .setSlots(slots)
                 .setVersion("sim")

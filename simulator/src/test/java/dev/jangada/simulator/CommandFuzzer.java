@@ -438,7 +438,7 @@ final class CommandFuzzer {
                         id,
                         by,
                         goesOn
-                                ? new AttemptResult.Kept(counters, 1, read)
+                                ? new AttemptResult.Intermediate(counters, 1, read)
                                 : new AttemptResult.Reduced(counters, part, read)));
             }
             case PUBLISH, ABORT, CHECK -> apply(new Command.CommitAttempt(id, by, new AttemptResult.Done()));

@@ -57,7 +57,7 @@ final class LocalWorkerEnvironment implements WorkerEnvironment, Closeable {
     private final ArtifactCache artifacts;
     private final RefusalCounter refusals = new RefusalCounter();
     private final ShuffleService shuffle;
-    private final String machine;
+    private final String hostId;
     private final Inspections inspections = new Inspections();
     private final ScheduledExecutorService cleaning = Executors.newSingleThreadScheduledExecutor(task -> {
         Thread thread = new Thread(task, "worker-cleaning");
@@ -70,11 +70,11 @@ final class LocalWorkerEnvironment implements WorkerEnvironment, Closeable {
     private volatile Set<String> neededArtifacts = Set.of();
 
     LocalWorkerEnvironment(
-            WorkerConfiguration configuration, WorkerDirectory directory, ArtifactCache artifacts, String machine) {
+            WorkerConfiguration configuration, WorkerDirectory directory, ArtifactCache artifacts, String hostId) {
         this.configuration = configuration;
         this.directory = directory;
         this.artifacts = artifacts;
-        this.machine = machine;
+        this.hostId = hostId;
         this.identity = new ShuffleService.Identity(directory.clusterId(), WorkerToken.getDefaultInstance());
         this.shuffle =
                 new ShuffleService(directory.path(), () -> identity, new DataPortAuthorizer(security(), refusals));
@@ -122,7 +122,7 @@ final class LocalWorkerEnvironment implements WorkerEnvironment, Closeable {
         identity = new ShuffleService.Identity(clusterId, self);
         ExecutorContext context = new ExecutorContext(
                 self,
-                machine,
+                hostId,
                 directory.path(),
                 configuration.slots(),
                 configuration.attemptMemoryBytes(),

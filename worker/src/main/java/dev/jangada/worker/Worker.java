@@ -131,9 +131,9 @@ public final class Worker implements AutoCloseable {
                 directory::clusterId,
                 configuration.dataPort().security());
         ArtifactCache artifacts = new ArtifactCache(directory.artifacts(), source);
-        String machine = configuration.machine().isEmpty() ? HostId.name() : configuration.machine();
+        String hostId = configuration.hostId().isEmpty() ? HostId.name() : configuration.hostId();
         LocalWorkerEnvironment workerEnvironment =
-                new LocalWorkerEnvironment(configuration, directory, artifacts, machine);
+                new LocalWorkerEnvironment(configuration, directory, artifacts, hostId);
         ShuffleServer shuffle;
         try {
             shuffle = listen(address.bind(), workerEnvironment);
@@ -143,7 +143,7 @@ public final class Worker implements AutoCloseable {
         }
         WorkerDetails details = WorkerDetails.newBuilder()
                 .setAddress(address.advertised(shuffle.port()))
-                .setMachine(machine)
+                .setHostId(hostId)
                 .setDirectory(directory.path().toString())
                 .setSlots(configuration.slots())
                 .setVersion(version())

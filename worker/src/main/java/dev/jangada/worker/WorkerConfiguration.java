@@ -18,7 +18,7 @@ import java.util.regex.Pattern;
  * @param dataPort the port from which other workers fetch map outputs
  * @param executors how user code runs
  * @param drainGrace how long a draining worker waits before it releases its running attempts
- * @param machine the host id, or empty to detect it; workers with the same host id read each other's files directly
+ * @param hostId the host id, or empty to detect it; workers with the same host id read each other's files directly
  * @param keepsOutputsInMemory whether to store map outputs in a memory file system while it has space
  * @param cacheBytes the disk space for caching named data sets
  * @param isPreemptible whether the machine may disappear without notice, so that each output is stored at once
@@ -31,7 +31,7 @@ public record WorkerConfiguration(
         DataPortSettings dataPort,
         ExecutorSettings executors,
         Duration drainGrace,
-        String machine,
+        String hostId,
         boolean keepsOutputsInMemory,
         long cacheBytes,
         boolean isPreemptible) {
@@ -77,7 +77,7 @@ public record WorkerConfiguration(
                 dataPort,
                 own,
                 drainGrace,
-                machine,
+                hostId,
                 keepsOutputsInMemory,
                 cacheBytes,
                 isPreemptible);
@@ -93,7 +93,7 @@ public record WorkerConfiguration(
                 dataPort,
                 executors,
                 grace,
-                machine,
+                hostId,
                 keepsOutputsInMemory,
                 cacheBytes,
                 isPreemptible);
@@ -109,7 +109,7 @@ public record WorkerConfiguration(
                 dataPort,
                 executors,
                 drainGrace,
-                machine,
+                hostId,
                 true,
                 cacheBytes,
                 isPreemptible);
@@ -125,7 +125,7 @@ public record WorkerConfiguration(
                 dataPort,
                 executors,
                 drainGrace,
-                machine,
+                hostId,
                 keepsOutputsInMemory,
                 cacheBytes,
                 true);
@@ -177,7 +177,7 @@ public record WorkerConfiguration(
                 port,
                 executors,
                 drainGrace,
-                machine,
+                hostId,
                 keepsOutputsInMemory,
                 cacheBytes,
                 isPreemptible);

@@ -67,7 +67,7 @@ class WholeJobIT {
             outputs.addWorkers(WorkerLocation.newBuilder()
                     .setWorker(token(hello.getWorker()))
                     .setAddress(hello.getDetails().getAddress())
-                    .setMachine(hello.getDetails().getMachine())
+                    .setHostId(hello.getDetails().getHostId())
                     .setDirectory(hello.getDetails().getDirectory()));
         }
         for (int holder = 0; holder < 2; holder++) {

@@ -56,7 +56,7 @@ public record Loss(Kind kind, int count, Set<String> workers, String text) {
             case "OUTPUT_LOST" -> Optional.of(new Loss(Kind.TASKS, leadingNumber(entry.getText()), named, text));
             case "STEPS_UNDONE" -> Optional.of(new Loss(Kind.ROLLBACK, 1, named, text));
             // The history has no separate kind of entry for lost results of reduce tasks.
-            case "TASK_AGAIN" ->
+            case "TASK_REQUEUED" ->
                 entry.getText().contains("its output was lost")
                         ? Optional.of(new Loss(Kind.TASKS, 1, named, text))
                         : Optional.empty();

@@ -46,7 +46,7 @@ public final class LinkGraph {
      */
     public static Job pageRank(int rounds, int reducers) {
         return Job.builtIn("pagerank")
-                .arg("rounds", String.valueOf(rounds))
+                .arg("iterations", String.valueOf(rounds))
                 .arg("tolerance", "0")
                 .reducers(reducers);
     }

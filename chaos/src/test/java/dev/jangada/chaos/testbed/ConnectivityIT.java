@@ -73,7 +73,7 @@ class ConnectivityIT {
         return client.submit(Job.builtIn("pagerank")
                 .input(cluster.data().resolve("links"))
                 .output(cluster.data().resolve(output))
-                .arg("rounds", "6")
+                .arg("iterations", "6")
                 .arg("tolerance", "0")
                 .reducers(REDUCERS));
     }

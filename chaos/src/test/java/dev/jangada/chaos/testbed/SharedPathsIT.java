@@ -130,7 +130,7 @@ class SharedPathsIT {
     @Tag("nightly")
     void jobOfSeveralStepsWithCheckpointsReadsSharedAndUploadedInputsAlike() throws IOException {
         client().shell("printf 'a b\\nb c\\nc a\\nc b\\n' | tr ' ' '\\t' | tee /tmp/links > " + shared("links"));
-        String options = " --arg rounds=2 --arg tolerance=0 --reducers 4 --checkpoint-every 1ms --output ";
+        String options = " --arg iterations=2 --arg tolerance=0 --reducers 4 --checkpoint-every 1ms --output ";
 
         succeeds(("run pagerank links" + options + shared("ranks-uploaded")).split(" "));
         succeeds(("run pagerank " + shared("links") + options + shared("ranks-shared")).split(" "));

@@ -84,7 +84,7 @@ public final class EventsCommand implements Callable<Integer> {
                     .setToMillis(until == null ? 0 : millis("--until", until))
                     .setKind(kind)
                     .setSubject(subject.isEmpty() ? formerSubject : subject)
-                    .setTroubles(problemsOnly || formerProblemsOnly)
+                    .setProblemsOnly(problemsOnly || formerProblemsOnly)
                     .setAfter(0);
             cluster.follow(() -> {
                 ListEventsResponse page;
@@ -109,7 +109,7 @@ public final class EventsCommand implements Callable<Integer> {
         return String.format(
                 "%s  %-20s  %s",
                 Format.dateTime(Instant.ofEpochMilli(event.getAtMillis())),
-                event.getKind() + (event.getOver() ? " resolved" : ""),
+                event.getKind() + (event.getResolved() ? " resolved" : ""),
                 PrintableText.ofLine(event.getText()));
     }
 

@@ -34,8 +34,8 @@ public final class StatusCommand implements Callable<Integer> {
         try (ClusterReader cluster = new ClusterReader(terminal, options)) {
             StatusResponse status = cluster.verifiedStatus();
             form.print(terminal, status, () -> StatusReport.print(status, terminal.out()));
-            return switch (status.getVerdict().getSeverity()) {
-                case WELL, NOTICE -> 0;
+            return switch (status.getSummary().getSeverity()) {
+                case HEALTHY, NOTICE -> 0;
                 case DEGRADED -> 1;
                 case DOWN, SEVERITY_UNSPECIFIED, UNRECOGNIZED -> 2;
             };

@@ -57,7 +57,7 @@ public final class TopCommand implements Callable<Integer> {
                         .println(
                                 Format.dateTime(Instant.now()) + "  " + Format.count(status.getLiveJobs(), "active job")
                                         + ", " + Format.count(status.getReadyTasks(), "task") + " waiting");
-                StatusReport.print("", status.getVerdict(), terminal.out());
+                StatusReport.print("", status.getSummary(), terminal.out());
                 terminal.out().println();
                 StatusReport.load(workers).print(terminal.out());
                 terminal.out().println();

@@ -155,7 +155,7 @@ public final class Doctor {
             return;
         }
         group.forEach(members::putIfAbsent);
-        warehouses.add(self.getHome());
+        warehouses.add(self.getWarehouse());
         nodes.add(new NodeReport(
                 "master " + id,
                 self.getResources(),
@@ -205,13 +205,13 @@ public final class Doctor {
                 .toList();
         for (Problem problem : problems) {
             boolean isReported = switch (problem.getKind()) {
-                case "DISK_FULL", "CERTIFICATE_ENDING" -> !status.getHeader().getStale();
+                case "DISK_FULL", "CERTIFICATE_EXPIRING" -> !status.getHeader().getStale();
                 case "MASTER_DOWN", "MASTERS_PARTITIONED" -> connections.hasFailureBetweenMasters();
                 default -> false;
             };
             if (!isReported) {
                 Check check = problem.getKind().equals("LINK_DOWN") ? Check.PORTS : Check.CLUSTER;
-                findings.add(Finding.failure(check, problem.getSentence(), remedy(problem)));
+                findings.add(Finding.failure(check, problem.getMessage(), remedy(problem)));
             }
         }
         if (findings.stream().noneMatch(finding -> finding.check() == Check.CLUSTER)) {

@@ -82,7 +82,7 @@ final class NodeChecks {
 
     static List<Finding> certificates(List<NodeReport> nodes) {
         List<NodeReport> holders = nodes.stream()
-                .filter(node -> node.certificate().getEndsAtMillis() > 0)
+                .filter(node -> node.certificate().getExpiresAtMillis() > 0)
                 .toList();
         List<Finding> ending = holders.stream()
                 .map(node -> node.certificate().getWarning())
@@ -97,7 +97,7 @@ final class NodeChecks {
         return !ending.isEmpty()
                 ? ending
                 : holders.stream()
-                        .map(node -> Instant.ofEpochMilli(node.certificate().getEndsAtMillis()))
+                        .map(node -> Instant.ofEpochMilli(node.certificate().getExpiresAtMillis()))
                         .min(Comparator.naturalOrder())
                         .map(end -> Finding.ok(
                                 Check.CERTIFICATES,

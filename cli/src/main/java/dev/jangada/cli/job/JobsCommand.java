@@ -422,10 +422,12 @@ public final class JobsCommand {
             table.row(
                     step.getId(),
                     step.getCall(),
-                    step.getRound() == 0
+                    step.getIteration() == 0
                             ? ""
-                            : step.getRound()
-                                    + (step.getRounds() > 1 ? "-" + (step.getRound() + step.getRounds() - 1) : ""),
+                            : step.getIteration()
+                                    + (step.getIterations() > 1
+                                            ? "-" + (step.getIteration() + step.getIterations() - 1)
+                                            : ""),
                     step.getEndedAtMillis() == 0
                             ? "unfinished"
                             : Format.duration(Duration.ofMillis(step.getActiveMillis()))

@@ -41,9 +41,9 @@ public final class WhyCommand implements Callable<Integer> {
                     terminal,
                     explanation.toBuilder().clearHistory().clearTasks().build(),
                     () -> {
-                        StatusReport.print("", explanation.getVerdict(), terminal.out());
+                        StatusReport.print("", explanation.getSummary(), terminal.out());
                         if (explanation.getJob().getFinishedAtMillis() == 0
-                                && !explanation.getVerdict().getKind().equals("JOB_WAITING")) {
+                                && !explanation.getSummary().getKind().equals("JOB_WAITING")) {
                             explanation
                                     .getFindingsList()
                                     .forEach(finding -> terminal.out().println("* " + finding));

@@ -105,11 +105,11 @@ public final class ClusterReader implements AutoCloseable {
             Problem noLeader = Problem.newBuilder()
                     .setSeverity(Severity.DOWN)
                     .setKind("NO_LEADER")
-                    .setSentence("No master responds to this client.")
+                    .setMessage("No master responds to this client.")
                     .setRemedy(e.getMessage() + ".")
                     .build();
             return StatusResponse.newBuilder()
-                    .setVerdict(noLeader)
+                    .setSummary(noLeader)
                     .addProblems(noLeader)
                     .build();
         }

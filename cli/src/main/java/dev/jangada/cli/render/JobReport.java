@@ -21,7 +21,7 @@ import java.util.regex.Pattern;
 public final class JobReport {
     private static final String INPUT_RECORDS = "map.input.records";
     private static final String SKIPPED_RECORDS = "jangada.records.skipped";
-    private static final String LOOPS_UNSETTLED = "jangada.loops.unsettled";
+    private static final String LOOPS_UNCONVERGED = "jangada.loops.unconverged";
     private static final String REJECTED = "rejected.";
     private static final int LOG_LINES = 20;
 
@@ -129,7 +129,7 @@ public final class JobReport {
 
     /** Returns whether a loop reached its iteration limit before its stop condition was met. */
     public static boolean hasNotConverged(JobStatus job) {
-        return job.counters().getOrDefault(LOOPS_UNSETTLED, 0L) > 0;
+        return job.counters().getOrDefault(LOOPS_UNCONVERGED, 0L) > 0;
     }
 
     private static String tasks(JobStatus job) {

@@ -197,7 +197,7 @@ public record PlanReport(String job, PlanPreview forecast) {
             loops.addObject()
                     .put("firstStep", loop.first())
                     .put("lastStep", loop.last())
-                    .put("mostRounds", loop.label().maxIterations())
+                    .put("maxIterations", loop.label().maxIterations())
                     .put("defined", loop.label().callSite().toString());
         }
         warnings().forEach(root.putArray("warnings")::add);

@@ -51,10 +51,10 @@ final class ProgressText {
         StringBuilder text = new StringBuilder("step ").append(steps.number());
         steps.total().ifPresent(all -> text.append(" of ").append(all));
         steps.iteration()
-                .ifPresent(round -> text.append(", iteration ")
-                        .append(round.number())
+                .ifPresent(iteration -> text.append(", iteration ")
+                        .append(iteration.number())
                         .append(" of at most ")
-                        .append(round.limit()));
+                        .append(iteration.limit()));
         if (steps.checkpoints() > 0) {
             text.append(", ").append(Format.count(steps.checkpoints(), "checkpoint"));
         }

@@ -5,7 +5,6 @@ import dev.jangada.client.JobStatus;
 import dev.jangada.client.internal.rpc.StatusDecoder;
 import dev.jangada.protocol.v1.JobInfo;
 import dev.jangada.protocol.v1.Problem;
-import dev.jangada.protocol.v1.Severity;
 import dev.jangada.protocol.v1.StatusResponse;
 import dev.jangada.protocol.v1.WorkerInfo;
 import dev.jangada.protocol.v1.WorkerMetrics;
@@ -22,14 +21,10 @@ public final class StatusReport {
 
     private StatusReport() {}
 
-    private static String label(Severity severity) {
-        return severity == Severity.WELL ? "HEALTHY" : severity.name();
-    }
-
     public static void print(StatusResponse status, PrintStream out) {
-        print(label(status.getVerdict().getSeverity()) + ": ", status.getVerdict(), out);
+        print(status.getSummary().getSeverity() + ": ", status.getSummary(), out);
         List<Problem> others = status.getProblemsList().stream()
-                .filter(problem -> !problem.equals(status.getVerdict()))
+                .filter(problem -> !problem.equals(status.getSummary()))
                 .toList();
         others.stream().limit(PROBLEMS_SHOWN).forEach(problem -> print("* ", problem, out));
         if (others.size() > PROBLEMS_SHOWN) {
@@ -52,7 +47,7 @@ public final class StatusReport {
     }
 
     public static void print(String mark, Problem problem, PrintStream out) {
-        out.println(mark + PrintableText.ofLine(problem.getSentence()));
+        out.println(mark + PrintableText.ofLine(problem.getMessage()));
         if (!problem.getRemedy().isEmpty()) {
             out.println("  " + problem.getRemedy());
         }

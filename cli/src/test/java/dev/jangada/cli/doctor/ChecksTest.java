@@ -93,7 +93,7 @@ class ChecksTest {
                         "worker w1",
                         Resources.newBuilder().setDiskBytes(100_000_000).build(),
                         CertificateInfo.newBuilder()
-                                .setEndsAtMillis(1)
+                                .setExpiresAtMillis(1)
                                 .setWarning("The certificate of worker/w1 ends soon.")
                                 .build(),
                         Optional.empty()));

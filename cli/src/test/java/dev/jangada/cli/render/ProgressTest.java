@@ -61,12 +61,12 @@ class ProgressTest {
         assertThat(ProgressText.line(status(one)))
                 .isEqualTo("job-7 step 2 of 3, 40%  map 12/27, reduce 0/4, 2 running");
         JobInfo.Builder looping = inStep(9);
-        looping.getStepsBuilder().setRound(3).setMostRounds(50).setRestarts(1);
+        looping.getStepsBuilder().setIteration(3).setMaxIterations(50).setRollbacks(1);
         assertThat(ProgressText.bar(
                         status(looping.setRemainingMillis(59_000).setMayEndEarly(true)), Duration.ofSeconds(9), 150))
                 .isEqualTo("job-7 [########------------] 40%  9.0 s, up to 1 min 0 s left"
                         + "  step 9, iteration 3 of at most 50, restarted once, map 12/27, reduce 0/4, 2 running");
-        looping.getStepsBuilder().setCheckpoints(2).setRestartSteps(5).setRestartRound(2);
+        looping.getStepsBuilder().setCheckpoints(2).setRollbackSteps(5).setRollbackIteration(2);
         assertThat(ProgressText.brief(status(looping)))
                 .isEqualTo("step 9, iteration 3 of at most 50, 2 checkpoints, rolled back to iteration 2, 40%");
     }
@@ -130,13 +130,13 @@ class ProgressTest {
                 .setInputFiles(1)
                 .setInputBytes(12_345_678)
                 .putCounters("map.input.records", 1234);
-        job.getStepsBuilder().setRestarts(2);
+        job.getStepsBuilder().setRollbacks(2);
         JobReport.success(status(job), console.console().out());
         assertThat(console.out().lines())
                 .containsExactly(
                         "wordcount succeeded in 2.5 s: 152 steps, 310 attempts (restarted 2 times)",
                         "  read    1 file, 12 MB");
-        job.getStepsBuilder().setNumber(1).setAll(1).clearRestarts();
+        job.getStepsBuilder().setNumber(1).setAll(1).clearRollbacks();
         TestTerminal small = new TestTerminal();
         JobReport.success(status(job), small.console().out());
         assertThat(small.out()).startsWith("wordcount succeeded in 2.5 s: all steps in one task, 310 attempts\n");

@@ -24,7 +24,7 @@ public final class GraphMermaid {
         for (GraphLoop loop : graph.getLoopsList()) {
             int id = loop.getLoop().getId();
             text.append("  subgraph loop" + id + "["
-                    + quoted(List.of(GraphText.title(loop) + " · " + GraphText.rounds(loop))) + "]\n");
+                    + quoted(List.of(GraphText.title(loop) + " · " + GraphText.iterations(loop))) + "]\n");
             graph.getNodesList().stream()
                     .filter(node -> node.getStep().getLoop().getId() == id)
                     .forEach(node -> text.append("    " + node(node, ids)));

@@ -73,14 +73,14 @@ public final class GraphSvg {
         for (GraphLoop loop : graph.getLoopsList()) { // After the edges, which can cross these texts.
             Box box = layout.of(loop);
             text("loop-title", box, 0, GraphText.title(loop));
-            text("loop-rounds", box, 1, GraphText.rounds(loop));
+            text("loop-iterations", box, 1, GraphText.iterations(loop));
         }
         graph.getNodesList().forEach(node -> node(node, job));
         return svg.append("</svg>\n").toString();
     }
 
     private void node(GraphNode node, String job) {
-        boolean isLink = node.getRounds() > 0 && !job.isEmpty();
+        boolean isLink = node.getIterations() > 0 && !job.isEmpty();
         if (isLink) {
             add("<a href='#/jobs/%s/steps/%d'>", escaped(job), node.getStep().getEntry());
         }

@@ -60,14 +60,14 @@ final class GraphText {
                 : "loop · " + loop.getLoop().getLine();
     }
 
-    static String rounds(GraphLoop loop) {
-        int limit = loop.getLoop().getMaxRounds();
+    static String iterations(GraphLoop loop) {
+        int limit = loop.getLoop().getMaxIterations();
         String atMost = loop.getLoop().getMayConverge() ? "at most " : "";
-        if (loop.getRound() == 0) {
+        if (loop.getIteration() == 0) {
             return atMost + Phrases.count(limit, "iteration");
         } else if (loop.getEnded()) {
-            return (loop.getRound() < limit ? "converged: " : "") + Phrases.count(loop.getRound(), "iteration");
+            return (loop.getIteration() < limit ? "converged: " : "") + Phrases.count(loop.getIteration(), "iteration");
         }
-        return "iteration " + loop.getRound() + " of " + atMost + limit;
+        return "iteration " + loop.getIteration() + " of " + atMost + limit;
     }
 }

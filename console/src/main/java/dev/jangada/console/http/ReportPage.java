@@ -89,7 +89,7 @@ public final class ReportPage {
         responses.put(base + "/graph.svg", Json.pretty(GraphSvg.inConsole(graph, job, GraphSvg.DEFAULT_WIDTH)));
         responses.put(base + "/graph.svg?narrow", Json.pretty(GraphSvg.inConsole(graph, job, NARROW_WIDTH)));
         graph.getNodesList().stream()
-                .filter(node -> node.getRounds() > 0)
+                .filter(node -> node.getIterations() > 0)
                 .sorted(Comparator.comparingLong(node -> -node.getActiveMillis()))
                 .limit(MAX_PROFILES)
                 .forEach(node -> addIfAllowed(

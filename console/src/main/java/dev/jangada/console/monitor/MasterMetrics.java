@@ -75,7 +75,7 @@ public final class MasterMetrics implements MonitoringEndpoints {
                 "1 if this master uses certificates, 0 with --security none.",
                 () -> self.hasCertificate() ? 1 : 0);
         text.add(
-                "jangada_certificate_end_timestamp_seconds",
+                "jangada_certificate_expiry_timestamp_seconds",
                 "Unix time at which a master's or worker's certificate, or its CA, expires.",
                 "of",
                 this::certificateExpiry);
@@ -273,9 +273,9 @@ public final class MasterMetrics implements MonitoringEndpoints {
 
     private Map<String, Long> certificateExpiry() {
         Map<String, Long> ends = new TreeMap<>();
-        ends.put("master/" + self.getId(), self.getCertificate().getEndsAtMillis() / 1000);
+        ends.put("master/" + self.getId(), self.getCertificate().getExpiresAtMillis() / 1000);
         workers.forEach(worker -> ends.put(
-                "worker/" + worker.getId(), worker.getMetrics().getCertificate().getEndsAtMillis() / 1000));
+                "worker/" + worker.getId(), worker.getMetrics().getCertificate().getExpiresAtMillis() / 1000));
         ends.values().removeIf(end -> end == 0);
         return ends;
     }

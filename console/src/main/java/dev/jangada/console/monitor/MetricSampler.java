@@ -43,7 +43,7 @@ final class MetricSampler {
             Map<Metric, Double> values = measure(worker);
             latest.put(worker.getId(), worker.getMetrics());
             boolean isNewHost =
-                    worker.hasMetrics() && hosts.add(worker.getDetails().getMachine());
+                    worker.hasMetrics() && hosts.add(worker.getDetails().getHostId());
             values.forEach((metric, value) -> {
                 if (isNewHost || !metric.isOfHost()) {
                     cluster.merge(metric, value, Double::sum);

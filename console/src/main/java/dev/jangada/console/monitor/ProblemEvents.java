@@ -43,7 +43,7 @@ final class ProblemEvents {
             "%s is no longer waiting.",
             EventKind.JOB_SKEWED,
             "",
-            EventKind.CERTIFICATE_ENDING,
+            EventKind.CERTIFICATE_EXPIRING,
             "The certificate of %s is no longer reported as expiring."));
 
     static {
@@ -51,7 +51,7 @@ final class ProblemEvents {
         ENDS.put(EventKind.JOB_STALLED, "%s is no longer reported as stalled.");
     }
 
-    private record Change(EventKind kind, String subject, boolean isOver) {}
+    private record Change(EventKind kind, String subject, boolean isResolved) {}
 
     /**
      * The changes seen by the previous check. A change needs two consecutive checks, so one late response causes no
@@ -69,7 +69,7 @@ final class ProblemEvents {
                 if (problem.getKind().equals(kind.name())) {
                     ended.remove(problem.getSubject());
                     if (!open.contains(problem.getSubject())) {
-                        changes.put(new Change(kind, problem.getSubject(), false), problem.getSentence());
+                        changes.put(new Change(kind, problem.getSubject(), false), problem.getMessage());
                     }
                 }
             }
@@ -81,7 +81,7 @@ final class ProblemEvents {
         List<ClusterEvent> events = new ArrayList<>();
         changes.forEach((change, text) -> {
             if (suspected.contains(change) && events.size() < MAX_EVENTS_PER_UPDATE) {
-                events.add(new ClusterEvent(change.kind, change.subject, text, change.isOver));
+                events.add(new ClusterEvent(change.kind, change.subject, text, change.isResolved));
             }
         });
         suspected = changes.keySet();
@@ -91,7 +91,7 @@ final class ProblemEvents {
     private static Set<String> open(Journal journal, EventKind kind) {
         Set<String> open = new TreeSet<>();
         for (Journal.Entry entry : journal.entries(kind).values()) {
-            if (entry.event().isOver()) {
+            if (entry.event().isResolved()) {
                 open.remove(entry.event().subject());
             } else {
                 open.add(entry.event().subject());

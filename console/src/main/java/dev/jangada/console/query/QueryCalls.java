@@ -27,7 +27,7 @@ public final class QueryCalls {
         RequestGuard guard = master.guard();
         StateQueries reads = new StateQueries(guard, master.peers());
         Queries queries = new Queries(guard, reads, master.peers(), master.workers(), history);
-        Inspections inspections = new Inspections(guard, reads, master.workers(), master.configuration()::home);
+        Inspections inspections = new Inspections(guard, reads, master.workers(), master.configuration()::warehouse);
         return List.of(
                 unary(guard, ClientGrpc.getExplainJobMethod(), queries::explanation),
                 unary(guard, ClientGrpc.getListAttemptsMethod(), queries::attempts),

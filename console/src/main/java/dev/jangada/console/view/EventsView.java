@@ -39,7 +39,7 @@ public final class EventsView {
                     || (request.getToMillis() > 0 && entry.timeMillis() > request.getToMillis())) {
                 continue;
             }
-            if (!entry.event().isOver() && !isFounding(entry)) {
+            if (!entry.event().isResolved() && !isFounding(entry)) {
                 counts.merge(entry.event().kind(), 1, Integer::sum);
             }
             if (matches(entry, request)) {
@@ -82,7 +82,8 @@ public final class EventsView {
                         || request.getKind().equalsIgnoreCase(event.kind().name()))
                 && (request.getSubject().isEmpty()
                         || ("/" + event.subject() + "/").contains("/" + request.getSubject() + "/"))
-                && !(request.getTroubles() && (Problems.severity(event.kind()) == Severity.WELL || isFounding(entry)));
+                && !(request.getProblemsOnly()
+                        && (Problems.severity(event.kind()) == Severity.HEALTHY || isFounding(entry)));
     }
 
     private static EventInfo info(Journal.Entry entry, Journal journal) {
@@ -92,8 +93,9 @@ public final class EventsView {
                 .setAtMillis(entry.timeMillis())
                 .setKind(event.kind().name())
                 .setSubject(event.subject())
-                .setOver(event.isOver())
-                .setSeverity(event.isOver() || isFounding(entry) ? Severity.WELL : Problems.severity(event.kind()))
+                .setResolved(event.isResolved())
+                .setSeverity(
+                        event.isResolved() || isFounding(entry) ? Severity.HEALTHY : Problems.severity(event.kind()))
                 .setText(event.text()
                         + (event.kind() == EventKind.ELECTION && !isFounding(entry) ? cause(entry, journal) : ""))
                 .build();
@@ -115,7 +117,7 @@ public final class EventsView {
 
     private static Problem summary(Map<EventKind, Integer> counts) {
         List<EventKind> problemKinds = counts.keySet().stream()
-                .filter(kind -> Problems.severity(kind) != Severity.WELL)
+                .filter(kind -> Problems.severity(kind) != Severity.HEALTHY)
                 .sorted(Comparator.comparing(Problems::severity).reversed())
                 .toList();
         String jobs = Phrases.count(counts.getOrDefault(EventKind.JOB_SUCCEEDED, 0), "job") + " succeeded.";
@@ -127,7 +129,7 @@ public final class EventsView {
                 .collect(Collectors.joining(", "));
         return Problem.newBuilder()
                 .setSeverity(Problems.severity(problemKinds.get(0)))
-                .setSentence("In this period: " + list + "; " + jobs)
+                .setMessage("In this period: " + list + "; " + jobs)
                 .build();
     }
 

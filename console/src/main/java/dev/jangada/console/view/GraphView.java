@@ -145,13 +145,14 @@ public final class GraphView {
                         + (step.isCurrent()
                                 ? current.map(StepSummary::activeMillis).orElse(0L)
                                 : 0))
-                .setRounds(step.ended().stream().mapToInt(StepSummary::rounds).sum() + (step.isCurrent() ? 1 : 0))
+                .setIterations(
+                        step.ended().stream().mapToInt(StepSummary::iterations).sum() + (step.isCurrent() ? 1 : 0))
                 .setShuffleBytes(measured.map(summary ->
-                                summary.counters().values().getOrDefault("shuffle.bytes", 0L) / summary.rounds())
+                                summary.counters().values().getOrDefault("shuffle.bytes", 0L) / summary.iterations())
                         .orElse(0L));
     }
 
-    /** Omits the edges back to an earlier round, because the loop's box stands for them. */
+    /** Omits the edges back to an earlier iteration, because the loop's box stands for them. */
     private void addSources(StepGraph.Node step) {
         for (StepSource source : Stream.concat(step.firstSources().stream(), step.step().getSourcesList().stream())
                 .toList()) {
@@ -213,7 +214,7 @@ public final class GraphView {
     /** Marks the chain of dependent steps with the most time. Edges lead from earlier to later steps. */
     private void markCriticalPath() {
         List<GraphNode.Builder> steps =
-                nodes.values().stream().filter(node -> node.getRounds() > 0).toList();
+                nodes.values().stream().filter(node -> node.getIterations() > 0).toList();
         if (steps.size() < 2) {
             return;
         }
@@ -248,7 +249,7 @@ public final class GraphView {
             if (step.step().hasLoop() && nodes.containsKey(id(step)) && loops.add(loop.getId())) {
                 response.addLoopsBuilder()
                         .setLoop(loop)
-                        .setRound(graph.round(loop.getId()))
+                        .setIteration(graph.iteration(loop.getId()))
                         .setEnded(hasSucceeded || graph.hasLeftLoop(step));
             }
         }

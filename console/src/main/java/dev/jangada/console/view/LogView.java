@@ -16,7 +16,7 @@ import dev.jangada.protocol.v1.AttemptLog;
 import dev.jangada.protocol.v1.AttemptRef;
 import dev.jangada.protocol.v1.GetJobLogsResponse;
 import dev.jangada.protocol.v1.LogAnswer;
-import dev.jangada.protocol.v1.LogEnd;
+import dev.jangada.protocol.v1.LogFileTail;
 import dev.jangada.protocol.v1.WorkerToken;
 import java.util.LinkedHashMap;
 import java.util.Locale;
@@ -85,7 +85,7 @@ public final class LogView {
         GetJobLogsResponse.Builder response = GetJobLogsResponse.newBuilder();
         answers.forEach((worker, answer) -> {
             for (int i = answer.getLogsCount() - 1; i >= 0; i--) {
-                LogEnd end = answer.getLogs(i);
+                LogFileTail end = answer.getLogs(i);
                 AttemptLog known = logs.computeIfAbsent(end.getAttempt(), attempt -> log(attempt, worker, state, soft));
                 if (end.getLength() >= known.getText().length()) { // otherwise the masters have more text
                     boolean isCut = end.getTextBytes().size() < end.getLength();

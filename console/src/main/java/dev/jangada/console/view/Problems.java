@@ -33,7 +33,7 @@ public final class Problems {
                     WORKER_EXCLUDED,
                     LINK_DOWN,
                     JOB_STALLED,
-                    CERTIFICATE_ENDING -> Severity.DEGRADED;
+                    CERTIFICATE_EXPIRING -> Severity.DEGRADED;
             case ELECTION, JOB_FAILED, CALL_REFUSED, JOB_WAITING, JOB_SKEWED -> Severity.NOTICE;
             case UPGRADE,
                     WORKER_JOINED,
@@ -42,7 +42,7 @@ public final class Problems {
                     JOB_SUBMITTED,
                     JOB_SUCCEEDED,
                     JOB_CANCELLED,
-                    OPERATION -> Severity.WELL;
+                    OPERATION -> Severity.HEALTHY;
         };
     }
 
@@ -51,7 +51,7 @@ public final class Problems {
                 .setSeverity(severity(kind))
                 .setKind(kind.name())
                 .setSubject(subject)
-                .setSentence(message.replaceFirst("(?<!\\.)\\.\\.$", "."))
+                .setMessage(message.replaceFirst("(?<!\\.)\\.\\.$", "."))
                 .setRemedy(remedy)
                 .setCommand(command)
                 .build();
@@ -59,9 +59,9 @@ public final class Problems {
 
     public static Problem healthy(String subject, String message) {
         return Problem.newBuilder()
-                .setSeverity(Severity.WELL)
+                .setSeverity(Severity.HEALTHY)
                 .setSubject(subject)
-                .setSentence(message)
+                .setMessage(message)
                 .build();
     }
 

@@ -90,9 +90,9 @@ public final class StepsView {
                         .map(step -> StepTime.newBuilder()
                                 .setId(Step.id(job.job().id(), step.number()).value())
                                 .setCall(step.call())
-                                .setRound(step.round())
-                                .setRounds(step.rounds())
-                                .setBeganAtMillis(step.beganMillis())
+                                .setIteration(step.iteration())
+                                .setIterations(step.iterations())
+                                .setStartedAtMillis(step.beganMillis())
                                 .setEndedAtMillis(step.endedMillis())
                                 .setActiveMillis(step.activeMillis())
                                 .setOutcome(outcome(step, undone))
@@ -118,11 +118,11 @@ public final class StepsView {
                 .filter(node -> node.step().getLoop().getMayConverge() && graph.hasLeftLoop(node))
                 .map(node -> node.step().getLoop())
                 .distinct()
-                .filter(loop -> graph.round(loop.getId()) < loop.getMaxRounds())
+                .filter(loop -> graph.iteration(loop.getId()) < loop.getMaxIterations())
                 .limit(3)
                 .forEach(loop -> insights.add(
-                        "The loop at " + loop.getLine() + " ended after iteration " + graph.round(loop.getId())
-                                + " of at most " + loop.getMaxRounds() + ", because its stop condition held."));
+                        "The loop at " + loop.getLine() + " ended after iteration " + graph.iteration(loop.getId())
+                                + " of at most " + loop.getMaxIterations() + ", because its stop condition held."));
         return insights;
     }
 
@@ -139,18 +139,18 @@ public final class StepsView {
                 .filter(step -> step.entry() > 0 && !undone.contains(step.number()))
                 .collect(Collectors.groupingBy(StepSummary::entry, TreeMap::new, Collectors.toList()))
                 .values();
-        ToLongFunction<List<StepSummary>> millis =
-                rounds -> rounds.stream().mapToLong(StepSummary::activeMillis).sum();
+        ToLongFunction<List<StepSummary>> millis = iterations ->
+                iterations.stream().mapToLong(StepSummary::activeMillis).sum();
         long all = byEntry.stream().mapToLong(millis).sum();
         if (byEntry.size() < 2 || all < MIN_JOB_MILLIS) {
             return Optional.empty();
         }
         List<StepSummary> slowest = Collections.max(byEntry, Comparator.comparingLong(millis));
-        int rounds = slowest.stream().mapToInt(StepSummary::rounds).sum();
+        int iterations = slowest.stream().mapToInt(StepSummary::iterations).sum();
         return Optional.of("The slowest step" + (job.job().isEnded() ? "" : " so far") + " is step "
                 + slowest.get(0).position()
                 + ", " + slowest.get(0).call() + ": " + Phrases.duration(millis.applyAsLong(slowest))
-                + (rounds > 1 ? " in " + rounds + " iterations" : "") + ", which is "
+                + (iterations > 1 ? " in " + iterations + " iterations" : "") + ", which is "
                 + Phrases.percent(millis.applyAsLong(slowest), all) + " of the time of all steps"
                 + (undone.isEmpty() ? "." : ", not counting those that had to run again."));
     }

@@ -27,7 +27,7 @@ public final class UsageView {
         Function<SlotUsage.Account, String[]> names = names(request.getBy());
         List<SlotUsage.Row> rows = state.usage().rows();
         UsageResponse.Builder usage = UsageResponse.newBuilder()
-                .setKeptSinceMillis(rows.isEmpty() ? 0 : rows.get(0).hour() * SlotUsage.HOUR_MILLIS);
+                .setRetainedSinceMillis(rows.isEmpty() ? 0 : rows.get(0).hour() * SlotUsage.HOUR_MILLIS);
         for (Worker worker : state.workers()) {
             for (Attempt attempt : worker.live()) {
                 state.job(attempt.id().task().job())

@@ -23,7 +23,7 @@ class GraphPicturesTest {
         StepLoop loop = StepLoop.newBuilder()
                 .setId(1)
                 .setLine("Loop.java:3")
-                .setMaxRounds(9)
+                .setMaxIterations(9)
                 .build();
         graph.addLoopsBuilder().setLoop(loop);
         graph.addNodesBuilder().setId("input/").setTitle(NAME);

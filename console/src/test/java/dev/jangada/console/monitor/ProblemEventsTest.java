@@ -21,7 +21,7 @@ class ProblemEventsTest {
         return Problem.newBuilder()
                 .setKind(kind.name())
                 .setSubject(subject)
-                .setSentence("It began.")
+                .setMessage("It began.")
                 .build();
     }
 

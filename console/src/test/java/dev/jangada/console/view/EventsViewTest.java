@@ -49,12 +49,12 @@ class EventsViewTest {
         assertThat(found(all().setSubject("worker"))).containsExactly(5L, 4L, 3L);
         assertThat(found(all().setSubject("worker/w1"))).containsExactly(5L, 3L);
         assertThat(found(all().setSubject("worker/w"))).isEmpty();
-        assertThat(found(all().setTroubles(true))).containsExactly(5L);
+        assertThat(found(all().setProblemsOnly(true))).containsExactly(5L);
         assertThat(found(all().setFromMillis(2_000))).containsExactly(5L);
         assertThat(found(all().setKind("upgrade"))).containsExactly(2L);
-        assertThat(page(all().setKind("upgrade")).getSummary().getSentence())
+        assertThat(page(all().setKind("upgrade")).getSummary().getMessage())
                 .isEqualTo("In this period: worker lost (1); 0 jobs succeeded.");
-        assertThat(page(all().setToMillis(1_999)).getSummary().getSeverity()).isEqualTo(Severity.WELL);
+        assertThat(page(all().setToMillis(1_999)).getSummary().getSeverity()).isEqualTo(Severity.HEALTHY);
     }
 
     @Test

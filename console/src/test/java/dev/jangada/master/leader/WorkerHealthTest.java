@@ -94,7 +94,7 @@ class WorkerHealthTest {
         for (String id : ids) {
             FakeWorker worker = new FakeWorker(id, id, 1);
             Hello.Builder hello = worker.hello().setAnswersProbes(true).setResources(disk(id));
-            hello.getDetailsBuilder().setAddress(id + ".example:7200").setMachine(id);
+            hello.getDetailsBuilder().setAddress(id + ".example:7200").setHostId(id);
             workers.put(id, worker);
             take(new LeaderEvent.HelloReceived(worker, hello.build()));
         }
@@ -164,7 +164,7 @@ class WorkerHealthTest {
                         .addLostOutputs(LostOutput.newBuilder()
                                 .setReader(attempt)
                                 .setLost(output.getValue())
-                                .setTrouble(FetchErrorKind.FETCH_ERROR_KIND_UNREACHABLE))
+                                .setErrorKind(FetchErrorKind.FETCH_ERROR_KIND_UNREACHABLE))
                         .build();
             }
         }
@@ -197,7 +197,7 @@ class WorkerHealthTest {
 
     private List<String> problems() {
         return core.read(state -> ClusterDiagnosis.problems(state, leader.soft(), List.of(), now)).stream()
-                .map(problem -> problem.getSeverity() + " " + problem.getSubject() + ": " + problem.getSentence())
+                .map(problem -> problem.getSeverity() + " " + problem.getSubject() + ": " + problem.getMessage())
                 .toList();
     }
 
@@ -235,7 +235,7 @@ class WorkerHealthTest {
         List<Problem> problems = core.read(state -> ClusterDiagnosis.problems(state, leader.soft(), masters, now));
         assertThat(problems)
                 .filteredOn(problem -> problem.getKind().equals("LINK_DOWN"))
-                .extracting(Problem::getSentence)
+                .extracting(Problem::getMessage)
                 .containsExactly(
                         "Workers w1, w2, w3 and 1 more cannot reach master m2 at m2.example:7102 (timed out).");
     }

@@ -217,7 +217,7 @@ final class RandomCommands {
             case 3 -> new Command.FailAttempt(attempt, worker, failure());
             case 4 -> new Command.ReleaseAttempt(attempt, worker, "drawn");
             case 5 -> new Command.ExpireJob(anyJob());
-            case 6 -> new Command.ReportOutputLost(attempt, worker, other, trouble(), "drawn");
+            case 6 -> new Command.ReportOutputLost(attempt, worker, other, errorKind(), "drawn");
             default -> new Command.AddSplits(attempt, worker, random.nextInt(3), List.of(Blob.EMPTY));
         };
     }
@@ -260,7 +260,7 @@ final class RandomCommands {
         int map = random.nextInt(maps.size());
         int number = maps.task(map).map(Task::started).orElse(1) - 1 - random.nextInt(2);
         AttemptId lost = maps.id(map).attempt(Math.max(0, number));
-        return new Command.ReportOutputLost(reader.id(), reader.worker(), lost, trouble(), "drawn");
+        return new Command.ReportOutputLost(reader.id(), reader.worker(), lost, errorKind(), "drawn");
     }
 
     private Command resultLost(Attempt reader) {
@@ -277,12 +277,12 @@ final class RandomCommands {
         return parts.isEmpty()
                 ? nonsense()
                 : new Command.ReportOutputLost(
-                        reader.id(), reader.worker(), parts.get(random.nextInt(parts.size())), trouble(), "drawn");
+                        reader.id(), reader.worker(), parts.get(random.nextInt(parts.size())), errorKind(), "drawn");
     }
 
-    private FetchErrorKind trouble() {
-        List<FetchErrorKind> troubles = List.of(FetchErrorKind.values());
-        return troubles.get(random.nextInt(troubles.size()));
+    private FetchErrorKind errorKind() {
+        List<FetchErrorKind> errorKinds = List.of(FetchErrorKind.values());
+        return errorKinds.get(random.nextInt(errorKinds.size()));
     }
 
     private Failure failure() {
@@ -332,7 +332,7 @@ final class RandomCommands {
                         counters(), 5, mapOnly ? Optional.of(part("part-m-%05d", index)) : Optional.empty(), size());
             case REDUCE ->
                 goesOn || (job.plan().filter(PlanSummary::isTentative).isPresent() && random.nextBoolean())
-                        ? new AttemptResult.Kept(counters(), 5, job.mapOutputsVersion(), size())
+                        ? new AttemptResult.Intermediate(counters(), 5, job.mapOutputsVersion(), size())
                         : new AttemptResult.Reduced(counters(), part("part-r-%05d", index), job.mapOutputsVersion());
             case CHECK -> new AttemptResult.Checked(Blob.copyOf(new byte[] {5}));
             case PUBLISH -> new AttemptResult.Done();

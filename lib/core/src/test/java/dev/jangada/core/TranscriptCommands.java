@@ -108,7 +108,7 @@ final class TranscriptCommands {
                 new Command.CommitAttempt(
                         attempt,
                         worker,
-                        new AttemptResult.Kept(counters(rest), 10, number(rest, "version", 0), size(rest)));
+                        new AttemptResult.Intermediate(counters(rest), 10, number(rest, "version", 0), size(rest)));
             case "checked" -> new Command.CommitAttempt(attempt, worker, new AttemptResult.Checked(Blob.EMPTY));
             case "done" -> new Command.CommitAttempt(attempt, worker, new AttemptResult.Done());
             case "cleaned" ->

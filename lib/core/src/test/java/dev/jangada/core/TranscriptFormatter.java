@@ -76,7 +76,7 @@ final class TranscriptFormatter {
         }
         if (value instanceof ClusterEvent event) {
             return (event.kind() + " " + event.subject()).strip()
-                    + (event.isOver() ? " is over: " : ": ")
+                    + (event.isResolved() ? " is over: " : ": ")
                     + event.text();
         }
         if (value instanceof JobSpec spec) {

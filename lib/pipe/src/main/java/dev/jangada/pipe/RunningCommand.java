@@ -178,14 +178,14 @@ public final class RunningCommand implements AutoCloseable {
         if (isPartial && !command.allowsPartialInput()) {
             throw CommandException.retryable(subject() + " exited before it had read all of its input" + inputName
                     + ": make it read to the end or, if that is intended, use --partial-input (Command.partialInput)"
-                    + lastWords());
+                    + exitReason());
         }
     }
 
     private void checkExitCode() {
         int code = errors.exitCode()
                 .orElseThrow(() -> CommandException.retryable(
-                        subject() + " was killed together with the shell that supervises it" + lastWords()));
+                        subject() + " was killed together with the shell that supervises it" + exitReason()));
         if (ExitCodes.isSuccess(command, code, errors.lastLine())) {
             return;
         }
@@ -193,7 +193,7 @@ public final class RunningCommand implements AutoCloseable {
                 ? " (which is accepted only from a command that writes nothing to standard error)"
                 : ExitCodes.explain(code, errors.lastLine(), scope.host());
         String message = subject() + " exited with code " + code + explanation
-                + (ExitCodes.isMissingProgram(code) ? "" : inputName) + lastWords();
+                + (ExitCodes.isMissingProgram(code) ? "" : inputName) + exitReason();
         throw ExitCodes.isMissingProgram(code)
                 ? CommandException.permanent(message)
                 : CommandException.retryable(message);
@@ -203,7 +203,7 @@ public final class RunningCommand implements AutoCloseable {
         return "the command `" + command + "`";
     }
 
-    private String lastWords() {
+    private String exitReason() {
         return errors.lastLine().isEmpty() ? "" : "; its last message was: " + errors.lastLine();
     }
 

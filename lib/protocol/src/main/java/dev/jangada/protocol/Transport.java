@@ -97,7 +97,7 @@ public final class Transport {
     public static CertificateInfo describe(Credentials own) {
         String warning = own.warning().orElse("");
         return CertificateInfo.newBuilder()
-                .setEndsAtMillis(own.expiry().toEpochMilli())
+                .setExpiresAtMillis(own.expiry().toEpochMilli())
                 .setIssuedAtMillis(own.identity().issuedMillis())
                 .setWarning(warning.substring(0, Math.min(warning.length(), 400)))
                 .build();

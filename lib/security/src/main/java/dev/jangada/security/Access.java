@@ -79,8 +79,8 @@ public final class Access {
         allow(
                 EnumSet.of(Role.MASTER),
                 "Peer/Describe",
-                "Peer/Introduce",
-                "Peer/LackedArtifacts",
+                "Peer/Handshake",
+                "Peer/FindMissingArtifacts",
                 "Peer/StoreArtifact",
                 "Peer/GetSamples",
                 RAFT);

@@ -239,12 +239,12 @@ final class Interpreter {
     }
 
     /** Tests fresh conditions, as a cluster does, and checks that conditions reused across iterations agree. */
-    private boolean shouldStop(Node.Loop loop, int round, LocalTask allIterations) {
-        boolean stops = attempt.shouldStop(loop, round);
-        if (program.graph().deterministic() && allIterations.shouldStop(loop, round) != stops) {
+    private boolean shouldStop(Node.Loop loop, int iteration, LocalTask allIterations) {
+        boolean stops = attempt.shouldStop(loop, iteration);
+        if (program.graph().deterministic() && allIterations.shouldStop(loop, iteration) != stops) {
             throw new LocalRunException("the stop condition of "
                     + program.graph().callSite(loop)
-                    + " keeps state: after iteration " + round
+                    + " keeps state: after iteration " + iteration
                     + " its result depends on earlier calls. A cluster creates a new condition"
                     + " for each iteration, so compare the old and new values in the body, and"
                     + " pass until(...) a counter or a fold of the differences");

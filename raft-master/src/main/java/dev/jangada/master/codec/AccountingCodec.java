@@ -63,12 +63,12 @@ public final class AccountingCodec {
                 .setKind(event.kind().name())
                 .setSubject(event.subject())
                 .setText(event.text())
-                .setOver(event.isOver())
+                .setResolved(event.isResolved())
                 .build();
     }
 
     static ClusterEvent decode(RecordEventCommand event) throws MalformedMessageException {
-        return new ClusterEvent(kind(event.getKind()), event.getSubject(), event.getText(), event.getOver());
+        return new ClusterEvent(kind(event.getKind()), event.getSubject(), event.getText(), event.getResolved());
     }
 
     private static EventKind kind(String name) throws MalformedMessageException {
@@ -84,7 +84,7 @@ public final class AccountingCodec {
                     .setKind(event.kind().name())
                     .setSubject(event.subject())
                     .setText(event.text())
-                    .setOver(event.isOver()));
+                    .setResolved(event.isResolved()));
         }
         for (SlotUsage.Row row : image.usage()) {
             state.addUsage(SavedUsage.newBuilder()
@@ -101,7 +101,7 @@ public final class AccountingCodec {
         List<Journal.Entry> entries = new ArrayList<>();
         for (SavedEvent saved : state.getJournalList()) {
             ClusterEvent event =
-                    new ClusterEvent(kind(saved.getKind()), saved.getSubject(), saved.getText(), saved.getOver());
+                    new ClusterEvent(kind(saved.getKind()), saved.getSubject(), saved.getText(), saved.getResolved());
             entries.add(new Journal.Entry(saved.getSequence(), saved.getTimeMillis(), event));
         }
         return entries;

@@ -14,7 +14,7 @@ import dev.jangada.core.command.ShuffleSize;
 import dev.jangada.protocol.v1.AttemptFailure;
 import dev.jangada.protocol.v1.AttemptOutcome;
 import dev.jangada.protocol.v1.FailureKind;
-import dev.jangada.protocol.v1.KeptOutcome;
+import dev.jangada.protocol.v1.IntermediateOutcome;
 import dev.jangada.protocol.v1.MapOutcome;
 import dev.jangada.protocol.v1.Nothing;
 import dev.jangada.protocol.v1.Part;
@@ -51,8 +51,8 @@ public final class AttemptCodec {
             outcome.setReduced(ReduceOutcome.newBuilder()
                     .setPart(encode(reduced.part()))
                     .setConsumedVersion(reduced.consumedVersion()));
-        } else if (result instanceof AttemptResult.Kept kept) {
-            outcome.setKept(KeptOutcome.newBuilder()
+        } else if (result instanceof AttemptResult.Intermediate kept) {
+            outcome.setIntermediate(IntermediateOutcome.newBuilder()
                     .setOutputBytes(kept.outputBytes())
                     .setConsumedVersion(kept.consumedVersion()));
         } else if (result instanceof AttemptResult.Cleaned cleaned) {
@@ -76,11 +76,11 @@ public final class AttemptCodec {
                         decode(outcome.getPlannedStep().getPlan()),
                         Optional.of(StepCodec.decode(outcome.getPlannedStep().getNext())),
                         counters);
-            case KEPT ->
-                new AttemptResult.Kept(
+            case INTERMEDIATE ->
+                new AttemptResult.Intermediate(
                         counters,
-                        notNegative("output_bytes", outcome.getKept().getOutputBytes()),
-                        outcome.getKept().getConsumedVersion(),
+                        notNegative("output_bytes", outcome.getIntermediate().getOutputBytes()),
+                        outcome.getIntermediate().getConsumedVersion(),
                         SizingCodec.decode(outcome.getShuffled()));
             case MAPPED -> decode(counters, outcome.getMapped(), SizingCodec.decode(outcome.getShuffled()));
             case REDUCED ->
@@ -145,8 +145,8 @@ public final class AttemptCodec {
     public static StepLabel encode(dev.jangada.core.command.StepLabel label) {
         StepLabel.Builder encoded = StepLabel.newBuilder()
                 .setCall(label.call())
-                .setRound(label.round())
-                .setMostRounds(label.maxRounds());
+                .setIteration(label.iteration())
+                .setMaxIterations(label.maxIterations());
         label.left().ifPresent(encoded::setLeft);
         return encoded.build();
     }
@@ -155,8 +155,8 @@ public final class AttemptCodec {
         return new dev.jangada.core.command.StepLabel(
                 label.getCall(),
                 label.hasLeft() ? Optional.of(label.getLeft()) : Optional.empty(),
-                label.getRound(),
-                label.getMostRounds());
+                label.getIteration(),
+                label.getMaxIterations());
     }
 
     /** Decodes a plan. The core checks that its numbers are consistent. */
@@ -223,8 +223,8 @@ public final class AttemptCodec {
     }
 
     /** Decodes the cause of a fetch failure. Old log entries have no cause, which means that the output was missing. */
-    public static FetchErrorKind decode(dev.jangada.protocol.v1.FetchErrorKind trouble) {
-        return switch (trouble) {
+    public static FetchErrorKind decode(dev.jangada.protocol.v1.FetchErrorKind errorKind) {
+        return switch (errorKind) {
             case FETCH_ERROR_KIND_UNSPECIFIED, FETCH_ERROR_KIND_MISSING, UNRECOGNIZED -> FetchErrorKind.MISSING;
             case FETCH_ERROR_KIND_CORRUPT -> FetchErrorKind.CORRUPT;
             case FETCH_ERROR_KIND_UNREACHABLE -> FetchErrorKind.UNREACHABLE;
@@ -232,8 +232,8 @@ public final class AttemptCodec {
         };
     }
 
-    static dev.jangada.protocol.v1.FetchErrorKind encode(FetchErrorKind trouble) {
-        return switch (trouble) {
+    static dev.jangada.protocol.v1.FetchErrorKind encode(FetchErrorKind errorKind) {
+        return switch (errorKind) {
             case MISSING -> dev.jangada.protocol.v1.FetchErrorKind.FETCH_ERROR_KIND_MISSING;
             case CORRUPT -> dev.jangada.protocol.v1.FetchErrorKind.FETCH_ERROR_KIND_CORRUPT;
             case UNREACHABLE -> dev.jangada.protocol.v1.FetchErrorKind.FETCH_ERROR_KIND_UNREACHABLE;

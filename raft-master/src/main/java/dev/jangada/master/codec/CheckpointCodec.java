@@ -39,7 +39,7 @@ public final class CheckpointCodec {
                 .putAllCounters(checkpoint.counters().values())
                 .setSkips(checkpoint.skips())
                 .setSteps(checkpoint.steps())
-                .setRound(checkpoint.round())
+                .setIteration(checkpoint.iteration())
                 .build();
     }
 
@@ -86,7 +86,7 @@ public final class CheckpointCodec {
                 new CounterSet(new TreeMap<>(saved.getCountersMap())),
                 saved.getSkips(),
                 saved.getSteps(),
-                saved.getRound());
+                saved.getIteration());
     }
 
     private static List<Checkpoint.StoredPart> files(StoredResult result) throws MalformedMessageException {

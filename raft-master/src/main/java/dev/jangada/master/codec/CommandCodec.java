@@ -168,7 +168,7 @@ public final class CommandCodec {
     private static Command decode(AssignAttemptCommand command) throws MalformedMessageException {
         TaskId task = IdCodec.task(command.getJob(), command.getStage(), command.getIndex());
         return new Command.AssignAttempt(
-                task, IdCodec.decode(command.getWorker()), command.getReason(), command.getBackup());
+                task, IdCodec.decode(command.getWorker()), command.getReason(), command.getSpeculative());
     }
 
     private static Command decode(AddSplitsCommand command) throws MalformedMessageException {
@@ -188,7 +188,7 @@ public final class CommandCodec {
                 IdCodec.decode(command.getReader()),
                 IdCodec.decode(command.getWorker()),
                 IdCodec.decode(command.getLost()),
-                AttemptCodec.decode(command.getTrouble()),
+                AttemptCodec.decode(command.getErrorKind()),
                 command.getCause());
     }
 
@@ -275,7 +275,7 @@ public final class CommandCodec {
                             .setIndex(command.task().index())
                             .setWorker(IdCodec.encode(command.worker()))
                             .setReason(command.reason())
-                            .setBackup(command.isSpeculative()))
+                            .setSpeculative(command.isSpeculative()))
                     .build();
         }
 
@@ -386,7 +386,7 @@ public final class CommandCodec {
                             .setReader(IdCodec.encode(command.reader()))
                             .setWorker(IdCodec.encode(command.worker()))
                             .setLost(IdCodec.encode(command.lost()))
-                            .setTrouble(AttemptCodec.encode(command.errorKind()))
+                            .setErrorKind(AttemptCodec.encode(command.errorKind()))
                             .setCause(command.cause()))
                     .build();
         }

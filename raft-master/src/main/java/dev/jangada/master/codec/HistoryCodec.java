@@ -6,14 +6,14 @@ import dev.jangada.protocol.v1.SavedAttemptEnded;
 import dev.jangada.protocol.v1.SavedCheckpointWritten;
 import dev.jangada.protocol.v1.SavedCleanupSkipped;
 import dev.jangada.protocol.v1.SavedHistoryEntry;
-import dev.jangada.protocol.v1.SavedJobMoved;
+import dev.jangada.protocol.v1.SavedJobStateChanged;
 import dev.jangada.protocol.v1.SavedJoinSplit;
 import dev.jangada.protocol.v1.SavedLeaderChanged;
 import dev.jangada.protocol.v1.SavedOutputsLost;
 import dev.jangada.protocol.v1.SavedRecordSkipped;
 import dev.jangada.protocol.v1.SavedRollback;
 import dev.jangada.protocol.v1.SavedSpeculationStarted;
-import dev.jangada.protocol.v1.SavedTaskRetried;
+import dev.jangada.protocol.v1.SavedTaskRequeued;
 import dev.jangada.protocol.v1.SavedUploadFailed;
 import java.util.Optional;
 
@@ -33,9 +33,9 @@ final class HistoryCodec {
             implements JobHistoryEvent.Visitor<SavedHistoryEntry.Builder> {
         @Override
         public SavedHistoryEntry.Builder jobStateChanged(JobHistoryEvent.JobStateChanged event) {
-            return saved.setJobMoved(SavedJobMoved.newBuilder()
+            return saved.setJobStateChanged(SavedJobStateChanged.newBuilder()
                     .setTo(StateEnums.JOB.encode(event.to()))
-                    .setBecause(event.reason()));
+                    .setReason(event.reason()));
         }
 
         @Override
@@ -46,10 +46,10 @@ final class HistoryCodec {
 
         @Override
         public SavedHistoryEntry.Builder speculationStarted(JobHistoryEvent.SpeculationStarted event) {
-            return saved.setBackupStarted(SavedSpeculationStarted.newBuilder()
+            return saved.setSpeculationStarted(SavedSpeculationStarted.newBuilder()
                     .setAttempt(IdCodec.encode(event.attempt()))
                     .setWorker(IdCodec.encode(event.worker()))
-                    .setWhy(event.reason()));
+                    .setReason(event.reason()));
         }
 
         @Override
@@ -58,7 +58,7 @@ final class HistoryCodec {
                     .setAttempt(IdCodec.encode(event.attempt()))
                     .setWorker(IdCodec.encode(event.worker()))
                     .setState(StateEnums.ATTEMPT.encode(event.state()))
-                    .setWhy(event.reason());
+                    .setReason(event.reason());
             event.failure().map(AttemptCodec::encode).ifPresent(ended::setFailure);
             return saved.setAttemptEnded(ended);
         }
@@ -76,11 +76,11 @@ final class HistoryCodec {
 
         @Override
         public SavedHistoryEntry.Builder taskRequeued(JobHistoryEvent.TaskRequeued event) {
-            return saved.setTaskAgain(SavedTaskRetried.newBuilder()
+            return saved.setTaskRequeued(SavedTaskRequeued.newBuilder()
                     .setJob(event.task().job().value())
                     .setStage(IdCodec.encode(event.task().kind()))
                     .setIndex(event.task().index())
-                    .setWhy(StateEnums.AGAIN.encode(event.reason())));
+                    .setReason(StateEnums.RETRY_REASON.encode(event.reason())));
         }
 
         @Override
@@ -99,13 +99,13 @@ final class HistoryCodec {
 
         @Override
         public SavedHistoryEntry.Builder cleanupSkipped(JobHistoryEvent.CleanupSkipped event) {
-            return saved.setCleanupSkipped(SavedCleanupSkipped.newBuilder().setWhy(event.reason()));
+            return saved.setCleanupSkipped(SavedCleanupSkipped.newBuilder().setReason(event.reason()));
         }
 
         @Override
         public SavedHistoryEntry.Builder stepBegan(JobHistoryEvent.StepBegan event) {
             event.done().map(AttemptCodec::encode).ifPresent(saved::setStepDone);
-            return saved.setStepBegun(event.step().value());
+            return saved.setStepBegan(event.step().value());
         }
 
         @Override
@@ -113,7 +113,7 @@ final class HistoryCodec {
             event.rollback()
                     .ifPresent(to -> saved.setRollback(SavedRollback.newBuilder()
                             .setSteps(to.steps())
-                            .setRound(to.round())
+                            .setIteration(to.iteration())
                             .setUndoneSteps(to.undoneSteps())));
             return saved.setStepsUndone(event.cause());
         }
@@ -122,7 +122,7 @@ final class HistoryCodec {
         public SavedHistoryEntry.Builder checkpointWritten(JobHistoryEvent.CheckpointWritten event) {
             return saved.setCheckpointWritten(SavedCheckpointWritten.newBuilder()
                     .setSteps(event.steps())
-                    .setRound(event.round())
+                    .setIteration(event.iteration())
                     .setTookMillis(event.tookMillis()));
         }
 
@@ -153,30 +153,30 @@ final class HistoryCodec {
     }
 
     private static JobHistoryEvent decodeWhat(SavedHistoryEntry entry) throws MalformedMessageException {
-        return switch (entry.getWhatCase()) {
-            case JOB_MOVED ->
+        return switch (entry.getEventCase()) {
+            case JOB_STATE_CHANGED ->
                 new JobHistoryEvent.JobStateChanged(
-                        StateEnums.JOB.decode(entry.getJobMoved().getTo()),
-                        entry.getJobMoved().getBecause());
+                        StateEnums.JOB.decode(entry.getJobStateChanged().getTo()),
+                        entry.getJobStateChanged().getReason());
             case LEADER_CHANGED ->
                 new JobHistoryEvent.LeaderChanged(
                         entry.getLeaderChanged().getLeader(),
                         entry.getLeaderChanged().getOutageMillis());
-            case BACKUP_STARTED ->
+            case SPECULATION_STARTED ->
                 new JobHistoryEvent.SpeculationStarted(
-                        IdCodec.decode(entry.getBackupStarted().getAttempt()),
-                        IdCodec.decode(entry.getBackupStarted().getWorker()),
-                        entry.getBackupStarted().getWhy());
+                        IdCodec.decode(entry.getSpeculationStarted().getAttempt()),
+                        IdCodec.decode(entry.getSpeculationStarted().getWorker()),
+                        entry.getSpeculationStarted().getReason());
             case ATTEMPT_ENDED -> decode(entry.getAttemptEnded());
             case OUTPUTS_LOST -> decode(entry.getOutputsLost());
-            case TASK_AGAIN -> decode(entry.getTaskAgain());
+            case TASK_REQUEUED -> decode(entry.getTaskRequeued());
             case RECORD_SKIPPED -> decode(entry.getRecordSkipped());
             case SUSPENSION_CHANGED -> new JobHistoryEvent.SuspensionChanged(entry.getSuspensionChanged());
             case CLEANUP_SKIPPED ->
-                new JobHistoryEvent.CleanupSkipped(entry.getCleanupSkipped().getWhy());
-            case STEP_BEGUN ->
+                new JobHistoryEvent.CleanupSkipped(entry.getCleanupSkipped().getReason());
+            case STEP_BEGAN ->
                 new JobHistoryEvent.StepBegan(
-                        IdCodec.job(entry.getStepBegun()),
+                        IdCodec.job(entry.getStepBegan()),
                         entry.hasStepDone() ? Optional.of(AttemptCodec.decode(entry.getStepDone())) : Optional.empty());
             case STEPS_UNDONE ->
                 new JobHistoryEvent.StepsUndone(
@@ -186,7 +186,7 @@ final class HistoryCodec {
             case JOIN_SPLIT -> decode(entry.getJoinSplit());
             case CHECKPOINT_WRITTEN -> decode(entry.getCheckpointWritten());
             case CHECKPOINT_ABANDONED -> new JobHistoryEvent.CheckpointAbandoned(entry.getCheckpointAbandoned());
-            case WHAT_NOT_SET -> throw new MalformedMessageException("a history entry says nothing");
+            case EVENT_NOT_SET -> throw new MalformedMessageException("a history entry says nothing");
         };
     }
 
@@ -209,7 +209,7 @@ final class HistoryCodec {
                 IdCodec.decode(ended.getWorker()),
                 StateEnums.ATTEMPT.decode(ended.getState()),
                 StateCodec.decodeFailure(ended.getFailure()),
-                ended.getWhy());
+                ended.getReason());
     }
 
     private static JobHistoryEvent decode(SavedRecordSkipped skipped) throws MalformedMessageException {
@@ -217,18 +217,19 @@ final class HistoryCodec {
                 IdCodec.task(skipped.getJob(), skipped.getStage(), skipped.getIndex()), skipped.getWhere());
     }
 
-    private static JobHistoryEvent decode(SavedTaskRetried again) throws MalformedMessageException {
+    private static JobHistoryEvent decode(SavedTaskRequeued again) throws MalformedMessageException {
         return new JobHistoryEvent.TaskRequeued(
                 IdCodec.task(again.getJob(), again.getStage(), again.getIndex()),
-                StateEnums.AGAIN.decode(again.getWhy()));
+                StateEnums.RETRY_REASON.decode(again.getReason()));
     }
 
     private static JobHistoryEvent decode(SavedCheckpointWritten written) {
-        return new JobHistoryEvent.CheckpointWritten(written.getSteps(), written.getRound(), written.getTookMillis());
+        return new JobHistoryEvent.CheckpointWritten(
+                written.getSteps(), written.getIteration(), written.getTookMillis());
     }
 
     private static JobHistoryEvent.Rollback decode(SavedRollback to) {
-        return new JobHistoryEvent.Rollback(to.getSteps(), to.getRound(), to.getUndoneSteps());
+        return new JobHistoryEvent.Rollback(to.getSteps(), to.getIteration(), to.getUndoneSteps());
     }
 
     private static JobHistoryEvent decode(SavedUploadFailed failed) throws MalformedMessageException {

@@ -71,7 +71,7 @@ public final class SpecCodec {
                 .setOverwrite(options.overwrite())
                 .setFailureBudget(options.failureBudget())
                 .setLossBudget(options.lossBudget())
-                .setBackups(options.speculation())
+                .setSpeculation(options.speculation())
                 .setAttemptTimeoutMillis(options.attemptTimeoutMillis())
                 .setDeadlineMillis(options.deadlineMillis())
                 .setSkippableRecords(options.skippableRecords());
@@ -119,7 +119,7 @@ public final class SpecCodec {
                         options.getOverwrite(),
                         options.getFailureBudget() == 0 ? fallback.failureBudget() : options.getFailureBudget(),
                         options.getLossBudget() == 0 ? fallback.lossBudget() : options.getLossBudget(),
-                        options.hasBackups() ? options.getBackups() : fallback.speculation(),
+                        options.hasSpeculation() ? options.getSpeculation() : fallback.speculation(),
                         options.hasAttemptTimeoutMillis()
                                 ? options.getAttemptTimeoutMillis()
                                 : fallback.attemptTimeoutMillis(),

@@ -30,6 +30,8 @@ import dev.jangada.core.value.TermRecord;
 import dev.jangada.protocol.v1.FailureKind;
 import dev.jangada.protocol.v1.SavedAttempt;
 import dev.jangada.protocol.v1.SavedFailedAttempt;
+import dev.jangada.protocol.v1.SavedFailureCause;
+import dev.jangada.protocol.v1.SavedFetchFailure;
 import dev.jangada.protocol.v1.SavedForgottenJob;
 import dev.jangada.protocol.v1.SavedHistoryEntry;
 import dev.jangada.protocol.v1.SavedJob;
@@ -39,8 +41,6 @@ import dev.jangada.protocol.v1.SavedState;
 import dev.jangada.protocol.v1.SavedTask;
 import dev.jangada.protocol.v1.SavedTaskState;
 import dev.jangada.protocol.v1.SavedTerm;
-import dev.jangada.protocol.v1.SavedUnreached;
-import dev.jangada.protocol.v1.SavedVerdict;
 import dev.jangada.protocol.v1.SavedWorker;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -128,7 +128,7 @@ public final class StateCodec {
                 .setAttemptsLost(job.counts().lost())
                 .setAttemptsLive(job.counts().live())
                 .setHistoryDropped(job.historyDropped());
-        job.failureCause().map(StateCodec::encode).ifPresent(saved::setVerdict);
+        job.failureCause().map(StateCodec::encode).ifPresent(saved::setFailureCause);
         job.plan().map(AttemptCodec::encode).ifPresent(saved::setPlan);
         for (Blob split : job.splits()) {
             saved.addSplits(BlobCodec.encode(split));
@@ -146,7 +146,7 @@ public final class StateCodec {
             saved.addHistory(HistoryCodec.encode(entry));
         }
         for (FetchFailure failure : job.fetchFailures()) {
-            saved.addUnreached(SavedUnreached.newBuilder()
+            saved.addFetchFailures(SavedFetchFailure.newBuilder()
                     .setReader(IdCodec.encode(failure.reader()))
                     .setHolder(IdCodec.encode(failure.holder())));
         }
@@ -158,14 +158,14 @@ public final class StateCodec {
         return saved;
     }
 
-    static SavedVerdict encode(FailureCause verdict) {
-        SavedVerdict.Builder saved = SavedVerdict.newBuilder()
-                .setKind(StateEnums.VERDICT.encode(verdict.kind()))
-                .setCount(verdict.count())
-                .setMessage(verdict.message())
-                .setLogTail(verdict.logTail());
-        verdict.attempt().map(IdCodec::encode).ifPresent(saved::setAttempt);
-        verdict.worker().map(IdCodec::encode).ifPresent(saved::setWorker);
+    static SavedFailureCause encode(FailureCause failureCause) {
+        SavedFailureCause.Builder saved = SavedFailureCause.newBuilder()
+                .setKind(StateEnums.FAILURE_CAUSE.encode(failureCause.kind()))
+                .setCount(failureCause.count())
+                .setMessage(failureCause.message())
+                .setLogTail(failureCause.logTail());
+        failureCause.attempt().map(IdCodec::encode).ifPresent(saved::setAttempt);
+        failureCause.worker().map(IdCodec::encode).ifPresent(saved::setWorker);
         return saved.build();
     }
 
@@ -189,7 +189,7 @@ public final class StateCodec {
                 .setReleases(task.releases())
                 .setLastChange(task.lastChange())
                 .setRunsAlone(task.restrictions().runsAlone())
-                .setFailuresThere(task.restrictions().consecutiveFailures());
+                .setConsecutiveFailures(task.restrictions().consecutiveFailures());
         task.restrictions().skips().forEach(record -> saved.addSkips(AttemptCodec.encode(record)));
         task.restrictions().failedAt().map(AttemptCodec::encode).ifPresent(saved::setFailedAt);
         for (AttemptImage attempt : task.attempts()) {
@@ -208,7 +208,7 @@ public final class StateCodec {
                 .setStartedMillis(attempt.startedMillis())
                 .setEndedMillis(attempt.endedMillis())
                 .setReason(attempt.reason())
-                .setBackup(attempt.isSpeculative())
+                .setSpeculative(attempt.isSpeculative())
                 .setEndReason(attempt.endReason())
                 .setOutputBytes(attempt.outputBytes())
                 .setStored(attempt.isStored())
@@ -284,7 +284,8 @@ public final class StateCodec {
     }
 
     private static JobImage decode(SavedJob job, JobSpec spec) throws MalformedMessageException {
-        Optional<FailureCause> verdict = job.hasVerdict() ? Optional.of(decode(job.getVerdict())) : Optional.empty();
+        Optional<FailureCause> failureCause =
+                job.hasFailureCause() ? Optional.of(decode(job.getFailureCause())) : Optional.empty();
         List<Blob> splits = new ArrayList<>(job.getSplitsCount());
         for (ByteString split : job.getSplitsList()) {
             splits.add(BlobCodec.decode(split));
@@ -304,8 +305,8 @@ public final class StateCodec {
         for (SavedHistoryEntry entry : job.getHistoryList()) {
             history.add(HistoryCodec.decode(entry));
         }
-        List<FetchFailure> unreached = new ArrayList<>(job.getUnreachedCount());
-        for (SavedUnreached failure : job.getUnreachedList()) {
+        List<FetchFailure> unreached = new ArrayList<>(job.getFetchFailuresCount());
+        for (SavedFetchFailure failure : job.getFetchFailuresList()) {
             unreached.add(new FetchFailure(IdCodec.decode(failure.getReader()), IdCodec.decode(failure.getHolder())));
         }
         return new JobImage(
@@ -313,7 +314,7 @@ public final class StateCodec {
                 job.getToken(),
                 spec,
                 StateEnums.JOB.decode(job.getState()),
-                verdict,
+                failureCause,
                 job.getSubmittedMillis(),
                 job.getIncarnation(),
                 job.getStartedMillis(),
@@ -338,14 +339,14 @@ public final class StateCodec {
                 ResumeCodec.decode(job.getResume()));
     }
 
-    static FailureCause decode(SavedVerdict verdict) throws MalformedMessageException {
+    static FailureCause decode(SavedFailureCause failureCause) throws MalformedMessageException {
         return new FailureCause(
-                StateEnums.VERDICT.decode(verdict.getKind()),
-                verdict.hasAttempt() ? Optional.of(IdCodec.decode(verdict.getAttempt())) : Optional.empty(),
-                verdict.hasWorker() ? Optional.of(IdCodec.decode(verdict.getWorker())) : Optional.empty(),
-                verdict.getCount(),
-                verdict.getMessage(),
-                verdict.getLogTail());
+                StateEnums.FAILURE_CAUSE.decode(failureCause.getKind()),
+                failureCause.hasAttempt() ? Optional.of(IdCodec.decode(failureCause.getAttempt())) : Optional.empty(),
+                failureCause.hasWorker() ? Optional.of(IdCodec.decode(failureCause.getWorker())) : Optional.empty(),
+                failureCause.getCount(),
+                failureCause.getMessage(),
+                failureCause.getLogTail());
     }
 
     private static StageImage decode(SavedStage stage) throws MalformedMessageException {
@@ -379,7 +380,7 @@ public final class StateCodec {
                 task.getReleases(),
                 task.getLastChange(),
                 attempts,
-                new RetryRestrictions(task.getRunsAlone(), skips, failedAt, task.getFailuresThere()));
+                new RetryRestrictions(task.getRunsAlone(), skips, failedAt, task.getConsecutiveFailures()));
     }
 
     private static AttemptImage decode(SavedAttempt attempt) throws MalformedMessageException {
@@ -392,7 +393,7 @@ public final class StateCodec {
                 attempt.getStartedMillis(),
                 attempt.getEndedMillis(),
                 attempt.getReason(),
-                attempt.getBackup(),
+                attempt.getSpeculative(),
                 decodeFailure(attempt.getFailure()),
                 attempt.getEndReason(),
                 attempt.getOutputBytes(),

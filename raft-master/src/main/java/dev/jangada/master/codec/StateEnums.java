@@ -7,10 +7,10 @@ import dev.jangada.core.lifecycle.TaskState;
 import dev.jangada.core.lifecycle.WorkerState;
 import dev.jangada.core.value.FailureCause;
 import dev.jangada.protocol.v1.SavedAttemptState;
+import dev.jangada.protocol.v1.SavedFailureCauseKind;
 import dev.jangada.protocol.v1.SavedJobState;
 import dev.jangada.protocol.v1.SavedRetryReason;
 import dev.jangada.protocol.v1.SavedTaskState;
-import dev.jangada.protocol.v1.SavedVerdictKind;
 import dev.jangada.protocol.v1.SavedWorkerState;
 
 /** The codecs for the enums in snapshots. */
@@ -22,10 +22,10 @@ final class StateEnums {
             new EnumCodec<>(AttemptState.class, SavedAttemptState.class, "ATTEMPT_");
     static final EnumCodec<WorkerState, SavedWorkerState> WORKER =
             new EnumCodec<>(WorkerState.class, SavedWorkerState.class, "WORKER_");
-    static final EnumCodec<FailureCause.Kind, SavedVerdictKind> VERDICT =
-            new EnumCodec<>(FailureCause.Kind.class, SavedVerdictKind.class, "VERDICT_");
-    static final EnumCodec<RetryReason, SavedRetryReason> AGAIN =
-            new EnumCodec<>(RetryReason.class, SavedRetryReason.class, "AGAIN_");
+    static final EnumCodec<FailureCause.Kind, SavedFailureCauseKind> FAILURE_CAUSE =
+            new EnumCodec<>(FailureCause.Kind.class, SavedFailureCauseKind.class, "FAILURE_CAUSE_");
+    static final EnumCodec<RetryReason, SavedRetryReason> RETRY_REASON =
+            new EnumCodec<>(RetryReason.class, SavedRetryReason.class, "RETRY_");
 
     private StateEnums() {}
 }

@@ -47,10 +47,10 @@ public final class SummaryCodec {
                 .setPosition(step.position())
                 .setEntry(step.entry())
                 .setCall(step.call())
-                .setRound(step.round())
-                .setRounds(step.rounds())
+                .setIteration(step.iteration())
+                .setIterations(step.iterations())
                 .setOutcome(step.outcome().name())
-                .setBeganAtMillis(step.beganMillis())
+                .setStartedAtMillis(step.beganMillis())
                 .setEndedAtMillis(step.endedMillis())
                 .setActiveMillis(step.activeMillis())
                 .setAttempts(step.attempts())
@@ -98,7 +98,7 @@ public final class SummaryCodec {
                 .setCount(span.count())
                 .setState(span.state().name())
                 .setWorker(span.worker())
-                .setBeganAtMillis(span.beganMillis())
+                .setStartedAtMillis(span.beganMillis())
                 .setEndedAtMillis(span.endedMillis())
                 .setRecords(span.records())
                 .setRunMillis(span.runMillis());
@@ -140,10 +140,10 @@ public final class SummaryCodec {
                 step.getEntry(),
                 step.getCall(),
                 BlobCodec.decode(saved.getNode()),
-                step.getRound(),
-                step.getRounds(),
+                step.getIteration(),
+                step.getIterations(),
                 constant(StepSummary.Outcome.class, step.getOutcome()),
-                step.getBeganAtMillis(),
+                step.getStartedAtMillis(),
                 step.getEndedAtMillis(),
                 step.getActiveMillis(),
                 step.getAttempts(),
@@ -187,7 +187,7 @@ public final class SummaryCodec {
                     span.getCount(),
                     constant(AttemptState.class, span.getState()),
                     shared(span.getWorker()),
-                    span.getBeganAtMillis(),
+                    span.getStartedAtMillis(),
                     span.getEndedAtMillis(),
                     span.getRecords(),
                     AccountingCodec.statistics(span.getRunMillis(), span.getHotKey(), span.getUsage())));

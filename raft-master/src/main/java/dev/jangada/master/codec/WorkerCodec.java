@@ -10,7 +10,7 @@ public final class WorkerCodec {
     public static WorkerDetails encode(WorkerProfile profile) {
         return WorkerDetails.newBuilder()
                 .setAddress(profile.address())
-                .setMachine(profile.machine())
+                .setHostId(profile.hostId())
                 .setDirectory(profile.directory())
                 .setSlots(profile.slots())
                 .setVersion(profile.version())
@@ -24,7 +24,7 @@ public final class WorkerCodec {
                 "worker details",
                 () -> new WorkerProfile(
                         details.getAddress(),
-                        details.getMachine(),
+                        details.getHostId(),
                         details.getDirectory(),
                         details.getSlots(),
                         details.getVersion(),

@@ -57,7 +57,7 @@ final class WorkerHealth {
     private final Map<WorkerId, Round> rounds = new TreeMap<>();
 
     /** The host of each endpoint, in probing order. A master's host is the empty string. */
-    private Map<Endpoint, String> machines = Map.of();
+    private Map<Endpoint, String> hostIds = Map.of();
 
     private List<Endpoint> endpoints = List.of();
     private List<Endpoint> masters = List.of();
@@ -109,16 +109,16 @@ final class WorkerHealth {
         storageOutages.keySet().removeIf(worker -> !isTrusted(state, worker));
         fullDisks.keySet().removeIf(worker -> !isTrusted(state, worker));
         freeBytes.keySet().removeIf(worker -> !isTrusted(state, worker));
-        machines = new LinkedHashMap<>();
+        hostIds = new LinkedHashMap<>();
         for (WorkerId id : rounds.keySet()) {
             Worker worker = state.worker(id).orElseThrow();
-            machines.put(Endpoint.of(worker), worker.profile().machine());
+            hostIds.put(Endpoint.of(worker), worker.profile().hostId());
         }
         masters.stream()
                 .filter(master -> !LOOPBACK.matcher(master.address()).matches())
-                .forEach(master -> machines.put(master, ""));
-        endpoints = List.copyOf(machines.keySet());
-        links.retain(rounds.keySet(), machines.keySet());
+                .forEach(master -> hostIds.put(master, ""));
+        endpoints = List.copyOf(hostIds.keySet());
+        links.retain(rounds.keySet(), hostIds.keySet());
         isStale = true;
     }
 
@@ -168,8 +168,8 @@ final class WorkerHealth {
             long interval = last.targets().isEmpty() ? links.intervalMillis(worker) : ROUND_TIMEOUT_MILLIS;
             if (nowMillis - last.startMillis() >= interval) {
                 // There is no network between workers on one host, so those links are probed only after a failed fetch.
-                String machine = session.profile().machine();
-                List<Endpoint> targets = links.nextRound(worker, endpoints, to -> !machine.equals(machines.get(to)));
+                String hostId = session.profile().hostId();
+                List<Endpoint> targets = links.nextRound(worker, endpoints, to -> !hostId.equals(hostIds.get(to)));
                 Round round = new Round(++lastRoundId, nowMillis, targets);
                 rounds.put(worker, round);
                 if (!targets.isEmpty()) {
@@ -229,7 +229,7 @@ final class WorkerHealth {
             Availability.unreachableHolder(state, report)
                     .filter(holder -> !holder.id().equals(reader) && rounds.containsKey(reader))
                     .map(Endpoint::of)
-                    .filter(holder -> machines.containsKey(holder) && isRunning(holder))
+                    .filter(holder -> hostIds.containsKey(holder) && isRunning(holder))
                     .ifPresent(holder -> links.fetchFailed(reader, holder));
             return availability(state).filterReport(state, report);
         });

@@ -276,9 +276,9 @@ final class WorkerReports {
     private void take(WorkerRef worker, LostOutput report) throws MalformedMessageException {
         AttemptId reader = IdCodec.decode(report.getReader());
         AttemptId lost = IdCodec.decode(report.getLost());
-        FetchErrorKind trouble = AttemptCodec.decode(report.getTrouble());
+        FetchErrorKind errorKind = AttemptCodec.decode(report.getErrorKind());
         Optional<Command.ReportOutputLost> command =
-                health.judge(new Command.ReportOutputLost(reader, worker, lost, trouble, report.getCause()));
+                health.judge(new Command.ReportOutputLost(reader, worker, lost, errorKind, report.getCause()));
         if (command.isEmpty()) {
             sessions.of(worker).ifPresent(session -> session.settleLoss(lost));
             return;

@@ -20,13 +20,13 @@ import java.util.OptionalLong;
 /**
  * The progress of a whole job, and its remaining time.
  *
- * <p>Each step is weighted by time. A step that has run before, in an earlier round, is expected to take as long again. Any
+ * <p>Each step is weighted by time. A step that has run before, in an earlier iteration, is expected to take as long again. Any
  * other step is expected to read its bytes at the job's rate so far, and to pass half of them on. A loop is expected to run
- * all of its rounds.
+ * all of its iterations.
  *
  * @param fraction from 0 to 1
  * @param remainingMillis empty if there is no basis for an estimate
- * @param mayEndEarly whether the estimate includes rounds that a stop condition can save
+ * @param mayEndEarly whether the estimate includes iterations that a stop condition can save
  */
 record JobProgress(double fraction, OptionalLong remainingMillis, boolean mayEndEarly) {
     /** Stands for the fixed cost of a step, and makes steps that read no bytes count equally. */
@@ -89,7 +89,7 @@ record JobProgress(double fraction, OptionalLong remainingMillis, boolean mayEnd
     private static final class Estimate {
         private final StepGraph graph;
 
-        /** The bytes that one round of each step reads. */
+        /** The bytes that one iteration of each step reads. */
         private final Map<StepGraph.Node, Double> bytes = new HashMap<>();
 
         Estimate(StepGraph graph, long inputBytes) {
@@ -130,7 +130,7 @@ record JobProgress(double fraction, OptionalLong remainingMillis, boolean mayEnd
             double measuredBytes = 0;
             for (StepGraph.Node node : graph.nodes()) {
                 if (node.lastFinished().isPresent()) {
-                    measuredMillis += roundMillis(node);
+                    measuredMillis += iterationMillis(node);
                     measuredBytes += bytesOf(node);
                 } else if (node.isCurrent && stepTotal.isPresent()) {
                     measuredMillis += stepTotal.getAsDouble() * ofStep;
@@ -143,12 +143,12 @@ record JobProgress(double fraction, OptionalLong remainingMillis, boolean mayEnd
             double correction = 0;
             boolean mayEndEarly = false;
             for (StepGraph.Node node : graph.nodes()) {
-                double millis = node.lastFinished().isPresent() ? roundMillis(node) : rate * bytesOf(node);
-                long laterRounds = laterRounds(node);
+                double millis = node.lastFinished().isPresent() ? iterationMillis(node) : rate * bytesOf(node);
+                long laterIterations = laterIterations(node);
                 done += node.endedMillis() + (node.isCurrent ? ofStep * millis : 0);
-                left += millis * (laterRounds + (node.isCurrent ? 1 - ofStep : node.isUpcoming ? 1 : 0));
+                left += millis * (laterIterations + (node.isCurrent ? 1 - ofStep : node.isUpcoming ? 1 : 0));
                 correction += node.isCurrent ? (stepTotal.orElse(millis) - millis) * (1 - ofStep) : 0;
-                mayEndEarly |= laterRounds > 0 && node.step.getLoop().getMayConverge();
+                mayEndEarly |= laterIterations > 0 && node.step.getLoop().getMayConverge();
             }
             boolean hasBasis = done >= MIN_MILLIS / 2.0 && measuredBytes > 0;
             return new JobProgress(
@@ -157,26 +157,26 @@ record JobProgress(double fraction, OptionalLong remainingMillis, boolean mayEnd
                     mayEndEarly);
         }
 
-        /** Returns the mean time of the latest few rounds, which smooths the estimate and forgets the warm-up. */
-        private static double roundMillis(StepGraph.Node node) {
+        /** Returns the mean time of the latest few iterations, which smooths the estimate and forgets the warm-up. */
+        private static double iterationMillis(StepGraph.Node node) {
             List<StepSummary> recent = node.ended.subList(Math.max(0, node.ended.size() - 8), node.ended.size());
             return Math.max(
                             1,
                             recent.stream()
                                     .mapToDouble(StepSummary::activeMillis)
                                     .sum())
-                    / recent.stream().mapToInt(StepSummary::rounds).sum();
+                    / recent.stream().mapToInt(StepSummary::iterations).sum();
         }
 
-        /** Returns how often a step runs after the current round of its loop. */
-        private long laterRounds(StepGraph.Node node) {
+        /** Returns how often a step runs after the current iteration of its loop. */
+        private long laterIterations(StepGraph.Node node) {
             StepLoop loop = node.step.getLoop();
             if (!node.step.hasLoop() || graph.hasLeftLoop(node)) {
                 return 0;
             }
-            int round = Math.max(1, graph.round(loop.getId()));
-            boolean runsOnce = node.round() == 1 && round > 2; // It prepares data for all rounds.
-            return runsOnce ? 0 : Math.max(0L, (long) loop.getMaxRounds() - round);
+            int iteration = Math.max(1, graph.iteration(loop.getId()));
+            boolean runsOnce = node.iteration() == 1 && iteration > 2; // It prepares data for all iterations.
+            return runsOnce ? 0 : Math.max(0L, (long) loop.getMaxIterations() - iteration);
         }
     }
 }

@@ -130,12 +130,13 @@ public final class JobView {
                 .ifPresent(suspension -> info.setSuspension(SuspensionInfo.newBuilder()
                         .setSinceMillis(suspension.sinceMillis())
                         .setHeldUntilMillis(job.heldUntilMillis().orElse(0L))
-                        .setKept(ResumePoint.describeKept(state, job))
+                        .setFinishedWork(ResumePoint.describeKept(state, job))
                         .setUnstoredOutputs(StoredOutputs.unstored(state, job))
                         .addAllArtifacts(job.spec().artifacts())));
         job.failureCause()
                 .or(job.resume()::heldFailure)
-                .ifPresent(verdict -> info.setReason(verdict.describe()).setFailureLogTail(verdict.logTail()));
+                .ifPresent(failureCause ->
+                        info.setReason(failureCause.describe()).setFailureLogTail(failureCause.logTail()));
         return info.build();
     }
 

@@ -88,38 +88,38 @@ public record JobWithSteps(ClusterState state, Job job, Job step) {
         StepsInfo.Builder info = StepsInfo.newBuilder()
                 .setNumber(number)
                 .setId(step.id().value())
-                .setRestarts(taken.undone())
+                .setRollbacks(taken.undone())
                 .setCheckpoints(job.steps().checkpoints().written());
         label(step)
                 .ifPresent(label -> info.setAll(
                                 label.left().map(left -> number + left).orElse(0))
                         .setCall(label.operator())
-                        .setRound(label.round())
-                        .setMostRounds(label.maxRounds()));
+                        .setIteration(label.iteration())
+                        .setMaxIterations(label.maxIterations()));
         if (step.plan().isEmpty()) {
-            keepRound(info);
+            keepIteration(info);
         }
         if (taken.undone() > 0) {
             for (HistoryEntry entry : job.history()) {
                 if (entry.event() instanceof JobHistoryEvent.StepsUndone undone) {
-                    info.setRestartCause(undone.cause());
+                    info.setRollbackCause(undone.cause());
                     undone.rollback()
-                            .ifPresent(to -> info.setRestartSteps(to.steps()).setRestartRound(to.round()));
+                            .ifPresent(to -> info.setRollbackSteps(to.steps()).setRollbackIteration(to.iteration()));
                 }
             }
         }
         return Optional.of(info.build());
     }
 
-    /** Until a step is planned, its round is unknown. The job is then still shown in the round of the previous step. */
-    private void keepRound(StepsInfo.Builder info) {
+    /** Until a step is planned, its iteration is unknown. The job is then shown in that of the previous step. */
+    private void keepIteration(StepsInfo.Builder info) {
         step.steps()
                 .step()
                 .map(Step::reads)
                 .filter(reads -> !reads.isEmpty())
                 .flatMap(reads -> state.job(reads.get(reads.size() - 1)))
                 .flatMap(JobWithSteps::label)
-                .ifPresent(label -> info.setRound(label.round()).setMostRounds(label.maxRounds()));
+                .ifPresent(label -> info.setIteration(label.iteration()).setMaxIterations(label.maxIterations()));
     }
 
     /** Summarizes the current step. Returns empty if it has ended. */
@@ -177,6 +177,6 @@ public record JobWithSteps(ClusterState state, Job job, Job step) {
 
     /** Returns whether a loop stopped at its maximum number of iterations without converging. */
     public boolean hasUnconvergedLoop() {
-        return counters().values().getOrDefault("jangada.loops.unsettled", 0L) > 0;
+        return counters().values().getOrDefault("jangada.loops.unconverged", 0L) > 0;
     }
 }

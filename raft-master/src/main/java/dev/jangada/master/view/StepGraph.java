@@ -24,35 +24,35 @@ import java.util.TreeMap;
 
 /**
  * The steps of a job that count toward its result: those that have ended, the current one, and those that the planner
- * expects. All rounds of a loop's step share one node. Building it reads no attempts.
+ * expects. All iterations of a loop's step share one node. Building it reads no attempts.
  */
 public final class StepGraph {
     private final NavigableMap<Integer, Node> nodes = new TreeMap<>();
 
-    /** The nodes by the numbers of their steps. Only the first and the last of merged rounds are known. */
+    /** The nodes by the numbers of their steps. Only the first and the last of merged iterations are known. */
     private final Map<Integer, Node> byNumber = new HashMap<>();
 
     private boolean runsInOneTask;
     private boolean hasMore;
 
-    /** A step with all of its rounds. */
+    /** A step with all of its iterations. */
     public static final class Node {
-        /** The description of its latest round. */
+        /** The description of its latest iteration. */
         StepNode step = StepNode.getDefaultInstance();
 
-        /** The sources of its first round, which differ from the later ones in a loop. */
+        /** The sources of its first iteration, which differ from the later ones in a loop. */
         List<StepSource> firstSources = List.of();
 
-        /** Its rounds that have ended, oldest first. */
+        /** Its iterations that have ended, oldest first. */
         final List<StepSummary> ended = new ArrayList<>();
 
-        /** Whether its latest round is planned and has not ended. */
+        /** Whether its latest iteration is planned and has not ended. */
         boolean isCurrent;
 
-        /** Whether it is expected after the current step, in the current round of its loop. */
+        /** Whether it is expected after the current step, in the current iteration of its loop. */
         boolean isUpcoming;
 
-        int currentRound;
+        int currentIteration;
 
         public StepNode step() {
             return step;
@@ -87,10 +87,12 @@ public final class StepGraph {
             return ended.stream().mapToLong(StepSummary::activeMillis).sum();
         }
 
-        /** Returns its current or last round; 0 if it has not begun or is outside a loop. */
-        public int round() {
+        /** Returns its current or last iteration; 0 if it has not begun or is outside a loop. */
+        public int iteration() {
             StepSummary last = ended.isEmpty() ? null : ended.get(ended.size() - 1);
-            return isCurrent ? currentRound : last == null || last.round() == 0 ? 0 : last.round() + last.rounds() - 1;
+            return isCurrent
+                    ? currentIteration
+                    : last == null || last.iteration() == 0 ? 0 : last.iteration() + last.iterations() - 1;
         }
     }
 
@@ -126,7 +128,7 @@ public final class StepGraph {
             Node node = graph.nodes.computeIfAbsent(outline.entry(), entry -> new Node());
             node.step = parse(outline.step());
             node.isCurrent = true;
-            node.currentRound = job.label().map(StepLabel::round).orElse(0);
+            node.currentIteration = job.label().map(StepLabel::iteration).orElse(0);
             graph.byNumber.put(Step.number(job.step().id()), node);
         }
         UpcomingSteps upcoming = SummaryCodec.parse(
@@ -165,11 +167,11 @@ public final class StepGraph {
                 .filter(node -> nodes.get(node.step.getEntry()) == node);
     }
 
-    /** Returns the current or last round of the loop with this id. */
-    public int round(int loop) {
+    /** Returns the current or last iteration of the loop with this id. */
+    public int iteration(int loop) {
         return nodes().stream()
                 .filter(node -> node.step.getLoop().getId() == loop)
-                .mapToInt(Node::round)
+                .mapToInt(Node::iteration)
                 .max()
                 .orElse(0);
     }

@@ -60,7 +60,9 @@ public final class WorkerView {
     public static boolean isResumable(Worker worker, SoftState soft) {
         return (worker.state() == WorkerState.DRAINING || worker.isDrained())
                 && soft.isAttached(worker.id())
-                && !soft.metrics(worker.id()).map(WorkerMetrics::getEnding).orElse(false);
+                && !soft.metrics(worker.id())
+                        .map(WorkerMetrics::getShuttingDown)
+                        .orElse(false);
     }
 
     /** Returns how often each worker was fenced in the last 15 minutes, keyed by event subject. */

@@ -79,7 +79,7 @@ public final class SampleCommands {
                                         2, List.of(0, 3), Blob.copyOf(new byte[] {5}), Blob.copyOf(new byte[] {6}))),
                         Optional.of(new NextStep(Blob.copyOf(new byte[] {3}), List.of(JOB, new JobId("job-7-2")))),
                         COUNTERS),
-                new AttemptResult.Kept(COUNTERS, 88, 6),
+                new AttemptResult.Intermediate(COUNTERS, 88, 6),
                 new AttemptResult.Checked(Blob.copyOf(new byte[] {4})),
                 new AttemptResult.Cleaned(true),
                 new AttemptResult.Cleaned(false),

@@ -47,8 +47,8 @@ public final class SampleSteps {
         story.submit(job);
         story.plan(job, 1, 2, next(2));
         story.commit(job, TaskKind.MAP, 0, W1, new AttemptResult.Mapped(counters(3), 7, Optional.empty()));
-        story.commit(job, TaskKind.REDUCE, 0, W1, new AttemptResult.Kept(counters(2), 8, 1));
-        story.commit(job, TaskKind.REDUCE, 1, W2, new AttemptResult.Kept(counters(1), 9, 1));
+        story.commit(job, TaskKind.REDUCE, 0, W1, new AttemptResult.Intermediate(counters(2), 8, 1));
+        story.commit(job, TaskKind.REDUCE, 1, W2, new AttemptResult.Intermediate(counters(1), 9, 1));
         story.plan(new JobId("job-1-2"), 0, 1, next(3, job));
         story.commands.add(new Command.FenceWorker(W2, "silent"));
         story.step(new JobId("job-1-3"), next(2));
@@ -115,7 +115,7 @@ public final class SampleSteps {
     /** Runs a step with one reduce task on the first worker. */
     private void step(JobId step, Optional<NextStep> next) {
         plan(step, 0, 1, next);
-        commit(step, TaskKind.REDUCE, 0, W1, new AttemptResult.Kept(counters(5), 8, 0));
+        commit(step, TaskKind.REDUCE, 0, W1, new AttemptResult.Intermediate(counters(5), 8, 0));
     }
 
     private void fail(JobId step) {

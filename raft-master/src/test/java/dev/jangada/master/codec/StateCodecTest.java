@@ -62,11 +62,12 @@ class StateCodecTest {
                     .isEqualTo(state);
         }
         for (FailureCause.Kind kind : FailureCause.Kind.values()) {
-            assertThat(StateEnums.VERDICT.decode(StateEnums.VERDICT.encode(kind)))
+            assertThat(StateEnums.FAILURE_CAUSE.decode(StateEnums.FAILURE_CAUSE.encode(kind)))
                     .isEqualTo(kind);
         }
         for (RetryReason again : RetryReason.values()) {
-            assertThat(StateEnums.AGAIN.decode(StateEnums.AGAIN.encode(again))).isEqualTo(again);
+            assertThat(StateEnums.RETRY_REASON.decode(StateEnums.RETRY_REASON.encode(again)))
+                    .isEqualTo(again);
         }
     }
 

@@ -73,11 +73,11 @@ class StepSummariesTest {
                 .orElseThrow();
     }
 
-    /** Runs one round, in which reduce task {@code i} takes {@code (i + 1) * millis}. */
-    private void round(Job job, int round, int reduces, long millis) {
+    /** Runs one iteration, in which reduce task {@code i} takes {@code (i + 1) * millis}. */
+    private void iteration(Job job, int iteration, int reduces, long millis) {
         JobId step = coordinator.state().currentStep(job).id();
         PlanSummary plan = new PlanSummary(0, reduces, true, false, Blob.EMPTY, 0, 0)
-                .withLabel(Optional.of(new StepLabel("sum (Loop.java:9)", Optional.empty(), round, 100_000)))
+                .withLabel(Optional.of(new StepLabel("sum (Loop.java:9)", Optional.empty(), iteration, 100_000)))
                 .withOutline(new PlanOutline(2, List.of(), Blob.copyOf(new byte[300]), Blob.copyOf(new byte[900])));
         run(
                 new TaskId(step, TaskKind.PLAN, 0),
@@ -85,7 +85,10 @@ class StepSummariesTest {
                 new AttemptResult.Planned(plan, Optional.of(new NextStep(Blob.copyOf(new byte[1]), List.of()))));
         for (int task = 0; task < reduces; task++) {
             CounterSet counters = new CounterSet(new TreeMap<>(Map.of("reduce.input.records", task + 1L, "moved", 1L)));
-            run(new TaskId(step, TaskKind.REDUCE, task), (task + 1) * millis, new AttemptResult.Kept(counters, 8, 0));
+            run(
+                    new TaskId(step, TaskKind.REDUCE, task),
+                    (task + 1) * millis,
+                    new AttemptResult.Intermediate(counters, 8, 0));
         }
     }
 
@@ -102,8 +105,8 @@ class StepSummariesTest {
     @Test
     void summaryHasQuantilesAndTheSlowestTasksAndSurvivesASnapshot() throws Exception {
         Job job = submit();
-        round(job, 1, 200, 10);
-        round(job, 2, 1, 10);
+        iteration(job, 1, 200, 10);
+        iteration(job, 2, 1, 10);
         StepSummaries summaries = job.steps().summaries();
         assertThat(summaries.steps().get(0).counters().values()).containsEntry("moved", 200L);
         assertThat(summaries.steps().get(0).resultRecords()).isEqualTo(200 * 7);
@@ -120,27 +123,27 @@ class StepSummariesTest {
     void olderLogFormatKeepsNoSummaries() {
         format = 9;
         Job job = submit();
-        round(job, 1, 2, 10);
-        round(job, 2, 2, 10);
+        iteration(job, 1, 2, 10);
+        iteration(job, 2, 2, 10);
         assertThat(job.steps().summaries()).isEqualTo(StepSummaries.NONE);
     }
 
     @Test
-    void longLoopStaysWithinItsLimitAndKeepsItsTotalsAndItsSlowestRound() {
+    void longLoopStaysWithinItsLimitAndKeepsItsTotalsAndItsSlowestIteration() {
         Job job = submit();
-        int rounds = 3_000;
-        for (int round = 1; round <= rounds; round++) {
-            round(job, round, 4, round == 77 ? 900 : 10);
+        int iterations = 3_000;
+        for (int iteration = 1; iteration <= iterations; iteration++) {
+            iteration(job, iteration, 4, iteration == 77 ? 900 : 10);
             assertThat(job.steps().summaries().bytes()).isLessThanOrEqualTo(Limits.SUMMARY_BYTES_PER_JOB);
         }
         StepSummaries summaries = job.steps().summaries();
-        assertThat(summaries.steps()).hasSizeBetween(500, rounds - 1).allMatch(step -> step.rounds() <= 4);
+        assertThat(summaries.steps()).hasSizeBetween(500, iterations - 1).allMatch(step -> step.iterations() <= 4);
         assertThat(summaries.steps().stream()
                         .mapToLong(step -> step.counters().values().getOrDefault("moved", 0L))
                         .sum())
-                .isEqualTo(4L * rounds);
+                .isEqualTo(4L * iterations);
         assertThat(summaries.details())
-                .hasSizeLessThan(rounds)
+                .hasSizeLessThan(iterations)
                 .extracting(StepDetails::number)
                 .contains(77);
         assertThat((long) SummaryCodec.encode(summaries).getSerializedSize()).isLessThanOrEqualTo(summaries.bytes());
@@ -152,8 +155,8 @@ class StepSummariesTest {
     void summariesOfAllJobsShareOneLimit() {
         for (int jobs = 0; jobs < 14; jobs++) {
             Job job = submit();
-            for (int round = 1; round <= 200; round++) {
-                round(job, round, 100, 1);
+            for (int iteration = 1; iteration <= 200; iteration++) {
+                iteration(job, iteration, 100, 1);
             }
             apply(new Command.CancelJob(job.id(), "enough"));
         }

@@ -25,7 +25,7 @@ public record Schedule(
         Mode mode,
         int masters,
         List<Integer> slots,
-        int machines,
+        int hostIds,
         int snapshotEvery,
         List<SimJobPlan> jobs,
         List<SimFault> faults,
@@ -109,25 +109,24 @@ public record Schedule(
 
     public Schedule withFaults(List<SimFault> fewer) {
         return new Schedule(
-                seed, mode, masters, slots, machines, snapshotEvery, jobs, fewer, rates, choices, isExplicit);
+                seed, mode, masters, slots, hostIds, snapshotEvery, jobs, fewer, rates, choices, isExplicit);
     }
 
     public Schedule withJobs(List<SimJobPlan> fewer) {
         return new Schedule(
-                seed, mode, masters, slots, machines, snapshotEvery, fewer, faults, rates, choices, isExplicit);
+                seed, mode, masters, slots, hostIds, snapshotEvery, fewer, faults, rates, choices, isExplicit);
     }
 
     public Schedule withChoices(Map<Long, RandomFault> exactly) {
-        return new Schedule(seed, mode, masters, slots, machines, snapshotEvery, jobs, faults, Map.of(), exactly, true);
+        return new Schedule(seed, mode, masters, slots, hostIds, snapshotEvery, jobs, faults, Map.of(), exactly, true);
     }
 
     public Schedule withSlots(List<Integer> fewer) {
         return new Schedule(
-                seed, mode, masters, fewer, machines, snapshotEvery, jobs, faults, rates, choices, isExplicit);
+                seed, mode, masters, fewer, hostIds, snapshotEvery, jobs, faults, rates, choices, isExplicit);
     }
 
     public Schedule withMasters(int fewer) {
-        return new Schedule(
-                seed, mode, fewer, slots, machines, snapshotEvery, jobs, faults, rates, choices, isExplicit);
+        return new Schedule(seed, mode, fewer, slots, hostIds, snapshotEvery, jobs, faults, rates, choices, isExplicit);
     }
 }

@@ -39,7 +39,7 @@ public final class StoredNames {
      * because the plan attempt may be stale.
      */
     public static Predicate<String> obsolete(StepDescription step) {
-        Set<String> kept = new HashSet<>(step.getPruning().getKeptList());
+        Set<String> kept = new HashSet<>(step.getPruning().getRetainedList());
         Set<String> reduced = new HashSet<>(step.getPruning().getReducedList());
         return file -> {
             Matcher name = FILE.matcher(file);
@@ -63,7 +63,7 @@ public final class StoredNames {
         Map<WorkerToken, HeldOutputsCodec.Encoder> held = new LinkedHashMap<>();
         for (int part = 0; part < result.getParts(); part++) {
             StoredPart file = part < result.getFilesCount() ? result.getFiles(part) : unknown;
-            description.setMadeBy(file.getStage());
+            description.setStage(file.getStage());
             held.computeIfAbsent(
                             WorkerToken.newBuilder().setEpoch(file.getEpoch()).build(), HeldOutputsCodec.Encoder::new)
                     .add(part, file.getAttemptNumber());

@@ -34,7 +34,7 @@ public final class TaskHistory {
     /** Records that an attempt is starting. */
     public void add(AttemptRef attempt, JobDescription step) {
         version = Math.min(version, step.getVersion());
-        restarts = Math.min(restarts, step.getStep().getRestarts());
+        restarts = Math.min(restarts, step.getStep().getRollbacks());
         tasks.computeIfAbsent(attempt.getJob(), job -> new HashSet<>()).add(Task.of(attempt));
     }
 
@@ -45,7 +45,7 @@ public final class TaskHistory {
 
     /** Returns whether user code may already have seen the records of an attempt's task. */
     public boolean hasSeen(AttemptRef attempt, JobDescription step) {
-        return restarts < step.getStep().getRestarts()
+        return restarts < step.getStep().getRollbacks()
                 || version < step.getVersion()
                 || sampled.contains(attempt.getJob())
                 || tasks.getOrDefault(attempt.getJob(), Set.of()).contains(Task.of(attempt));

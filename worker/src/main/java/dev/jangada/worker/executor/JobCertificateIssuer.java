@@ -2,9 +2,9 @@ package dev.jangada.worker.executor;
 
 import dev.jangada.protocol.v1.Assignment;
 import dev.jangada.protocol.v1.AttemptRef;
-import dev.jangada.protocol.v1.DataPass;
 import dev.jangada.protocol.v1.Inspection;
 import dev.jangada.protocol.v1.InspectionAnswer;
+import dev.jangada.protocol.v1.JobCertificate;
 import dev.jangada.protocol.v1.JobDescription;
 import dev.jangada.protocol.v1.MapOutputs;
 import dev.jangada.security.Credentials;
@@ -30,7 +30,7 @@ public final class JobCertificateIssuer implements Executor {
     private final Executor executor;
     private final Credentials own;
     private final Map<String, JobDescription> steps = new LinkedHashMap<>();
-    private final Map<String, DataPass> certificates = new HashMap<>();
+    private final Map<String, JobCertificate> certificates = new HashMap<>();
     private final ScheduledExecutorService timer =
             Executors.newSingleThreadScheduledExecutor(DaemonThreads.named("passes"));
     private String version;
@@ -56,15 +56,15 @@ public final class JobCertificateIssuer implements Executor {
     @Override
     public synchronized void describe(JobDescription step) {
         steps.put(step.getJob(), step);
-        DataPass certificate = certificates.computeIfAbsent(JobRuntime.owner(step), job -> {
+        JobCertificate certificate = certificates.computeIfAbsent(JobRuntime.owner(step), job -> {
             PemFiles made = own.issueJobCertificate(job);
-            return DataPass.newBuilder()
+            return JobCertificate.newBuilder()
                     .setAuthorities(made.authorities())
                     .setChain(made.chain())
                     .setKey(made.key())
                     .build();
         });
-        executor.describe(step.toBuilder().setPass(certificate).build());
+        executor.describe(step.toBuilder().setCertificate(certificate).build());
     }
 
     @Override

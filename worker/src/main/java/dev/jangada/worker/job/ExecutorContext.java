@@ -12,7 +12,7 @@ import java.util.List;
  * The identity and settings of the worker in which an executor runs attempts.
  *
  * @param worker the worker's id and current epoch
- * @param machine the host id
+ * @param hostId the host id
  * @param directory the worker's directory
  * @param slots the number of attempts that run concurrently
  * @param attemptMemoryBytes the approximate heap that one attempt's buffers may use
@@ -22,7 +22,7 @@ import java.util.List;
  */
 public record ExecutorContext(
         WorkerToken worker,
-        String machine,
+        String hostId,
         Path directory,
         int slots,
         long attemptMemoryBytes,
@@ -31,8 +31,8 @@ public record ExecutorContext(
         List<Path> disks) {
 
     /** Creates a context with all map outputs on disk and no data set cache. */
-    public ExecutorContext(WorkerToken worker, String machine, Path directory, int slots, long attemptMemoryBytes) {
-        this(worker, machine, directory, slots, attemptMemoryBytes, MapOutputMemory.NONE, 0, List.of());
+    public ExecutorContext(WorkerToken worker, String hostId, Path directory, int slots, long attemptMemoryBytes) {
+        this(worker, hostId, directory, slots, attemptMemoryBytes, MapOutputMemory.NONE, 0, List.of());
     }
 
     /** Returns the log directory. */

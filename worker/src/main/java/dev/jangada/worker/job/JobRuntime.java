@@ -48,7 +48,7 @@ public final class JobRuntime implements Closeable {
     private final MapOutputTracker outputs;
     private final LocalSegments local;
     private final ShuffleClientTls tls =
-            new ShuffleClientTls(() -> description().getPass());
+            new ShuffleClientTls(() -> description().getCertificate());
     private final JobDirectory directory;
     private volatile JobDescription description;
     private final Map<String, Result> results = new ConcurrentHashMap<>();
@@ -85,7 +85,7 @@ public final class JobRuntime implements Closeable {
         this.paths = new JobPaths(description.getRequest(), shared.artifacts());
         ExecutorContext context = shared.context();
         this.local =
-                new LocalSegments(context.machine(), description.getClusterId(), context.worker(), context.directory());
+                new LocalSegments(context.hostId(), description.getClusterId(), context.worker(), context.directory());
         this.directory = JobDirectory.of(context.directory(), context.worker().getEpoch(), job);
         describe(description);
     }

@@ -60,7 +60,7 @@ public record PathFingerprints(PlannerPaths paths) {
                 .toList();
         PlannerPaths.Builder paths = PlannerPaths.newBuilder()
                 .setWorker(context.worker().getWorker())
-                .setMachine(context.machine())
+                .setHostId(context.hostId())
                 .setInputs(ByteString.copyFrom(InputFingerprint.of(local).encode()));
         for (int i = 0; i < inputs.patterns().size() && paths.getDataSetsCount() < MAX_DATA_SETS; i++) {
             int index = i;
@@ -79,7 +79,7 @@ public record PathFingerprints(PlannerPaths paths) {
     public static PathFingerprints ofOutput(ExecutorContext context) {
         return new PathFingerprints(PlannerPaths.newBuilder()
                 .setWorker(context.worker().getWorker())
-                .setMachine(context.machine())
+                .setHostId(context.hostId())
                 .build());
     }
 
@@ -172,7 +172,7 @@ public record PathFingerprints(PlannerPaths paths) {
 
     /** Returns whether a worker has the planner's mounts, so that there is nothing to compare. */
     boolean isOfMachine(ExecutorContext context) {
-        return paths.getMachine().equals(context.machine());
+        return paths.getHostId().equals(context.hostId());
     }
 
     /** Returns whether the planner found no input file on a file system, as it does in an empty mount point. */
@@ -248,10 +248,10 @@ public record PathFingerprints(PlannerPaths paths) {
     }
 
     private String planner() {
-        return HostName.ofWorker(paths.getWorker(), paths.getMachine());
+        return HostName.ofWorker(paths.getWorker(), paths.getHostId());
     }
 
     private static String name(ExecutorContext context) {
-        return HostName.ofWorker(context.worker().getWorker(), context.machine());
+        return HostName.ofWorker(context.worker().getWorker(), context.hostId());
     }
 }

@@ -2,7 +2,7 @@ package dev.jangada.worker.local;
 
 import dev.jangada.protocol.v1.AttemptRef;
 import dev.jangada.protocol.v1.LogAnswer;
-import dev.jangada.protocol.v1.LogEnd;
+import dev.jangada.protocol.v1.LogFileTail;
 import dev.jangada.protocol.v1.LogQuery;
 import dev.jangada.protocol.v1.TaskStage;
 import dev.jangada.worker.attempt.AttemptNames;
@@ -51,7 +51,7 @@ public final class LogReader {
         }
         List<Found> found = new ArrayList<>(byAttempt.values());
         found.sort(Comparator.comparingLong(Found::changedMillis).reversed());
-        int bytes = Math.max(MIN_BYTES_EACH, Math.min(MAX_BYTES, query.getMostBytes()));
+        int bytes = Math.max(MIN_BYTES_EACH, Math.min(MAX_BYTES, query.getMaxBytes()));
         int count = Math.min(found.size(), bytes / MIN_BYTES_EACH);
         LogAnswer.Builder answer = LogAnswer.newBuilder().setId(query.getId()).setMore(found.size() - count);
         for (Found log : found.subList(0, count)) {
@@ -104,12 +104,12 @@ public final class LogReader {
         return names == null ? List.of() : List.of(names);
     }
 
-    private static LogEnd end(Found log, int bytes) throws IOException {
+    private static LogFileTail end(Found log, int bytes) throws IOException {
         try (SeekableByteChannel file = UntrustedFiles.open(log.file())) {
             long length = file.size();
             int count = (int) Math.min(length, bytes);
             byte[] end = Channels.newInputStream(file.position(length - count)).readNBytes(count);
-            return LogEnd.newBuilder()
+            return LogFileTail.newBuilder()
                     .setAttempt(log.attempt())
                     .setText(new String(end, StandardCharsets.UTF_8))
                     .setLength(length)

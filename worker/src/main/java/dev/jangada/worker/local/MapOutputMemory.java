@@ -44,10 +44,10 @@ public record MapOutputMemory(String directory, boolean isForAll) {
         }
     }
 
-    private boolean hasRoom(long bytes, HostMemory machine) {
+    private boolean hasRoom(long bytes, HostMemory hostId) {
         File store = new File(directory);
         return leavesPart(store.getUsableSpace(), store.getTotalSpace(), bytes)
-                && leavesPart(machine.availableBytes(), machine.totalBytes(), bytes);
+                && leavesPart(hostId.availableBytes(), hostId.totalBytes(), bytes);
     }
 
     /** Returns whether the reserved share of {@code total} stays free after using {@code taken} bytes. */

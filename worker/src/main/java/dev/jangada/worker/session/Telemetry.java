@@ -121,7 +121,7 @@ public final class Telemetry implements AutoCloseable {
                 .addAllUnreachableStorage(storageProber.poll(monotonicMillis()))
                 .setProbeAddress(probeAddress)
                 .setClockMillis(System.currentTimeMillis())
-                .setEnding(status.isDraining())
+                .setShuttingDown(status.isDraining())
                 .build());
     }
 

@@ -18,7 +18,7 @@ import java.util.concurrent.ConcurrentHashMap;
 /** Finds map outputs that can be read directly from this host's file system. Thread-safe. */
 public final class LocalSegments {
 
-    private final String machine;
+    private final String hostId;
     private final String clusterId;
     /** Caches whether the directory of each worker on this host has the expected marker file. */
     private final Map<WorkerLocation, Boolean> holders = new ConcurrentHashMap<>();
@@ -30,20 +30,20 @@ public final class LocalSegments {
     private final Map<WorkerToken, Path> sandbox;
 
     /** Creates an instance for an unsandboxed process. */
-    public LocalSegments(String machine, String clusterId) {
-        this(machine, clusterId, Map.of());
+    public LocalSegments(String hostId, String clusterId) {
+        this(hostId, clusterId, Map.of());
     }
 
     /**
      * Creates an instance for an executor of the worker {@code self}. Its {@code directory} may be a sandbox directory.
      */
-    public LocalSegments(String machine, String clusterId, WorkerToken self, Path directory) {
-        this(machine, clusterId, SandboxDirectory.contains(directory) ? Map.of(self, directory) : Map.of());
+    public LocalSegments(String hostId, String clusterId, WorkerToken self, Path directory) {
+        this(hostId, clusterId, SandboxDirectory.contains(directory) ? Map.of(self, directory) : Map.of());
     }
 
-    private LocalSegments(String machine, String clusterId, Map<WorkerToken, Path> sandbox) {
+    private LocalSegments(String hostId, String clusterId, Map<WorkerToken, Path> sandbox) {
         this.sandbox = sandbox;
-        this.machine = machine;
+        this.hostId = hostId;
         this.clusterId = clusterId;
     }
 
@@ -75,7 +75,7 @@ public final class LocalSegments {
         if (!sandbox.isEmpty()) {
             return sandbox.containsKey(holder.getWorker());
         }
-        return holder.getMachine().equals(machine) && holders.computeIfAbsent(holder, this::sharesFiles);
+        return holder.getHostId().equals(hostId) && holders.computeIfAbsent(holder, this::sharesFiles);
     }
 
     private boolean sharesFiles(WorkerLocation holder) {

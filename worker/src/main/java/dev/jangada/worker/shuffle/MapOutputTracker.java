@@ -21,7 +21,7 @@ public final class MapOutputTracker {
 
     /** Creates a tracker for the parts of an earlier step's result. */
     public MapOutputTracker(ResultDescription result) {
-        this.table = new MapOutputTable(result.getParts().getJob(), result.getMadeBy());
+        this.table = new MapOutputTable(result.getParts().getJob(), result.getStage());
         table.apply(result.getParts());
     }
 

@@ -368,7 +368,7 @@ public final class SegmentFetcher implements SegmentSource, Closeable {
         return LostOutput.newBuilder()
                 .setReader(request.reader())
                 .setLost(place.attempt())
-                .setTrouble(problem)
+                .setErrorKind(problem)
                 .setCause(Outcomes.head(message, Outcomes.REASON_LENGTH))
                 .build();
     }

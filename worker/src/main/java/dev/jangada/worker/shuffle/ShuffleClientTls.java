@@ -1,6 +1,6 @@
 package dev.jangada.worker.shuffle;
 
-import dev.jangada.protocol.v1.DataPass;
+import dev.jangada.protocol.v1.JobCertificate;
 import dev.jangada.security.Credentials;
 import dev.jangada.security.Identity;
 import dev.jangada.security.PemFiles;
@@ -17,29 +17,29 @@ import org.jspecify.annotations.Nullable;
 /** Secures shuffle connections with the job's current certificate, if it has one. Thread-safe. */
 public final class ShuffleClientTls {
     /** Uses no TLS, for a cluster without certificates. */
-    public static final ShuffleClientTls NONE = new ShuffleClientTls(DataPass::getDefaultInstance);
+    public static final ShuffleClientTls NONE = new ShuffleClientTls(JobCertificate::getDefaultInstance);
 
-    private final Supplier<DataPass> certificate;
+    private final Supplier<JobCertificate> certificate;
     private final @Nullable Credentials worker;
     private @Nullable Loaded loaded;
 
     private record Loaded(String chain, Credentials credentials, SSLContext context) {}
 
-    public ShuffleClientTls(Supplier<DataPass> certificate) {
+    public ShuffleClientTls(Supplier<JobCertificate> certificate) {
         this(certificate, null);
     }
 
-    private ShuffleClientTls(Supplier<DataPass> certificate, @Nullable Credentials worker) {
+    private ShuffleClientTls(Supplier<JobCertificate> certificate, @Nullable Credentials worker) {
         this.certificate = certificate;
         this.worker = worker;
     }
 
     /** Returns an instance for link probes, which belong to no job and present the worker's own certificate. */
     static ShuffleClientTls of(Credentials worker) {
-        return new ShuffleClientTls(DataPass::getDefaultInstance, worker);
+        return new ShuffleClientTls(JobCertificate::getDefaultInstance, worker);
     }
 
-    private synchronized Loaded load(DataPass now) {
+    private synchronized Loaded load(JobCertificate now) {
         if (loaded == null || !loaded.chain.equals(now.getChain())) {
             Credentials credentials = worker != null
                     ? worker
@@ -54,7 +54,7 @@ public final class ShuffleClientTls {
      * certificate.
      */
     Socket secure(Socket plain, String holder, FetchTimeout fetchTimeout) throws IOException {
-        DataPass now = certificate.get();
+        JobCertificate now = certificate.get();
         if (worker == null && now.getChain().isEmpty()) {
             return plain;
         }

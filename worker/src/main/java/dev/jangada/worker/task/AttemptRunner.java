@@ -140,7 +140,7 @@ public final class AttemptRunner {
                 yield runStep(graphs());
             }
             case PUBLISH -> publish(part -> true);
-            case CHECK -> new CheckAttempt(job, assignment.getKept(), control).run(graphs().get());
+            case CHECK -> new CheckAttempt(job, assignment.getFinishedWork(), control).run(graphs().get());
             case ABORT -> abort();
             case TASK_STAGE_UNSPECIFIED, UNRECOGNIZED ->
                 throw new IllegalArgumentException("no known stage: " + attempt);
@@ -221,7 +221,7 @@ public final class AttemptRunner {
                         number,
                         job.outputs().version(),
                         job.planned().getTentative());
-                if (outcome.hasKept()) {
+                if (outcome.hasIntermediate()) {
                     PlanAttempt.agreed(job, position, graph, environment);
                 }
                 return outcome;
@@ -326,14 +326,14 @@ public final class AttemptRunner {
         if (isFetchFailure(thrown)) {
             return failed(FailureKind.FETCH, String.valueOf(thrown.getMessage()));
         }
-        FailureClassifier.FailureCause verdict = FailureClassifier.classify(thrown, job.context(), maySkip());
-        if (verdict.kind() != FailureKind.PERMANENT && !(thrown.getCause() instanceof CommandException)) {
+        FailureClassifier.FailureCause failureCause = FailureClassifier.classify(thrown, job.context(), maySkip());
+        if (failureCause.kind() != FailureKind.PERMANENT && !(thrown.getCause() instanceof CommandException)) {
             Throwable reported =
                     thrown instanceof UserCodeException && thrown.getCause() != null ? thrown.getCause() : thrown;
             byte[] trace = trace(reported).getBytes(StandardCharsets.UTF_8);
             log.write(trace, 0, trace.length);
         }
-        Outcome outcome = failed(verdict.kind(), verdict.message());
+        Outcome outcome = failed(failureCause.kind(), failureCause.message());
         return thrown instanceof UserCodeException user && user.position().isPresent()
                 ? Outcomes.at(
                         outcome,

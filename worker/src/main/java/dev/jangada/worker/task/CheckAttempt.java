@@ -12,8 +12,8 @@ import dev.jangada.planner.physical.PlanCursor;
 import dev.jangada.planner.physical.StepOperators;
 import dev.jangada.protocol.v1.AttemptOutcome;
 import dev.jangada.protocol.v1.CheckedInputs;
+import dev.jangada.protocol.v1.FinishedWork;
 import dev.jangada.protocol.v1.InputState;
-import dev.jangada.protocol.v1.KeptWork;
 import dev.jangada.protocol.v1.PlannerPaths;
 import dev.jangada.protocol.v1.RepairedFile;
 import dev.jangada.storage.FileVersion;
@@ -42,13 +42,13 @@ import java.util.stream.Collectors;
  */
 final class CheckAttempt {
     private final JobRuntime job;
-    private final KeptWork kept;
+    private final FinishedWork kept;
     private final AttemptControl control;
     private final CheckedInputs before;
     /** What the planners recorded up to the current step. It is empty if the job is at its beginning. */
     private final PlannerPaths planned;
 
-    CheckAttempt(JobRuntime job, KeptWork kept, AttemptControl control) {
+    CheckAttempt(JobRuntime job, FinishedWork kept, AttemptControl control) {
         this.control = control;
         this.job = job;
         this.kept = kept;
@@ -94,7 +94,7 @@ final class CheckAttempt {
         BitSet finished = new BitSet();
         BitSet fixable = new BitSet();
         Optional<StepPlan> plan = Optional.of(kept)
-                .filter(KeptWork::getKeepsPlan)
+                .filter(FinishedWork::getKeepsPlan)
                 .map(work -> StepPlan.decode(work.getLatest().toByteArray()))
                 .filter(step -> !step.isWhole()); // A single task leaves nothing to keep.
         if (plan.isPresent()) {

@@ -83,7 +83,7 @@ final class PlanAttempt {
             long bytes = listing.bytes();
             PlanCursor start =
                     listing.start(reduces(job.request(), bytes, slots), graph).adaptive(isAdaptive ? slots : 0);
-            if (step.getRestarts() == 0 && SingleTaskJob.appliesTo(graph, job.request(), bytes)) {
+            if (step.getRollbacks() == 0 && SingleTaskJob.appliesTo(graph, job.request(), bytes)) {
                 view = view.map(seen -> seen.withGraph(graph, job.request()));
                 return AttemptOutcome.newBuilder()
                         .setPlanned(planned(graph, 0, 1, StepPlan.whole(start))
@@ -180,7 +180,9 @@ final class PlanAttempt {
         graph.newJoins(before, at).forEach(join -> lines.add(join.describe()));
         StepLabel.Builder label = StepLabel.newBuilder().setCall(String.join("\n", lines));
         graph.stepsAfter(at).ifPresent(label::setLeft);
-        plan.label().loop().ifPresent(loop -> label.setRound(at.iteration() + 1).setMostRounds(loop.maxIterations()));
+        plan.label()
+                .loop()
+                .ifPresent(loop -> label.setIteration(at.iteration() + 1).setMaxIterations(loop.maxIterations()));
         return label.build();
     }
 

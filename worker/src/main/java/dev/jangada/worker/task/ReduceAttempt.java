@@ -13,7 +13,7 @@ import dev.jangada.protocol.v1.Assignment;
 import dev.jangada.protocol.v1.AttemptOutcome;
 import dev.jangada.protocol.v1.AttemptRef;
 import dev.jangada.protocol.v1.HotKey;
-import dev.jangada.protocol.v1.KeptOutcome;
+import dev.jangada.protocol.v1.IntermediateOutcome;
 import dev.jangada.protocol.v1.Part;
 import dev.jangada.protocol.v1.ReduceOutcome;
 import dev.jangada.protocol.v1.ReduceSlice;
@@ -58,7 +58,7 @@ final class ReduceAttempt {
                 RunFile run = result.run().get();
                 job.keep(run.path(), attempt, plan.graph().traits().inMemory());
                 usage.kept(run);
-                return outcome.setKept(KeptOutcome.newBuilder()
+                return outcome.setIntermediate(IntermediateOutcome.newBuilder()
                                 .setOutputBytes(run.bytes())
                                 .setConsumedVersion(sources.consumedVersion()))
                         .build();

@@ -10,8 +10,8 @@ import dev.jangada.engine.task.TaskException;
 import dev.jangada.planner.JobGraph;
 import dev.jangada.planner.physical.PlanCursor;
 import dev.jangada.protocol.v1.AttemptOutcome;
+import dev.jangada.protocol.v1.IntermediateOutcome;
 import dev.jangada.protocol.v1.JobRequest;
-import dev.jangada.protocol.v1.KeptOutcome;
 import dev.jangada.protocol.v1.Part;
 import dev.jangada.protocol.v1.ReduceOutcome;
 import dev.jangada.worker.job.JobInputs;
@@ -91,7 +91,7 @@ final class SingleTaskJob {
             }
 
             return AttemptOutcome.newBuilder()
-                    .setKept(KeptOutcome.newBuilder().setConsumedVersion(version))
+                    .setIntermediate(IntermediateOutcome.newBuilder().setConsumedVersion(version))
                     .build();
         }
     }

@@ -114,7 +114,7 @@ final class StepOutlines {
                 .ifPresent(loop -> node.getLoopBuilder()
                         .setId(loop.id() + 1)
                         .setLine(loop.callSite().line())
-                        .setMaxRounds(loop.maxIterations())
+                        .setMaxIterations(loop.maxIterations())
                         .setMayConverge(loop.hasStopCondition()));
         if (node.getLast()) {
             plan.graph().sinks().stream()

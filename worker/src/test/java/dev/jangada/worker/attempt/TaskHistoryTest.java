@@ -15,7 +15,7 @@ class TaskHistoryTest {
 
     private static JobDescription after(int restarts) {
         return JobDescription.newBuilder()
-                .setStep(StepDescription.newBuilder().setRestarts(restarts))
+                .setStep(StepDescription.newBuilder().setRollbacks(restarts))
                 .build();
     }
 

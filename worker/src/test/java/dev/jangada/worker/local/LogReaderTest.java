@@ -3,7 +3,7 @@ package dev.jangada.worker.local;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.jangada.protocol.v1.LogAnswer;
-import dev.jangada.protocol.v1.LogEnd;
+import dev.jangada.protocol.v1.LogFileTail;
 import dev.jangada.protocol.v1.LogQuery;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -17,7 +17,7 @@ class LogReaderTest {
     private Path directory;
 
     private final LogQuery.Builder query =
-            LogQuery.newBuilder().setJob("job-1").setJobAgeMillis(3_600_000).setMostBytes(100_000);
+            LogQuery.newBuilder().setJob("job-1").setJobAgeMillis(3_600_000).setMaxBytes(100_000);
 
     private Path write(String name, String text, int minutesAgo) throws IOException {
         Path file = directory.resolve(name);
@@ -38,9 +38,9 @@ class LogReaderTest {
         write("job-10/map-1-0.log", "another job", 1);
         write("job-1/map-2-0.log", "an earlier life of the cluster", 90);
 
-        assertThat(answer().getLogsList()).extracting(LogEnd::getText).containsExactly("step", "ten", "one");
+        assertThat(answer().getLogsList()).extracting(LogFileTail::getText).containsExactly("step", "ten", "one");
         query.setPrefix("job-1/map/1");
-        assertThat(answer().getLogsList()).extracting(LogEnd::getText).containsExactly("one");
+        assertThat(answer().getLogsList()).extracting(LogFileTail::getText).containsExactly("one");
     }
 
     @Test
@@ -48,7 +48,7 @@ class LogReaderTest {
         for (int i = 0; i < 3; i++) {
             write("job-1/map-" + i + "-0.log", "x".repeat(9_997) + "end", i);
         }
-        query.setMostBytes(5_000);
+        query.setMaxBytes(5_000);
 
         assertThat(answer().getMore()).isEqualTo(1);
         assertThat(answer().getLogsList()).hasSize(2).allSatisfy(log -> {

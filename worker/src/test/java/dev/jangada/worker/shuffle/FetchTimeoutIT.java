@@ -5,9 +5,9 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import dev.jangada.engine.task.SegmentUnavailableException;
-import dev.jangada.protocol.v1.DataPass;
 import dev.jangada.protocol.v1.FetchAnswer;
 import dev.jangada.protocol.v1.FetchRequest;
+import dev.jangada.protocol.v1.JobCertificate;
 import dev.jangada.security.CertificateAuthority;
 import dev.jangada.security.Credentials;
 import dev.jangada.security.PemFiles;
@@ -52,7 +52,7 @@ class FetchTimeoutIT {
                 .create("test")
                 .issue("worker/w1", List.of(), Duration.ofDays(1), directory.resolve("w1")));
         PemFiles files = worker.issueJobCertificate("job-1");
-        DataPass certificate = DataPass.newBuilder()
+        JobCertificate certificate = JobCertificate.newBuilder()
                 .setAuthorities(files.authorities())
                 .setChain(files.chain())
                 .setKey(files.key())

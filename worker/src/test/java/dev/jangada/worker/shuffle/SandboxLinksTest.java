@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.jangada.protocol.RefusalCounter;
 import dev.jangada.protocol.v1.AttemptRef;
 import dev.jangada.protocol.v1.FetchRequest;
-import dev.jangada.protocol.v1.LogEnd;
+import dev.jangada.protocol.v1.LogFileTail;
 import dev.jangada.protocol.v1.LogQuery;
 import dev.jangada.protocol.v1.WorkerToken;
 import dev.jangada.security.Security;
@@ -106,12 +106,12 @@ class SandboxLinksTest {
         try (WorkerDirectory worker = WorkerDirectory.open(directory, "w1")) {
             write(sandbox("job-1").writable().resolve("logs/job-1-3/map-0-0.log"));
             assertThat(LogReader.answer(worker.logs(), query()).getLogsList())
-                    .map(LogEnd::getText)
+                    .map(LogFileTail::getText)
                     .containsExactly("secret");
         }
         try (WorkerDirectory worker = WorkerDirectory.open(directory, "w1")) {
             assertThat(LogReader.answer(worker.logs(), query()).getLogsList())
-                    .map(LogEnd::getText)
+                    .map(LogFileTail::getText)
                     .containsExactly("secret");
             assertThat(directory.resolve("sandboxes")).isEmptyDirectory();
         }

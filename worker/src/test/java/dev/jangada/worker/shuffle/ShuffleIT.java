@@ -119,8 +119,8 @@ class ShuffleIT {
         }
     }
 
-    private JobRuntime runtime(WorkerToken self, String directory, String machine) {
-        ExecutorContext context = new ExecutorContext(self, machine, root.resolve(directory), 2, 4 << 20);
+    private JobRuntime runtime(WorkerToken self, String directory, String hostId) {
+        ExecutorContext context = new ExecutorContext(self, hostId, root.resolve(directory), 2, 4 << 20);
         return new JobRuntime(
                 TestJobs.describe(request, MAPS, 2), new JobRuntime.SharedResources(context, digests -> List.of()));
     }
@@ -136,7 +136,7 @@ class ShuffleIT {
                 .addWorkers(WorkerLocation.newBuilder()
                         .setWorker(HOLDER)
                         .setAddress(address)
-                        .setMachine("here")
+                        .setHostId("here")
                         .setDirectory(root.resolve("w1").toString()));
         HeldOutputsCodec.Encoder held = new HeldOutputsCodec.Encoder(HOLDER);
         for (int map = 0; map < MAPS; map++) {
@@ -145,12 +145,12 @@ class ShuffleIT {
         return outputs.addHeld(held.encode()).build();
     }
 
-    private Outcome reduceOn(String machine) {
-        return reduceBy(reader(machine));
+    private Outcome reduceOn(String hostId) {
+        return reduceBy(reader(hostId));
     }
 
-    private JobRuntime reader(String machine) {
-        JobRuntime reader = runtime(READER, "w2", machine);
+    private JobRuntime reader(String hostId) {
+        JobRuntime reader = runtime(READER, "w2", hostId);
         reader.outputs().apply(outputs());
         return reader;
     }
@@ -164,7 +164,7 @@ class ShuffleIT {
                         .build());
     }
 
-    private SegmentFetcher fetcher(String machine) {
+    private SegmentFetcher fetcher(String hostId) {
         MapOutputTracker known = new MapOutputTracker(JOB);
         known.apply(outputs());
         return new SegmentFetcher(
@@ -172,7 +172,7 @@ class ShuffleIT {
                 new SegmentFetcher.Access(
                         "c1",
                         known,
-                        new LocalSegments(machine, "c1"),
+                        new LocalSegments(hostId, "c1"),
                         ShuffleClientTls.NONE,
                         known,
                         name -> Optional.empty()),
@@ -241,7 +241,7 @@ class ShuffleIT {
         Files.delete(runFile(1));
 
         assertLost(reduceOn("here"), 1, "there is no file");
-        assertThat(losses.get(0).getTrouble()).isEqualTo(FetchErrorKind.FETCH_ERROR_KIND_MISSING);
+        assertThat(losses.get(0).getErrorKind()).isEqualTo(FetchErrorKind.FETCH_ERROR_KIND_MISSING);
         losses.clear();
         assertLost(reduceOn("elsewhere"), 1, "there is no file");
     }
@@ -264,8 +264,8 @@ class ShuffleIT {
 
     @ParameterizedTest
     @ValueSource(strings = {"here", "elsewhere"})
-    void fileThatVanishesAfterItsIndexWasReadIsReportedLost(String machine) throws Exception {
-        JobRuntime reader = reader(machine);
+    void fileThatVanishesAfterItsIndexWasReadIsReportedLost(String hostId) throws Exception {
+        JobRuntime reader = reader(hostId);
         assertThat(reduceBy(reader).hasCommitted()).isTrue();
         Files.delete(runFile(1));
 
@@ -274,8 +274,8 @@ class ShuffleIT {
 
     @ParameterizedTest
     @ValueSource(strings = {"here", "elsewhere"})
-    void fileThatIsTruncatedAfterItsIndexWasReadIsReportedLost(String machine) throws Exception {
-        JobRuntime reader = reader(machine);
+    void fileThatIsTruncatedAfterItsIndexWasReadIsReportedLost(String hostId) throws Exception {
+        JobRuntime reader = reader(hostId);
         assertThat(reduceBy(reader).hasCommitted()).isTrue();
         truncate(runFile(1));
 
@@ -314,7 +314,7 @@ class ShuffleIT {
         flipByteOfPartition0(2);
 
         assertLost(reduceOn("here"), 2, "corrupt");
-        assertThat(losses.get(0).getTrouble()).isEqualTo(FetchErrorKind.FETCH_ERROR_KIND_CORRUPT);
+        assertThat(losses.get(0).getErrorKind()).isEqualTo(FetchErrorKind.FETCH_ERROR_KIND_CORRUPT);
         losses.clear();
         assertLost(reduceOn("elsewhere"), 2, "corrupt");
     }
@@ -423,7 +423,7 @@ class ShuffleIT {
         }
         assertThat(reduceAfterDeparture().getFailed().getKind()).isEqualTo(FailureKind.FETCH);
         assertThat(losses).extracting(LostOutput::getLost).containsExactly(map(1));
-        assertThat(losses.get(0).getTrouble()).isNotEqualTo(FetchErrorKind.FETCH_ERROR_KIND_UNREACHABLE);
+        assertThat(losses.get(0).getErrorKind()).isNotEqualTo(FetchErrorKind.FETCH_ERROR_KIND_UNREACHABLE);
     }
 
     private void assertLost(Outcome outcome, int map, String cause) {
@@ -455,7 +455,7 @@ class ShuffleIT {
         closeServer();
 
         assertLost(reduceOn("elsewhere"), 0, "Connection refused");
-        assertThat(losses.get(0).getTrouble()).isEqualTo(FetchErrorKind.FETCH_ERROR_KIND_UNREACHABLE);
+        assertThat(losses.get(0).getErrorKind()).isEqualTo(FetchErrorKind.FETCH_ERROR_KIND_UNREACHABLE);
     }
 
     @Test
@@ -472,7 +472,9 @@ class ShuffleIT {
 
         assertThat(outcome.getFailed().getKind()).as("%s", outcome).isEqualTo(FailureKind.FETCH);
         assertThat(losses).extracting(LostOutput::getLost).containsExactly(map(0), map(2));
-        assertThat(losses).extracting(LostOutput::getTrouble).containsOnly(FetchErrorKind.FETCH_ERROR_KIND_UNREACHABLE);
+        assertThat(losses)
+                .extracting(LostOutput::getErrorKind)
+                .containsOnly(FetchErrorKind.FETCH_ERROR_KIND_UNREACHABLE);
     }
 
     private static HeldOutputs output(int map, WorkerToken holder) {
@@ -489,7 +491,7 @@ class ShuffleIT {
         return WorkerLocation.newBuilder()
                 .setWorker(token(worker))
                 .setAddress(at)
-                .setMachine("far")
+                .setHostId("far")
                 .build();
     }
 

@@ -92,10 +92,10 @@ class UnsharedPathsTest {
         return run("w2", "beta/2", Assignment.newBuilder().setAttempt(attempt).setSplit(splits.get(0)));
     }
 
-    private Outcome run(String worker, String machine, Assignment.Builder assignment) throws IOException {
+    private Outcome run(String worker, String hostId, Assignment.Builder assignment) throws IOException {
         WorkerToken self =
                 WorkerToken.newBuilder().setWorker(worker).setEpoch(1).build();
-        ExecutorContext context = new ExecutorContext(self, machine, root.resolve(worker), 1, 16 << 20);
+        ExecutorContext context = new ExecutorContext(self, hostId, root.resolve(worker), 1, 16 << 20);
         try (JobRuntime runtime = new JobRuntime(job, new JobRuntime.SharedResources(context, digests -> artifacts))) {
             return new AttemptRunner(runtime, assignment.build(), new AttemptControl(), new Splits(splits)).run();
         }

@@ -144,16 +144,16 @@ public final class JobWatch {
 
     /** Reports a restart, which would otherwise look like unexplained loss of progress. */
     private void reportRestart(StepsInfo steps) {
-        if (steps.getRestarts() > restarts) {
-            restarts = steps.getRestarts();
-            String position = steps.getRestartRound() > 0
-                    ? "in iteration " + steps.getRestartRound()
-                    : "after step " + steps.getRestartSteps();
-            String where = steps.getRestartSteps() > 0
+        if (steps.getRollbacks() > restarts) {
+            restarts = steps.getRollbacks();
+            String position = steps.getRollbackIteration() > 0
+                    ? "in iteration " + steps.getRollbackIteration()
+                    : "after step " + steps.getRollbackSteps();
+            String where = steps.getRollbackSteps() > 0
                     ? "rolled back to its checkpoint " + position
                     : "restarted from its inputs";
             onNotice.accept("the job " + where + " because an intermediate result was lost"
-                    + (steps.getRestartCause().isEmpty() ? "" : ": " + steps.getRestartCause()));
+                    + (steps.getRollbackCause().isEmpty() ? "" : ": " + steps.getRollbackCause()));
         }
     }
 

@@ -385,7 +385,7 @@ public final class MasterClient implements AutoCloseable {
      */
     public Warehouse warehouse() {
         List<String> locations = masterList().getMastersList().stream()
-                .map(MasterInfo::getHome)
+                .map(MasterInfo::getWarehouse)
                 .filter(location -> !location.isEmpty())
                 .distinct()
                 .toList();

@@ -96,7 +96,7 @@ public final class StatusDecoder {
         return new JobStatus.Suspension(
                 Instant.ofEpochMilli(info.getSinceMillis()),
                 instant(info.getHeldUntilMillis()),
-                info.getKept(),
+                info.getFinishedWork(),
                 info.getUnstoredOutputs());
     }
 
@@ -106,13 +106,13 @@ public final class StatusDecoder {
                 info.getAll() == 0 ? OptionalInt.empty() : OptionalInt.of(info.getAll()),
                 info.getId(),
                 info.getCall(),
-                info.getRound() == 0
+                info.getIteration() == 0
                         ? Optional.empty()
-                        : Optional.of(new JobStatus.Iteration(info.getRound(), info.getMostRounds())),
-                info.getRestarts(),
-                info.getRestartCause(),
-                info.getRestartSteps(),
-                info.getRestartRound(),
+                        : Optional.of(new JobStatus.Iteration(info.getIteration(), info.getMaxIterations())),
+                info.getRollbacks(),
+                info.getRollbackCause(),
+                info.getRollbackSteps(),
+                info.getRollbackIteration(),
                 info.getCheckpoints());
     }
 

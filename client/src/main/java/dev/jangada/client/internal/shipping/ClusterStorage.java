@@ -51,7 +51,7 @@ final class ClusterStorage implements Storage, MetadataStore {
                 StorageAnswer answer = response.getAnswers(0);
                 if (!answer.getError().isEmpty()) {
                     throw StorageException.permanent("Cannot read " + path + " through "
-                            + HostName.ofWorker(answer.getWorker(), answer.getMachine()) + ": " + answer.getError());
+                            + HostName.ofWorker(answer.getWorker(), answer.getHostId()) + ": " + answer.getError());
                 }
                 return answer;
             }

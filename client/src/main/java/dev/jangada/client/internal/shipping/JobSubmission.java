@@ -291,7 +291,7 @@ public record JobSubmission(
                 .setReducers(job.reducers())
                 .setSplitBytes(job.splitSize())
                 .setOverwrite(job.overwrites())
-                .setBackups(job.speculates())
+                .setSpeculation(job.speculates())
                 .setDeadlineMillis(millis(job.deadline()))
                 .setSkippableRecords(job.skippableRecords());
         job.attemptTimeout().ifPresent(timeout -> options.setAttemptTimeoutMillis(millis(timeout)));

@@ -121,7 +121,7 @@ final class PathSurvey {
             Map<String, V> workers = new LinkedHashMap<>();
             for (StorageAnswer answer : answers) {
                 workers.put(
-                        HostName.ofWorker(answer.getWorker(), answer.getMachine()),
+                        HostName.ofWorker(answer.getWorker(), answer.getHostId()),
                         kind.decode.apply(answer.getViews(i).toByteArray()));
             }
             views.add(new HostViews<>(here(kind, paths.get(i)), workers, kind.isSame, false));

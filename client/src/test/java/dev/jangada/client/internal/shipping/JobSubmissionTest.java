@@ -131,7 +131,7 @@ class JobSubmissionTest {
         JobOptions usual = JobSubmission.of(Job.builtIn("noop"), true, () -> HOME)
                 .request()
                 .getOptions();
-        assertThat(usual.getBackups()).isTrue();
+        assertThat(usual.getSpeculation()).isTrue();
         assertThat(usual.hasAttemptTimeoutMillis()).isFalse();
         Job job = Job.builtIn("noop")
                 .withoutSpeculation()
@@ -139,7 +139,7 @@ class JobSubmissionTest {
                 .deadline(Duration.ofHours(2))
                 .skippableRecords(3);
         JobOptions options = JobSubmission.of(job, true, () -> HOME).request().getOptions();
-        assertThat(options.getBackups()).isFalse();
+        assertThat(options.getSpeculation()).isFalse();
         assertThat(options.getAttemptTimeoutMillis()).isEqualTo(90_000);
         assertThat(options.getDeadlineMillis()).isEqualTo(7_200_000);
         assertThat(options.getSkippableRecords()).isEqualTo(3);

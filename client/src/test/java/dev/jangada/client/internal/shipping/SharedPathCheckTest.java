@@ -46,7 +46,7 @@ class SharedPathCheckTest {
 
     private QueryStorageResponse askWorker(QueryStorageRequest request) {
         StorageAnswer.Builder answer =
-                StorageAnswer.newBuilder().setWorker("w1").setMachine("alpha/1");
+                StorageAnswer.newBuilder().setWorker("w1").setHostId("alpha/1");
         try {
             for (String path : request.getQuery().getInputs().getPathsList()) {
                 answer.addViews(ByteString.copyFrom(inputs.at(path)));

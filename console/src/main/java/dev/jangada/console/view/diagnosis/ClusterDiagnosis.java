@@ -20,7 +20,7 @@ import java.util.List;
 import java.util.stream.Collectors;
 
 /**
- * Computes the cluster's status: an overall verdict, the current problems with suggested fixes, and the effect of
+ * Computes the cluster's status: an overall summary, the current problems with suggested fixes, and the effect of
  * losing one more master or worker.
  */
 public final class ClusterDiagnosis {
@@ -66,7 +66,7 @@ public final class ClusterDiagnosis {
                 .setNowMillis(nowMillis);
         WorkerProblems.margin(active).ifPresent(status::addMargins);
         boolean isHealthy = problems.isEmpty() || problems.get(0).getSeverity() == Severity.NOTICE;
-        return status.setVerdict(isHealthy ? healthy(status) : problems.get(0)).build();
+        return status.setSummary(isHealthy ? healthy(status) : problems.get(0)).build();
     }
 
     /** Returns the number of tasks, in all jobs, that are waiting for a slot. */
@@ -120,7 +120,7 @@ public final class ClusterDiagnosis {
         recent.sort(Comparator.comparingLong((Job job) -> job.isEnded() ? job.endedMillis() : Long.MAX_VALUE)
                 .reversed());
         recent.stream()
-                .flatMap(job -> JobVerdict.failure(job).stream())
+                .flatMap(job -> JobDiagnosis.failure(job).stream())
                 .limit(JOBS_NAMED)
                 .forEach(problems::add);
         recent.stream()

@@ -48,9 +48,9 @@ public final class ConnectivityProblems {
             return List.of();
         }
         List<String> findings = new ArrayList<>();
-        links(state, soft.availability(), List.of()).forEach(problem -> findings.add(problem.getSentence()));
+        links(state, soft.availability(), List.of()).forEach(problem -> findings.add(problem.getMessage()));
         storage(soft.availability().storageOutages().stream().filter(outage -> outage.affects(job.spec())))
-                .forEach(problem -> findings.add(problem.getSentence()));
+                .forEach(problem -> findings.add(problem.getMessage()));
         soft.availability().unavailable().entrySet().stream()
                 .filter(worker -> worker.getValue() == Availability.Reason.DISK_FULL)
                 .limit(MAX_SUBJECTS)

@@ -84,7 +84,7 @@ final class MasterProblems {
                 .setCommand(Problems.DOCTOR);
         masters.forEach(master -> problem.addOtherSubjects("master/" + master.getId()));
         if (reachesMajority()) {
-            return problem.setSentence("No leader responds, although a majority of the masters is running"
+            return problem.setMessage("No leader responds, although a majority of the masters is running"
                             + leader.map(master -> " and " + master.getId() + " reports that it is the leader")
                                     .orElse("")
                             + ".")
@@ -94,13 +94,13 @@ final class MasterProblems {
         String unreached = self + " does not reach "
                 + Phrases.and(missing.stream().map(MasterInfo::getId).toList());
         if (haveMissingStopped()) {
-            return problem.setSentence("No leader can be elected: " + unreached
+            return problem.setMessage("No leader can be elected: " + unreached
                             + ". Nothing accepts connections at their addresses, so no job makes progress.")
                     .setRemedy("Start them again, and all jobs will continue. If their disks are lost, see "
                             + "'jangada masters recover --help'. To check their ports:")
                     .build();
         }
-        return problem.setSentence("Master " + self + " has no leader: " + unreached + " ("
+        return problem.setMessage("Master " + self + " has no leader: " + unreached + " ("
                         + missing.stream().map(links::failures).collect(Collectors.joining("; "))
                         + "). They may be down, or they may have a leader and " + self + " is cut off.")
                 .setRemedy("Ask another master. Start the masters that have stopped, and check the network:")
@@ -149,7 +149,7 @@ final class MasterProblems {
                     .setSeverity(Severity.DEGRADED)
                     .setKind("MASTERS_PARTITIONED")
                     .setSubject("master")
-                    .setSentence("Not all running masters reach each other: " + Phrases.and(links.broken()) + ".")
+                    .setMessage("Not all running masters reach each other: " + Phrases.and(links.broken()) + ".")
                     .setRemedy("Check the network and the firewall between them:")
                     .setCommand(Problems.DOCTOR)
                     .build());

@@ -29,7 +29,7 @@ final class SecurityProblems {
         return all.entrySet().stream()
                 .filter(each -> !each.getValue().getWarning().isEmpty())
                 .map(each -> Problems.of(
-                        EventKind.CERTIFICATE_ENDING,
+                        EventKind.CERTIFICATE_EXPIRING,
                         each.getKey(),
                         each.getValue().getWarning(),
                         "Put new files in its --security directory; no restart is "

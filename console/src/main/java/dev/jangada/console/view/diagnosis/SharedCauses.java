@@ -86,7 +86,7 @@ final class SharedCauses {
     private static Problem.Builder lost(List<Problem> group) {
         Problem first = group.get(0);
         return first.toBuilder()
-                .setSentence(Phrases.workersWere(ids(group)) + " lost at about the same time. " + first.getSentence())
+                .setMessage(Phrases.workersWere(ids(group)) + " lost at about the same time. " + first.getMessage())
                 .setRemedy("Look for a common cause, such as a host or a network. For "
                         + Problems.id(first.getSubject()) + ", and likewise for the others: " + first.getRemedy());
     }
@@ -98,17 +98,17 @@ final class SharedCauses {
     }
 
     private static boolean isAuthorityEnding(Problem problem) {
-        return is(problem, EventKind.CERTIFICATE_ENDING)
-                && problem.getSentence().startsWith("The CA");
+        return is(problem, EventKind.CERTIFICATE_EXPIRING)
+                && problem.getMessage().startsWith("The CA");
     }
 
     private static String end(Problem problem) {
-        return problem.getSentence().substring(problem.getSentence().lastIndexOf(' '));
+        return problem.getMessage().substring(problem.getMessage().lastIndexOf(' '));
     }
 
     private static Problem.Builder authority(List<Problem> group) {
         return group.get(0).toBuilder()
-                .setSentence(group.get(0).getSentence() + " This affects " + Phrases.and(ids(group)) + ".");
+                .setMessage(group.get(0).getMessage() + " This affects " + Phrases.and(ids(group)) + ".");
     }
 
     private static List<String> ids(List<Problem> group) {

@@ -21,7 +21,7 @@ import dev.jangada.master.codec.IdCodec;
 import dev.jangada.master.leader.SoftState;
 import dev.jangada.master.view.JobWithSteps;
 import dev.jangada.protocol.v1.Problem;
-import dev.jangada.protocol.v1.StageSpread;
+import dev.jangada.protocol.v1.StageDistribution;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
@@ -44,7 +44,7 @@ public final class Skew {
      */
     private static final long MIN_SLOW_MILLIS = 5_000;
 
-    /** A loop can be skewed in the same way in each of its rounds. */
+    /** A loop can be skewed in the same way in each of its iterations. */
     private static final int MAX_EARLIER_STAGES = 3;
 
     private static final String REMEDY =
@@ -89,12 +89,12 @@ public final class Skew {
      * Returns the distributions of the map and reduce stages of the steps that are still in the state, and of the slowest
      * skewed stages of the other steps.
      */
-    public static List<StageSpread> of(JobWithSteps job) {
+    public static List<StageDistribution> of(JobWithSteps job) {
         Set<String> known = job.known().stream().map(step -> step.id().value()).collect(Collectors.toSet());
-        List<StageSpread> all = stages(job, List.of(TaskKind.MAP, TaskKind.REDUCE))
+        List<StageDistribution> all = stages(job, List.of(TaskKind.MAP, TaskKind.REDUCE))
                 .flatMap(stage -> spread(stage).stream())
                 .toList();
-        List<StageSpread> earlier = all.stream()
+        List<StageDistribution> earlier = all.stream()
                 .filter(spread -> spread.getSkewed() && !known.contains(spread.getStep()))
                 .sorted(Comparator.comparingLong(spread -> -spread.getLongestMillis()))
                 .limit(MAX_EARLIER_STAGES)
@@ -108,8 +108,8 @@ public final class Skew {
     public static List<String> findings(JobId job, StepDetails step) {
         return stages(job, step)
                 .flatMap(stage -> spread(stage).stream())
-                .filter(StageSpread::getSkewed)
-                .map(StageSpread::getSentence)
+                .filter(StageDistribution::getSkewed)
+                .map(StageDistribution::getMessage)
                 .toList();
     }
 
@@ -141,8 +141,8 @@ public final class Skew {
         Optional<String> finding = reduces.stream()
                 .filter(Finished::isDelayedByHotKey)
                 .flatMap(stage -> spread(stage).stream())
-                .max(Comparator.comparingLong(StageSpread::getLongestMillis))
-                .map(StageSpread::getSentence)
+                .max(Comparator.comparingLong(StageDistribution::getLongestMillis))
+                .map(StageDistribution::getMessage)
                 .or(() -> isReported || StepSummarizer.splitsHotKeys(steps.step())
                         ? Optional.empty()
                         : EngineNotices.of(running, soft).stream()
@@ -166,7 +166,7 @@ public final class Skew {
     }
 
     /** Describes a stage that has at least two finished tasks, or whose only task was delayed by a hot key. */
-    private static Optional<StageSpread> spread(Finished of) {
+    private static Optional<StageDistribution> spread(Finished of) {
         StageSummary stage = of.stage();
         if (stage.finished() == 1 && !isDominatedByOneKey(stage)) {
             return Optional.empty();
@@ -203,17 +203,17 @@ public final class Skew {
             sentence = "None of " + tasks + (Step.number(of.step()) > 1 ? " of " + of.step() : "")
                     + " stands out: the longest took " + Phrases.duration(millis.max()) + ".";
         }
-        return Optional.of(StageSpread.newBuilder()
+        return Optional.of(StageDistribution.newBuilder()
                 .setStep(of.step().value())
                 .setStage(IdCodec.encode(stage.kind()))
                 .setTasks(stage.finished())
                 .setMedianMillis(millis.median())
                 .setLongestMillis(millis.max())
                 .setMedianRecords(records.median())
-                .setMostRecords(records.max())
+                .setMaxRecords(records.max())
                 .setAttempt(new AttemptId(of.id(outlier), outlier.attempt()).toString())
                 .setSkewed(stage.finished() == 1 || isLarge || isSlow)
-                .setSentence(sentence)
+                .setMessage(sentence)
                 .build());
     }
 

@@ -91,7 +91,7 @@ public final class WorkerLosses {
                 .setKind("WORKERS_LOST_TOGETHER")
                 .setSubject(subjects.get(0))
                 .addAllOtherSubjects(subjects.subList(1, subjects.size()))
-                .setSentence(
+                .setMessage(
                         Phrases.workersWere(subjects.stream().map(Problems::id).toList()) + " lost at least " + REPEATED
                                 + " times in 15 minutes, " + when + ".")
                 .setRemedy("This suggests a common cause, such as the network, the masters or a "

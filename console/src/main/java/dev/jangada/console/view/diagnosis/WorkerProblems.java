@@ -165,7 +165,7 @@ final class WorkerProblems {
         return revoked == 0 || worker.sinceMillis() - revoked > TimeUnit.MINUTES.toMillis(1)
                 ? lost
                 : lost.toBuilder()
-                        .setSentence(lost.getSentence() + " Its certificate is revoked.")
+                        .setMessage(lost.getMessage() + " Its certificate is revoked.")
                         .setRemedy(
                                 "Its tasks run on the next free slots. To bring the worker back, issue a new certificate:")
                         .setCommand("jangada security issue worker " + worker.id() + " --ca DIR")

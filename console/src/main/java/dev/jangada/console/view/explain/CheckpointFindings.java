@@ -19,16 +19,16 @@ final class CheckpointFindings {
 
     private CheckpointFindings() {}
 
-    /** Returns the position of a checkpoint in its job, such as "in round 3, after step 7". */
-    static String place(int steps, int round) {
-        return (round == 0 ? "" : "in round " + round + ", ") + "after step " + steps;
+    /** Returns the position of a checkpoint in its job, such as "in iteration 3, after step 7". */
+    static String place(int steps, int iteration) {
+        return (iteration == 0 ? "" : "in iteration " + iteration + ", ") + "after step " + steps;
     }
 
     /** Describes the checkpoint that a job rolled back to. Returns empty if the job restarted from the beginning. */
     static Optional<String> target(JobHistoryEvent.StepsUndone undone) {
         return undone.rollback()
                 .filter(to -> to.steps() > 0)
-                .map(to -> "its checkpoint " + place(to.steps(), to.round()));
+                .map(to -> "its checkpoint " + place(to.steps(), to.iteration()));
     }
 
     /**
@@ -40,7 +40,7 @@ final class CheckpointFindings {
         List<String> abandoned = new ArrayList<>();
         for (HistoryEntry entry : history) {
             if (entry.event() instanceof JobHistoryEvent.CheckpointWritten written) {
-                last = "; the latest, " + place(written.steps(), written.round()) + ", took "
+                last = "; the latest, " + place(written.steps(), written.iteration()) + ", took "
                         + Phrases.seconds(written.tookMillis());
             } else if (entry.event() instanceof JobHistoryEvent.CheckpointAbandoned failed) {
                 abandoned.add(failed.reason());

@@ -47,7 +47,7 @@ public final class HistoryText implements JobHistoryEvent.Visitor<HistoryText.Li
     @Override
     public Line speculationStarted(JobHistoryEvent.SpeculationStarted event) {
         return new Line(
-                "BACKUP",
+                "SPECULATION",
                 "Speculative attempt " + event.attempt() + " started on " + event.worker() + ": " + event.reason()
                         + ".");
     }
@@ -73,7 +73,7 @@ public final class HistoryText implements JobHistoryEvent.Visitor<HistoryText.Li
 
     @Override
     public Line taskRequeued(JobHistoryEvent.TaskRequeued event) {
-        return new Line("TASK_AGAIN", Phrases.task(event.task()) + " will run again: " + why(event.reason()) + ".");
+        return new Line("TASK_REQUEUED", Phrases.task(event.task()) + " will run again: " + why(event.reason()) + ".");
     }
 
     @Override
@@ -97,8 +97,8 @@ public final class HistoryText implements JobHistoryEvent.Visitor<HistoryText.Li
     @Override
     public Line stepBegan(JobHistoryEvent.StepBegan event) {
         String done = event.done()
-                .map(label ->
-                        label.operator() + (label.round() == 0 ? "" : " of round " + label.round()) + " is done. ")
+                .map(label -> label.operator() + (label.iteration() == 0 ? "" : " of iteration " + label.iteration())
+                        + " is done. ")
                 .orElse("");
         return new Line("STEP", done + "The next step starts: " + event.step() + ".");
     }
@@ -115,8 +115,8 @@ public final class HistoryText implements JobHistoryEvent.Visitor<HistoryText.Li
     public Line checkpointWritten(JobHistoryEvent.CheckpointWritten event) {
         return new Line(
                 "CHECKPOINT",
-                "A checkpoint was written " + CheckpointFindings.place(event.steps(), event.round()) + "; that took "
-                        + Phrases.seconds(event.tookMillis()) + ".");
+                "A checkpoint was written " + CheckpointFindings.place(event.steps(), event.iteration())
+                        + "; that took " + Phrases.seconds(event.tookMillis()) + ".");
     }
 
     @Override

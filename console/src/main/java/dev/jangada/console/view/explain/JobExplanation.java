@@ -3,7 +3,7 @@ package dev.jangada.console.view.explain;
 import dev.jangada.console.view.StepsView;
 import dev.jangada.console.view.diagnosis.ConnectivityProblems;
 import dev.jangada.console.view.diagnosis.EngineNotices;
-import dev.jangada.console.view.diagnosis.JobVerdict;
+import dev.jangada.console.view.diagnosis.JobDiagnosis;
 import dev.jangada.console.view.diagnosis.Skew;
 import dev.jangada.console.view.diagnosis.WaitReasons;
 import dev.jangada.core.command.StepLabel;
@@ -20,7 +20,7 @@ import dev.jangada.master.view.JobView;
 import dev.jangada.master.view.JobWithSteps;
 import dev.jangada.protocol.v1.AttemptInfo;
 import dev.jangada.protocol.v1.ExplainJobResponse;
-import dev.jangada.protocol.v1.StageSpread;
+import dev.jangada.protocol.v1.StageDistribution;
 import dev.jangada.protocol.v1.TaskInfo;
 import java.time.ZoneId;
 import java.util.ArrayList;
@@ -49,11 +49,11 @@ public final class JobExplanation {
             step.stages().forEach(stage -> addTasks(stage, explanation));
         }
         WaitReasons waiting = new WaitReasons(state, soft, nowMillis);
-        List<StageSpread> spreads = Skew.of(JobWithSteps.of(job, state));
+        List<StageDistribution> spreads = Skew.of(JobWithSteps.of(job, state));
         StepsView steps = new StepsView(JobWithSteps.of(job, state), nowMillis);
         return explanation
-                .setVerdict(JobVerdict.of(job, state, soft, waiting))
-                .addAllSpreads(spreads)
+                .setSummary(JobDiagnosis.of(job, state, soft, waiting))
+                .addAllDistributions(spreads)
                 .addAllSteps(steps.times())
                 .addAllInsights(steps.insights())
                 .addAllWaiting(waiting.reasons(job))
@@ -61,8 +61,8 @@ public final class JobExplanation {
                 .addAllFindings(adaptations(job))
                 .addAllFindings(joinStrategies(job, state))
                 .addAllFindings(spreads.stream()
-                        .filter(StageSpread::getSkewed)
-                        .map(StageSpread::getSentence)
+                        .filter(StageDistribution::getSkewed)
+                        .map(StageDistribution::getMessage)
                         .toList())
                 .addAllFindings(new JobFindings(job, state, soft.availability(), zone).all())
                 .addAllFindings(EngineNotices.of(JobWithSteps.of(job, state).stages(), soft))
@@ -93,7 +93,7 @@ public final class JobExplanation {
         }
         JobWithSteps.of(job, state).label().ifPresent(labels::add);
         return labels.stream()
-                .filter(label -> label.round() <= 1)
+                .filter(label -> label.iteration() <= 1)
                 .flatMap(label -> label.joins().stream())
                 .distinct()
                 .limit(STRATEGIES_SHOWN)

@@ -88,7 +88,7 @@ final class JobFindings {
                 : PublicationStatus.isUnknown(job)
                         ? "The job's outcome is unknown: "
                         : "The job ends without a result: ";
-        job.failureCause().ifPresent(verdict -> findings.add(Phrases.sentence(end + verdict.describe())));
+        job.failureCause().ifPresent(failureCause -> findings.add(Phrases.sentence(end + failureCause.describe())));
         return findings;
     }
 

@@ -60,7 +60,7 @@ class ClusterDiagnosisTest {
     void healthyClusterReportsItsFailureTolerance() {
         cluster.start(cluster.job("ana", Map.of(), 3), 0, W2);
 
-        assertThat(status().getVerdict().getSentence())
+        assertThat(status().getSummary().getMessage())
                 .isEqualTo("The cluster is healthy: 3 masters, 2 workers, 1 of 2 slots busy.");
         assertThat(status().getReadyTasks()).isEqualTo(2);
         assertThat(status().getMargins(0)).endsWith("masters that can fail: 1.");
@@ -71,15 +71,15 @@ class ClusterDiagnosisTest {
     @Test
     void mastersAreLostOneByOne() {
         m3.setAlive(false);
-        assertThat(status().getVerdict().getSentence())
+        assertThat(status().getSummary().getMessage())
                 .isEqualTo("Master m3 is down: losing one more master stops the cluster.");
 
         header.setStale(true);
-        assertThat(status().getVerdict().getSentence()).startsWith("No leader responds, although a majority");
+        assertThat(status().getSummary().getMessage()).startsWith("No leader responds, although a majority");
 
         m2.setAlive(false);
-        assertThat(status().getVerdict().getSentence()).contains("m1 does not reach m2 and m3");
-        assertThat(status().getVerdict().getSeverity()).isEqualTo(Severity.DOWN);
+        assertThat(status().getSummary().getMessage()).contains("m1 does not reach m2 and m3");
+        assertThat(status().getSummary().getSeverity()).isEqualTo(Severity.DOWN);
     }
 
     @Test
@@ -98,7 +98,7 @@ class ClusterDiagnosisTest {
                         "DEGRADED MASTER_BEHIND master/m2",
                         "DEGRADED DISK_FULL master/m3",
                         "DEGRADED DISK_FULL worker/w1");
-        assertThat(status().getVerdict().getCommand()).isEqualTo("jangada masters transfer");
+        assertThat(status().getSummary().getCommand()).isEqualTo("jangada masters transfer");
     }
 
     @Test
@@ -108,7 +108,7 @@ class ClusterDiagnosisTest {
 
         cluster.apply(new Command.RetireWorker(W1.worker()));
         assertThat(problems()).containsExactly("NOTICE WORKER_LOST worker/w1");
-        assertThat(status().getVerdict().getSeverity()).isEqualTo(Severity.WELL);
+        assertThat(status().getSummary().getSeverity()).isEqualTo(Severity.HEALTHY);
 
         cluster.pass(25 * 3_600_000);
         assertThat(problems()).isEmpty();
@@ -150,16 +150,16 @@ class ClusterDiagnosisTest {
         link(m1, "m3", Reachability.NO_ANSWER, 9_000);
         link(m2, "m3", Reachability.NO_ANSWER, 9_000);
 
-        assertThat(status().getVerdict().getSentence())
+        assertThat(status().getSummary().getMessage())
                 .isEqualTo(
                         "Master m3 cannot be reached: m1 and m2 get no answer at m3:7102. Losing one more master may stop the"
                                 + " cluster.");
         assertNoRemovalIsAdvised();
 
         m3.setAnswersCaller(true);
-        assertThat(status().getVerdict().getSentence())
+        assertThat(status().getSummary().getMessage())
                 .startsWith("Master m3 is running and answers this client, but m1 and m2 get no answer at m3:7102.");
-        assertThat(status().getVerdict().getRemedy()).contains("Do not replace it");
+        assertThat(status().getSummary().getRemedy()).contains("Do not replace it");
     }
 
     @Test
@@ -167,10 +167,10 @@ class ClusterDiagnosisTest {
         unreachable(m3);
         link(m1, "m3", Reachability.CONNECTION_REFUSED, 0);
         link(m2, "m3", Reachability.REACHED, 60_000); // m2 has not called since m1 was first refused
-        assertThat(status().getVerdict().getSentence()).startsWith("Master m3 is down");
+        assertThat(status().getSummary().getMessage()).startsWith("Master m3 is down");
 
         link(m1.clearLinks(), "m3", Reachability.CONNECTION_REFUSED, 9_000);
-        assertThat(status().getVerdict().getSentence()).startsWith("Master m3 is running and answers m2, but m1 is");
+        assertThat(status().getSummary().getMessage()).startsWith("Master m3 is running and answers m2, but m1 is");
     }
 
     @Test
@@ -183,10 +183,10 @@ class ClusterDiagnosisTest {
         link(m3, "m2", Reachability.NO_ANSWER, 9_000);
 
         assertThat(problems()).containsExactly("DOWN NO_LEADER master");
-        assertThat(status().getVerdict().getSentence())
+        assertThat(status().getSummary().getMessage())
                 .startsWith("Master m3 has no leader: m3 does not reach m1 and m2")
                 .contains("may have a leader");
-        assertThat(status().getVerdict().getOtherSubjectsList()).contains("master/m1", "master/m2", "master/m3");
+        assertThat(status().getSummary().getOtherSubjectsList()).contains("master/m1", "master/m2", "master/m3");
         assertThat(status().getMargins(0)).doesNotContain("is lost");
         assertNoRemovalIsAdvised();
     }
@@ -201,7 +201,7 @@ class ClusterDiagnosisTest {
 
         link(m1.removeLinks(1), "m3", Reachability.REACHED, 60_000);
         assertThat(problems()).hasSize(1);
-        assertThat(status().getVerdict().getSentence()).contains("m2 does not reach m3", "m3 does not reach m2");
+        assertThat(status().getSummary().getMessage()).contains("m2 does not reach m3", "m3 does not reach m2");
         assertThat(status().getMargins(0)).doesNotContain("masters that can fail");
     }
 
@@ -232,7 +232,7 @@ class ClusterDiagnosisTest {
         }
 
         assertThat(problems()).containsExactly("DEGRADED WORKERS_LOST_TOGETHER worker/w1");
-        assertThat(status().getVerdict().getOtherSubjectsList()).containsExactly("worker/w2");
+        assertThat(status().getSummary().getOtherSubjectsList()).containsExactly("worker/w2");
         assertNoRemovalIsAdvised();
     }
 
@@ -244,7 +244,7 @@ class ClusterDiagnosisTest {
             loseAndRegain("it did not come to the new leader", W1.worker());
         }
 
-        assertThat(status().getVerdict().getSentence()).contains("change of leader");
+        assertThat(status().getSummary().getMessage()).contains("change of leader");
         assertNoRemovalIsAdvised();
     }
 
@@ -253,7 +253,7 @@ class ClusterDiagnosisTest {
         for (int i = 0; i < 3; i++) {
             loseAndRegain("silent for 5000 ms", W1.worker());
         }
-        assertThat(status().getVerdict().getCommand()).isEqualTo("jangada workers drain w1");
+        assertThat(status().getSummary().getCommand()).isEqualTo("jangada workers drain w1");
 
         for (int i = 0; i < 3; i++) {
             loseAndRegain("silent for 5000 ms", W2.worker());
@@ -270,7 +270,7 @@ class ClusterDiagnosisTest {
         cluster.pass(20_000);
 
         assertThat(problems()).containsExactly("DOWN NO_WORKERS worker", "DEGRADED WORKER_LOST worker/w1");
-        assertThat(status().getProblems(1).getSentence()).startsWith("Workers w1 and w2 were lost");
+        assertThat(status().getProblems(1).getMessage()).startsWith("Workers w1 and w2 were lost");
     }
 
     @Test
@@ -284,6 +284,6 @@ class ClusterDiagnosisTest {
         assertThat(problems())
                 .containsExactly(
                         "DOWN NO_WORKERS worker", "DEGRADED MASTER_DOWN master/m3", "DEGRADED WORKER_LOST worker/w1");
-        assertThat(status().getVerdict().getCommand()).isEqualTo("jangada workers resume w2");
+        assertThat(status().getSummary().getCommand()).isEqualTo("jangada workers resume w2");
     }
 }

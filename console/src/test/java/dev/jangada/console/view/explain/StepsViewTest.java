@@ -122,7 +122,7 @@ class StepsViewTest {
                         JobSpec.Options.DEFAULT)));
         plan(JOB, true);
         run(map(JOB), ONE, new AttemptResult.Mapped(words(3), 10, Optional.empty()));
-        run(reduce(JOB), TWO, new AttemptResult.Kept(words(4), 10, 1));
+        run(reduce(JOB), TWO, new AttemptResult.Intermediate(words(4), 10, 1));
     }
 
     private static Command register(String worker) {
@@ -155,8 +155,8 @@ class StepsViewTest {
                         .setId("job-1-2")
                         .setCall("count (X.java:9)")
                         .setProgress(0.6)
-                        .setRound(4)
-                        .setMostRounds(50)
+                        .setIteration(4)
+                        .setMaxIterations(50)
                         .build());
         assertThat(job.getProgress()).isBetween(0.59, 0.61);
         assertThat(job.getStagesList())
@@ -175,7 +175,7 @@ class StepsViewTest {
         assertThat(explained().getFindingsList())
                 .anyMatch(finding -> finding.startsWith("1 finished output must still be uploaded by spot."));
 
-        run(reduce(SECOND), spot, new AttemptResult.Kept(words(4), 10, 1));
+        run(reduce(SECOND), spot, new AttemptResult.Intermediate(words(4), 10, 1));
         after(new Command.FenceWorker(spot, "preempted"));
         assertThat(explained().getFindingsList())
                 .anyMatch(finding ->
@@ -203,10 +203,10 @@ class StepsViewTest {
                 new Command.FailAttempt(
                         map(SECOND).attempt(0), ONE, new Failure(Failure.Kind.USER_CODE, "no number", "last words")));
         run(map(SECOND), ONE, new AttemptResult.Mapped(CounterSet.EMPTY, 10, Optional.empty()));
-        run(reduce(SECOND), ONE, new AttemptResult.Kept(CounterSet.EMPTY, 10, 1));
+        run(reduce(SECOND), ONE, new AttemptResult.Intermediate(CounterSet.EMPTY, 10, 1));
         plan(AGAIN, true);
         run(map(AGAIN), ONE, new AttemptResult.Mapped(CounterSet.EMPTY, 10, Optional.empty()));
-        run(reduce(AGAIN), ONE, new AttemptResult.Kept(CounterSet.EMPTY, 10, 1));
+        run(reduce(AGAIN), ONE, new AttemptResult.Intermediate(CounterSet.EMPTY, 10, 1));
         assertThat(coordinator.state().job(SECOND)).isEmpty();
         assertThat(shown().getAttemptsFailed()).isEqualTo(1);
         assertThat(explained().getFindingsList())
@@ -218,11 +218,11 @@ class StepsViewTest {
     }
 
     @Test
-    void goingBackToACheckpointSaysToWhichRound() {
+    void goingBackToACheckpointSaysToWhichIteration() {
         plan(SECOND, true);
         index += 30; // Advances the time by 30 seconds.
         run(map(SECOND), ONE, new AttemptResult.Mapped(words(5), 10, Optional.empty()));
-        run(reduce(SECOND), TWO, new AttemptResult.Kept(CounterSet.EMPTY, 10, 1));
+        run(reduce(SECOND), TWO, new AttemptResult.Intermediate(CounterSet.EMPTY, 10, 1));
         assertThat(explained().getFindingsList()).contains("A checkpoint is being written (job-1-3).");
         run(map(AGAIN), ONE, new AttemptResult.Mapped(CounterSet.EMPTY, 0, Optional.empty()));
 
@@ -230,13 +230,13 @@ class StepsViewTest {
 
         assertThat(shown().getSteps())
                 .returns(3, StepsInfo::getNumber)
-                .returns(2, StepsInfo::getRestartSteps)
-                .returns(4, StepsInfo::getRestartRound)
+                .returns(2, StepsInfo::getRollbackSteps)
+                .returns(4, StepsInfo::getRollbackIteration)
                 .returns(1, StepsInfo::getCheckpoints);
         assertThat(shown().getCountersMap()).containsEntry("words", 12L);
         assertThat(explained().getFindingsList())
                 .anyMatch(finding ->
-                        finding.startsWith("The job rolled back to its checkpoint in round 4, after step 2, at "))
+                        finding.startsWith("The job rolled back to its checkpoint in iteration 4, after step 2, at "))
                 .anyMatch(finding -> finding.startsWith("The job has written 1 checkpoint;"));
     }
 
@@ -263,7 +263,7 @@ class StepsViewTest {
         for (JobId step : List.of(SECOND, AGAIN)) {
             plan(step, true);
             run(map(step), ONE, new AttemptResult.Mapped(CounterSet.EMPTY, 10, Optional.empty()));
-            run(reduce(step), ONE, new AttemptResult.Kept(CounterSet.EMPTY, 10, 1));
+            run(reduce(step), ONE, new AttemptResult.Intermediate(CounterSet.EMPTY, 10, 1));
         }
 
         assertThat(coordinator.state().job(SECOND)).isEmpty();
@@ -278,8 +278,8 @@ class StepsViewTest {
                 .isEqualTo(StepsInfo.newBuilder()
                         .setNumber(1)
                         .setId("job-1-3")
-                        .setRestarts(1)
-                        .setRestartCause("worker w2@1 was fenced: silent for 5000 ms")
+                        .setRollbacks(1)
+                        .setRollbackCause("worker w2@1 was fenced: silent for 5000 ms")
                         .build());
         assertThat(explained().getFindingsList())
                 .anySatisfy(finding -> assertThat(finding)

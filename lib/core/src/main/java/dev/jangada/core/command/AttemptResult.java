@@ -79,10 +79,10 @@ public sealed interface AttemptResult {
      * @param outputBytes the length of the run file
      * @param consumedVersion the version of the map outputs that the attempt read
      */
-    record Kept(CounterSet counters, long outputBytes, long consumedVersion, ShuffleSize shuffled)
+    record Intermediate(CounterSet counters, long outputBytes, long consumedVersion, ShuffleSize shuffled)
             implements AttemptResult {
         /** Creates a result without a measured size. */
-        public Kept(CounterSet counters, long outputBytes, long consumedVersion) {
+        public Intermediate(CounterSet counters, long outputBytes, long consumedVersion) {
             this(counters, outputBytes, consumedVersion, ShuffleSize.NONE);
         }
 
@@ -136,7 +136,7 @@ public sealed interface AttemptResult {
 
         R reduced(Reduced result);
 
-        R kept(Kept result);
+        R kept(Intermediate result);
 
         R cleaned(Cleaned result);
 

@@ -5,6 +5,6 @@ package dev.jangada.core.command;
  *
  * @param subject {@code master/m1}, {@code worker/w1} or {@code job/job-7}; empty for the whole cluster
  * @param text a message that includes the cause
- * @param isOver whether this event ends the condition that the previous event of the same kind and subject reported
+ * @param isResolved whether this event ends the condition that the previous event of the same kind and subject reported
  */
-public record ClusterEvent(EventKind kind, String subject, String text, boolean isOver) {}
+public record ClusterEvent(EventKind kind, String subject, String text, boolean isResolved) {}

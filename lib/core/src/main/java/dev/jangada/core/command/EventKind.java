@@ -47,7 +47,7 @@ public enum EventKind {
     /** One task of a job has far more data than the others. */
     JOB_SKEWED,
     /** A certificate is about to expire. */
-    CERTIFICATE_ENDING,
+    CERTIFICATE_EXPIRING,
     /** A worker cannot reach another worker or a master. */
     LINK_DOWN(LogFormat.V8),
     /** A job keeps failing attempts and makes no progress. */

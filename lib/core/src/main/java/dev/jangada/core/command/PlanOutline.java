@@ -7,7 +7,7 @@ import java.util.List;
 /**
  * The place of a step in its job's graph. It is shown to users and affects no decision.
  *
- * @param entry identifies the step's node in the graph, from 1; all rounds of a loop's step have the same entry
+ * @param entry identifies the step's node in the graph, from 1; all iterations of a loop's step have the same entry
  * @param branchMaps the number of map tasks of each source; the tasks of a source have consecutive indexes
  * @param step the planner's description of the step; the core does not interpret it
  * @param upcoming the planner's description of the steps that it expects next

@@ -9,10 +9,10 @@ import java.util.Optional;
  * @param call the operator that the step computes, such as {@code join (Visits.java:17)}. Each further line
  *     explains the strategy of a join that the planner chose just before the step. At most 300 characters
  * @param left the number of remaining steps; empty if that depends on the data, as in a loop
- * @param round the loop iteration, starting at 1; 0 outside a loop
- * @param maxRounds the maximum number of iterations of the loop
+ * @param iteration the loop iteration, starting at 1; 0 outside a loop
+ * @param maxIterations the maximum number of iterations of the loop
  */
-public record StepLabel(String call, Optional<Integer> left, int round, int maxRounds) {
+public record StepLabel(String call, Optional<Integer> left, int iteration, int maxIterations) {
     /** Returns the operator that the step computes. */
     public String operator() {
         return call.lines().findFirst().orElse("");

@@ -6,7 +6,7 @@ import dev.jangada.core.LogFormat;
  * The properties that a worker reports when it registers.
  *
  * @param address the {@code host:port} of its shuffle service
- * @param machine identifies its host and file system; workers with the same value can open each other's files
+ * @param hostId identifies its host and file system; workers with the same value can open each other's files
  * @param directory the absolute path of its map outputs; used only by workers with the same {@code machine}
  * @param slots the number of attempts that it runs concurrently; at least 1
  * @param version its Jangada version
@@ -15,7 +15,7 @@ import dev.jangada.core.LogFormat;
  */
 public record WorkerProfile(
         String address,
-        String machine,
+        String hostId,
         String directory,
         int slots,
         String version,
@@ -28,12 +28,12 @@ public record WorkerProfile(
     }
 
     /** Creates the profile of a worker that cannot store outputs. */
-    public WorkerProfile(String address, String machine, String directory, int slots, String version) {
-        this(address, machine, directory, slots, version, false, false);
+    public WorkerProfile(String address, String hostId, String directory, int slots, String version) {
+        this(address, hostId, directory, slots, version, false, false);
     }
 
     /** Returns the part of the profile that all masters see in the given log format. */
     public WorkerProfile inFormat(int format) {
-        return format >= LogFormat.V9 ? this : new WorkerProfile(address, machine, directory, slots, version);
+        return format >= LogFormat.V9 ? this : new WorkerProfile(address, hostId, directory, slots, version);
     }
 }

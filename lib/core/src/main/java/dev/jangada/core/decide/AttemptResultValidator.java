@@ -127,7 +127,7 @@ final class AttemptResultValidator implements AttemptResult.Visitor<Optional<Str
     }
 
     @Override
-    public Optional<String> kept(AttemptResult.Kept result) {
+    public Optional<String> kept(AttemptResult.Intermediate result) {
         if (kind != TaskKind.REDUCE
                 || !(hasNextStep() || job.plan().orElseThrow().isTentative())) {
             return wrongKind("a result for the next step");

@@ -79,7 +79,7 @@ final class CheckpointDecisions {
                 taken.counters(),
                 taken.skips(),
                 taken.counted(),
-                label(before).map(StepLabel::round).orElse(0));
+                label(before).map(StepLabel::iteration).orElse(0));
     }
 
     /**
@@ -93,7 +93,7 @@ final class CheckpointDecisions {
             copies += StepDecisions.parts(context, result);
         }
         Optional<StepLabel> label =
-                label(done).map(its -> new StepLabel("checkpoint", its.left(), its.round(), its.maxRounds()));
+                label(done).map(its -> new StepLabel("checkpoint", its.left(), its.iteration(), its.maxIterations()));
         PlanSummary plan = new PlanSummary(copies, 0, true, false, Blob.EMPTY, 0, 0).withLabel(label);
         context.emit(new Event.StepBegan(stepInfo));
         context.emit(new Event.JobStateChanged(stepInfo.id(), JobState.PLANNING, Optional.empty()));

@@ -108,8 +108,8 @@ final class CommitDecisions {
                 .map(reported -> new StepLabel(
                         Limits.truncate(reported.call(), Limits.LOCATION_LENGTH),
                         reported.left(),
-                        reported.round(),
-                        reported.maxRounds()));
+                        reported.iteration(),
+                        reported.maxIterations()));
         PlanOutline outline = context.format() < LogFormat.V10
                 ? PlanOutline.NONE
                 : planned.plan().outline().bounded();
@@ -159,7 +159,7 @@ final class CommitDecisions {
                 afterTask(context, job);
             }
             case MAP, REDUCE -> {
-                if (result instanceof AttemptResult.Kept
+                if (result instanceof AttemptResult.Intermediate
                         && job.plan().orElseThrow().isTentative()) {
                     SizingDecisions.distribute(context, job);
                 } else {

@@ -26,8 +26,8 @@ final class SizingDecisions {
                     planned.plan().adapting(Optional.empty(), false), planned.next(), planned.counters());
         } else if (result instanceof AttemptResult.Mapped mapped) {
             return new AttemptResult.Mapped(mapped.counters(), mapped.outputBytes(), mapped.part());
-        } else if (result instanceof AttemptResult.Kept kept) {
-            return new AttemptResult.Kept(kept.counters(), kept.outputBytes(), kept.consumedVersion());
+        } else if (result instanceof AttemptResult.Intermediate kept) {
+            return new AttemptResult.Intermediate(kept.counters(), kept.outputBytes(), kept.consumedVersion());
         }
         return result;
     }

@@ -102,7 +102,7 @@ final class WorkerDecisions {
             return Optional.of("a worker may have at most " + Limits.SLOTS + " slots, but has " + profile.slots());
         }
         boolean bounded = profile.address().length() <= TEXT_LENGTH
-                && profile.machine().length() <= TEXT_LENGTH
+                && profile.hostId().length() <= TEXT_LENGTH
                 && profile.version().length() <= TEXT_LENGTH
                 && profile.directory().length() <= PATH_LENGTH;
         return bounded

@@ -126,10 +126,10 @@ public sealed interface JobHistoryEvent {
      * A checkpoint was completed.
      *
      * @param steps the number of steps that it covers
-     * @param round the loop iteration of the last of those steps; 0 outside a loop
+     * @param iteration the loop iteration of the last of those steps; 0 outside a loop
      * @param tookMillis how long writing it delayed the job
      */
-    record CheckpointWritten(int steps, int round, long tookMillis) implements JobHistoryEvent {
+    record CheckpointWritten(int steps, int iteration, long tookMillis) implements JobHistoryEvent {
         @Override
         public <R> R accept(Visitor<R> visitor) {
             return visitor.checkpointWritten(this);
@@ -164,10 +164,10 @@ public sealed interface JobHistoryEvent {
      * The extent of a rollback.
      *
      * @param steps the number of steps that remain done; 0 if the job restarts from its beginning
-     * @param round the loop iteration of the last of those steps; 0 outside a loop
+     * @param iteration the loop iteration of the last of those steps; 0 outside a loop
      * @param undoneSteps the number of completed steps that must be rerun
      */
-    record Rollback(int steps, int round, int undoneSteps) {}
+    record Rollback(int steps, int iteration, int undoneSteps) {}
 
     /**
      * The job was rolled back, because a needed result was lost.

@@ -336,7 +336,7 @@ public final class Attempt {
         }
 
         @Override
-        public Attempt kept(AttemptResult.Kept result) {
+        public Attempt kept(AttemptResult.Intermediate result) {
             outputBytes = result.outputBytes();
             consumedVersion = result.consumedVersion();
             return Attempt.this;

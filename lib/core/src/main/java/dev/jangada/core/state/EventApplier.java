@@ -494,8 +494,8 @@ final class EventApplier implements Event.Visitor {
         boolean isCopying = cluster.lastStep(first).orElse(first).steps().writesCheckpoint();
         int finished = isCopying ? taken.counted() : taken.counted() - 1;
         int kept = checkpoints.latest().map(Checkpoint::steps).orElse(0);
-        int round = checkpoints.latest().map(Checkpoint::round).orElse(0);
-        return Optional.of(new JobHistoryEvent.Rollback(kept, round, finished - kept));
+        int iteration = checkpoints.latest().map(Checkpoint::iteration).orElse(0);
+        return Optional.of(new JobHistoryEvent.Rollback(kept, iteration, finished - kept));
     }
 
     @Override
@@ -511,7 +511,7 @@ final class EventApplier implements Event.Visitor {
                         .orElse(now.timeMillis());
         long took = now.timeMillis() - began;
         first.steps().updateCheckpoints(checkpoints -> checkpoints.with(written).since(now.timeMillis()));
-        addHistory(first, new JobHistoryEvent.CheckpointWritten(written.steps(), written.round(), took));
+        addHistory(first, new JobHistoryEvent.CheckpointWritten(written.steps(), written.iteration(), took));
     }
 
     @Override

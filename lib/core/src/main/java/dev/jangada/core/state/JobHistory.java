@@ -135,7 +135,7 @@ final class JobHistory {
         public StableHash stepsUndone(JobHistoryEvent.StepsUndone event) {
             hash.add(9).add(event.cause());
             event.rollback()
-                    .ifPresent(to -> hash.add(to.steps()).add(to.round()).add(to.undoneSteps()));
+                    .ifPresent(to -> hash.add(to.steps()).add(to.iteration()).add(to.undoneSteps()));
             return hash;
         }
 
@@ -149,7 +149,7 @@ final class JobHistory {
 
         @Override
         public StableHash checkpointWritten(JobHistoryEvent.CheckpointWritten event) {
-            return hash.add(10).add(event.steps()).add(event.round()).add(event.tookMillis());
+            return hash.add(10).add(event.steps()).add(event.iteration()).add(event.tookMillis());
         }
 
         @Override

@@ -37,7 +37,7 @@ public final class Journal {
                     .add(event.kind())
                     .add(event.subject())
                     .add(event.text())
-                    .add(event.isOver())
+                    .add(event.isResolved())
                     .value();
         }
     }
@@ -62,7 +62,7 @@ public final class Journal {
                 event.kind(),
                 Limits.truncate(event.subject(), Limits.LOCATION_LENGTH),
                 Limits.truncate(event.text(), Limits.REASON_LENGTH),
-                event.isOver());
+                event.isResolved());
         put(new Entry(lastSequence() + 1, timeMillis, bounded));
         if (ofKind(event.kind()).size() > Limits.EVENTS_PER_KIND) {
             drop(ofKind(event.kind()).firstEntry().getValue());

@@ -91,7 +91,7 @@ final class StepInvariants {
         for (StepSummary step : summaries.steps()) {
             report.require(step.number() > previous, "its summaries are out of order, or one is repeated", job);
             previous = step.number();
-            covered += step.rounds();
+            covered += step.iterations();
         }
         Job current = state.currentStep(job);
         int ended = Step.number(current.id()) - (current.state().isWorking() ? 1 : 0);

@@ -103,7 +103,7 @@ public final class StepSummarizer {
                 outline.entry(),
                 label.map(StepLabel::operator).orElse(""),
                 outline.step(),
-                label.map(StepLabel::round).orElse(0),
+                label.map(StepLabel::iteration).orElse(0),
                 1,
                 outcome,
                 step.submittedMillis(),

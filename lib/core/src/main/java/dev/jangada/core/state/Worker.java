@@ -60,7 +60,7 @@ public final class Worker {
 
     void addTo(StableHash hash) {
         hash.add(ref.worker().value()).add(ref.epoch()).add(incarnation);
-        hash.add(profile.address()).add(profile.machine()).add(profile.directory());
+        hash.add(profile.address()).add(profile.hostId()).add(profile.directory());
         hash.add(profile.slots()).add(profile.version());
         hash.add(state).add(sinceMillis).add(reason).add(superseded.size());
         superseded.forEach(hash::add);

@@ -12,7 +12,7 @@ import java.util.function.ToLongFunction;
  * The summaries of the steps of one job that have ended.
  *
  * <p>They fit a size limit by losing detail in this order. Three quarters of the limit are for details, and those of the
- * shortest steps are dropped first. One quarter is for totals: consecutive rounds of a loop are merged, and if there are
+ * shortest steps are dropped first. One quarter is for totals: consecutive iterations of a loop are merged, and if there are
  * none, the shortest step is dropped.
  *
  * @param steps the totals, in the order in which the steps began
@@ -47,10 +47,10 @@ public record StepSummaries(List<StepSummary> steps, List<StepDetails> details, 
         List<StepSummary> totals = new ArrayList<>(steps);
         int lost = dropped;
         for (long bytes = sum(totals, StepSummary::bytes); bytes > maxTotals; ) {
-            long saved = mergeRounds(totals);
+            long saved = mergeIterations(totals);
             if (saved == 0) {
                 StepSummary shortest = removeShortest(totals, StepSummary::activeMillis);
-                lost += shortest.rounds();
+                lost += shortest.iterations();
                 saved = shortest.bytes();
             }
             bytes -= saved;
@@ -63,10 +63,10 @@ public record StepSummaries(List<StepSummary> steps, List<StepDetails> details, 
     }
 
     /**
-     * Merges the two consecutive summaries of one step that cover the fewest rounds, so that the resolution stays even.
+     * Merges the two consecutive summaries of one step that cover the fewest iterations, so that the resolution stays even.
      * Returns the bytes saved, or 0 if there is no such pair.
      */
-    private static long mergeRounds(List<StepSummary> totals) {
+    private static long mergeIterations(List<StepSummary> totals) {
         Map<Integer, Integer> latestOfEntry = new TreeMap<>();
         int first = -1;
         int second = -1;
@@ -75,9 +75,9 @@ public record StepSummaries(List<StepSummary> steps, List<StepDetails> details, 
             StepSummary step = totals.get(i);
             Integer before = latestOfEntry.put(step.entry(), i);
             if (before != null && totals.get(before).isContinuedBy(step)) {
-                long rounds = (long) totals.get(before).rounds() + step.rounds();
-                if (rounds < fewest) {
-                    fewest = rounds;
+                long iterations = (long) totals.get(before).iterations() + step.iterations();
+                if (iterations < fewest) {
+                    fewest = iterations;
                     first = before;
                     second = i;
                 }

@@ -7,22 +7,22 @@ import java.util.List;
 import java.util.TreeMap;
 
 /**
- * The totals of a step. In a long loop, one summary covers consecutive rounds of the same step.
+ * The totals of a step. In a long loop, one summary covers consecutive iterations of the same step.
  *
- * @param number the number in the step's id, or in the id of its first round
- * @param lastNumber the number of its last round
- * @param position the number that users see, for its first round; a step that runs again has the same position
+ * @param number the number in the step's id, or in the id of its first iteration
+ * @param lastNumber the number of its last iteration
+ * @param position the number that users see, for its first iteration; a step that runs again has the same position
  * @param entry identifies its node in the job's graph; 0 if the planner has not described it
  * @param call the operator that it computes; may be empty
- * @param node the planner's description of its last round
- * @param round the first round that it covers, from 1; 0 outside a loop
- * @param rounds the number of rounds that it covers; 1 outside a loop
+ * @param node the planner's description of its last iteration
+ * @param iteration the first iteration that it covers, from 1; 0 outside a loop
+ * @param iterations the number of iterations that it covers; 1 outside a loop
  * @param endedMillis when it ended; 0 while it runs
  * @param activeMillis its duration, without pauses of over a second in which it had no attempt
  * @param attempts the number of attempts that it started
  * @param counters its counters that are not 0
- * @param branchRecords the records that the map tasks of each source read, in its last round
- * @param resultRecords the records that it passed to later steps or wrote to the output, in its last round
+ * @param branchRecords the records that the map tasks of each source read, in its last iteration
+ * @param resultRecords the records that it passed to later steps or wrote to the output, in its last iteration
  * @param resultBytes the size of those records
  */
 public record StepSummary(
@@ -32,8 +32,8 @@ public record StepSummary(
         int entry,
         String call,
         Blob node,
-        int round,
-        int rounds,
+        int iteration,
+        int iterations,
         Outcome outcome,
         long beganMillis,
         long endedMillis,
@@ -65,17 +65,17 @@ public record StepSummary(
         branchRecords = List.copyOf(branchRecords);
     }
 
-    /** Returns whether {@code next} covers the following rounds. The first round stays apart, because it reads other steps. */
+    /** Returns whether {@code next} covers the following iterations. The first iteration stays apart, because it reads other steps. */
     boolean isContinuedBy(StepSummary next) {
         return entry > 0
-                && round > 1
+                && iteration > 1
                 && next.entry == entry
-                && next.round == round + rounds
+                && next.iteration == iteration + iterations
                 && outcome == Outcome.FINISHED
                 && next.outcome == Outcome.FINISHED;
     }
 
-    /** Returns one summary for these rounds and the following ones. */
+    /** Returns one summary for these iterations and the following ones. */
     StepSummary plus(StepSummary next) {
         TreeMap<String, Long> sums = new TreeMap<>(counters.plus(next.counters).values());
         next.counters.values().keySet().forEach(name -> {
@@ -90,8 +90,8 @@ public record StepSummary(
                 entry,
                 call,
                 next.node,
-                round,
-                rounds + next.rounds,
+                iteration,
+                iterations + next.iterations,
                 outcome,
                 beganMillis,
                 next.endedMillis,
@@ -113,8 +113,8 @@ public record StepSummary(
 
     void addTo(StableHash hash) {
         hash.add(number).add(lastNumber).add(position).add(entry).add(call).add(node);
-        hash.add(round)
-                .add(rounds)
+        hash.add(iteration)
+                .add(iterations)
                 .add(outcome)
                 .add(beganMillis)
                 .add(endedMillis)

@@ -17,7 +17,7 @@ import java.util.List;
  * @param counters the sums over all completed steps
  * @param skips the number of records that those steps skipped
  * @param steps the number of completed steps
- * @param round the loop iteration of the last completed step, starting at 1; 0 outside a loop
+ * @param iteration the loop iteration of the last completed step, starting at 1; 0 outside a loop
  */
 public record Checkpoint(
         Blob from,
@@ -26,7 +26,7 @@ public record Checkpoint(
         CounterSet counters,
         int skips,
         int steps,
-        int round) {
+        int iteration) {
 
     /** The approximate heap size of a result entry in a master. */
     private static final long RESULT_BYTES = 128;
@@ -69,7 +69,7 @@ public record Checkpoint(
     }
 
     void addTo(StableHash hash) {
-        hash.add(from).add(skips).add(steps).add(round).add(results.size());
+        hash.add(from).add(skips).add(steps).add(iteration).add(results.size());
         results.forEach(
                 result -> hash.add(result.step().value()).add(result.parts()).add("size", result.size()));
         results.forEach(result -> result.files()

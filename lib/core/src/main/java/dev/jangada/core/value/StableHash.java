@@ -52,7 +52,10 @@ public final class StableHash {
 
     /** Adds a step label. */
     public StableHash add(StepLabel label) {
-        return add(label.call()).add(label.left().orElse(-1)).add(label.round()).add(label.maxRounds());
+        return add(label.call())
+                .add(label.left().orElse(-1))
+                .add(label.iteration())
+                .add(label.maxIterations());
     }
 
     /** Adds the statistics of an attempt. An empty usage adds nothing, because it is empty before log format 10. */

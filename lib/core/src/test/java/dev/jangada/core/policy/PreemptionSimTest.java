@@ -108,7 +108,7 @@ class PreemptionSimTest {
             if (now >= taskEnds.getOrDefault(attempt.id(), 0)) {
                 AttemptResult result = attempt.task().kind() == TaskKind.MAP
                         ? new AttemptResult.Mapped(CounterSet.EMPTY, 1, Optional.empty())
-                        : new AttemptResult.Kept(CounterSet.EMPTY, 1, 0);
+                        : new AttemptResult.Intermediate(CounterSet.EMPTY, 1, 0);
                 cluster.apply(new Command.CommitAttempt(attempt.id(), worker.ref(), result));
             }
         }

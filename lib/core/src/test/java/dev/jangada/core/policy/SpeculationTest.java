@@ -26,7 +26,7 @@ class SpeculationTest {
     private final WorkerRef w3 = world.worker("w3");
     private final Map<AttemptId, AttemptActivity> signs = new HashMap<>();
 
-    private List<Command.AssignAttempt> backups(int waiting, Set<TaskId> inFlight, FreeCapacity... spare) {
+    private List<Command.AssignAttempt> speculative(int waiting, Set<TaskId> inFlight, FreeCapacity... spare) {
         return Speculation.speculativeAttempts(
                 world.state(),
                 List.of(spare),
@@ -36,8 +36,8 @@ class SpeculationTest {
                 Exclusion.NONE);
     }
 
-    private List<String> backups(FreeCapacity... spare) {
-        return backups(0, Set.of(), spare).stream()
+    private List<String> speculative(FreeCapacity... spare) {
+        return speculative(0, Set.of(), spare).stream()
                 .map(command -> command.task() + " " + command.worker())
                 .toList();
     }
@@ -72,9 +72,9 @@ class SpeculationTest {
             done(map(job, i), w2, 4_000);
         }
         AttemptId slow = running(map(job, 5), w1, 0.1, 6_000);
-        assertThat(backups(places(w3, 1))).hasSize(1);
+        assertThat(speculative(places(w3, 1))).hasSize(1);
         world.apply(new Command.RequestCommit(slow, w1));
-        assertThat(backups(places(w3, 1))).isEmpty();
+        assertThat(speculative(places(w3, 1))).isEmpty();
     }
 
     @Test
@@ -85,7 +85,7 @@ class SpeculationTest {
         }
         running(map(job, 5), w1, 0.1, 6_000);
         running(map(job, 6), w2, 0.9, 3_600);
-        List<Command.AssignAttempt> chosen = backups(0, Set.of(), places(w1, 1), places(w3, 1));
+        List<Command.AssignAttempt> chosen = speculative(0, Set.of(), places(w1, 1), places(w3, 1));
         assertThat(chosen).singleElement().satisfies(backup -> {
             assertThat(backup.isSpeculative()).isTrue();
             assertThat(backup.worker()).isEqualTo(w3);
@@ -94,7 +94,7 @@ class SpeculationTest {
                             + " 4.0 s");
         });
         chosen.forEach(world::apply);
-        assertThat(backups(places(w1, 1), places(w3, 1)))
+        assertThat(speculative(places(w1, 1), places(w3, 1)))
                 .as("one backup is enough")
                 .isEmpty();
     }
@@ -108,7 +108,7 @@ class SpeculationTest {
         running(map(job, 5), w1, 0.9, 20_000); // Slow, but done in 2.2 s, while a new attempt would take 4 s.
         running(map(job, 6), w2, 0.3, 2_900); // Observed too briefly for a reliable rate.
         running(map(job, 7), w2, 0.6, 4_000); // Not much slower than the others.
-        assertThat(backups(places(w3, 2))).isEmpty();
+        assertThat(speculative(places(w3, 2))).isEmpty();
     }
 
     @Test
@@ -116,12 +116,12 @@ class SpeculationTest {
         JobId job = world.planned(w1, 20, 1);
         done(map(job, 0), w2, 4_000);
         running(map(job, 1), w1, 0.1, 9_000);
-        assertThat(backups(1, Set.of(), places(w3, 1))).isEmpty();
-        assertThat(backups(1, Set.of(), places(w3, 2))).hasSize(1);
-        assertThat(backups(0, Set.of(map(job, 1)), places(w3, 2)))
+        assertThat(speculative(1, Set.of(), places(w3, 1))).isEmpty();
+        assertThat(speculative(1, Set.of(), places(w3, 2))).hasSize(1);
+        assertThat(speculative(0, Set.of(map(job, 1)), places(w3, 2)))
                 .as("one is on its way")
                 .isEmpty();
-        assertThat(backups(places(w1, 2))).as("never on the same worker").isEmpty();
+        assertThat(speculative(places(w1, 2))).as("never on the same worker").isEmpty();
     }
 
     @Test
@@ -134,7 +134,7 @@ class SpeculationTest {
         running(map(job, 11), w1, 0.1, 8_000);
         running(map(job, 12), w1, 0.15, 8_000);
         running(map(job, 13), w2, 0.9, 4_000);
-        assertThat(backups(places(w3, 9))).containsExactly("job-1/map/11 w3@1", "job-1/map/12 w3@1");
+        assertThat(speculative(places(w3, 9))).containsExactly("job-1/map/11 w3@1", "job-1/map/12 w3@1");
     }
 
     @Test
@@ -142,20 +142,20 @@ class SpeculationTest {
         JobId job = world.planned(w1, 2, 1);
         running(map(job, 0), w1, 0.02, 4_000);
         running(map(job, 1), w2, 0.8, 4_000);
-        assertThat(backups(places(w2, 1), places(w3, 1))).containsExactly("job-1/map/0 w2@1");
+        assertThat(speculative(places(w2, 1), places(w3, 1))).containsExactly("job-1/map/0 w2@1");
     }
 
     @Test
     void singleTaskIsSpeculatedWhenItIsIdle() {
         JobId job = world.planned(w1, 1, 1);
         AttemptId only = running(map(job, 0), w1, 0.01, 60_000);
-        assertThat(backups(places(w2, 1)))
+        assertThat(speculative(places(w2, 1)))
                 .as("slow perhaps, but compared to what?")
                 .isEmpty();
         signs.put(only, new AttemptActivity(0.01, 0, 60_000, 9_999));
-        assertThat(backups(places(w2, 1))).isEmpty();
+        assertThat(speculative(places(w2, 1))).isEmpty();
         signs.put(only, new AttemptActivity(0.01, 0, 60_000, 10_000));
-        assertThat(backups(0, Set.of(), places(w2, 1)))
+        assertThat(speculative(0, Set.of(), places(w2, 1)))
                 .extracting(Command.AssignAttempt::reason)
                 .containsExactly("job-1/map/0/0 on w1@1 has given no sign of life for 10.0 s");
     }
@@ -167,17 +167,17 @@ class SpeculationTest {
         AttemptId second = running(map(job, 1), w2, 0, 30_000);
         signs.put(first, new AttemptActivity(0, 0, 30_000, 30_000));
         signs.put(second, new AttemptActivity(0, 0, 30_000, 30_000));
-        assertThat(backups(places(w3, 2)))
+        assertThat(speculative(places(w3, 2)))
                 .as("silent everywhere: so is this code")
                 .isEmpty();
         world.at(61_000);
         world.commitMap(second, w2);
         signs.put(first, new AttemptActivity(0, 0, 59_000, 59_000));
-        assertThat(backups(places(w3, 2))).as("others take 60 s").isEmpty();
+        assertThat(speculative(places(w3, 2))).as("others take 60 s").isEmpty();
         signs.put(first, new AttemptActivity(0, 0, 61_000, 61_000));
-        assertThat(backups(places(w3, 2))).containsExactly("job-1/map/0 w3@1");
+        assertThat(speculative(places(w3, 2))).containsExactly("job-1/map/0 w3@1");
         signs.put(first, new AttemptActivity(0, 0, 121_000, 500));
-        assertThat(backups(places(w3, 2)))
+        assertThat(speculative(places(w3, 2)))
                 .as("it lives, and takes twice as long")
                 .containsExactly("job-1/map/0 w3@1");
     }
@@ -189,7 +189,7 @@ class SpeculationTest {
         AttemptId second = running(map(job, 1), w1, 0, 30_000);
         signs.put(first, new AttemptActivity(0, 0, 30_000, 12_000));
         signs.put(second, new AttemptActivity(0, 0, 30_000, 12_000));
-        assertThat(backups(places(w2, 1), places(w3, 2))).containsExactly("job-1/map/0 w3@1", "job-1/map/1 w2@1");
+        assertThat(speculative(places(w2, 1), places(w3, 2))).containsExactly("job-1/map/0 w3@1", "job-1/map/1 w2@1");
     }
 
     @Test
@@ -199,12 +199,12 @@ class SpeculationTest {
             done(map(job, i), w2, 6_000);
         }
         AttemptId last = running(map(job, 3), w1, 0.6, 6_500);
-        assertThat(backups(0, Set.of(), places(w2, 1)))
+        assertThat(speculative(0, Set.of(), places(w2, 1)))
                 .extracting(Command.AssignAttempt::reason)
                 .containsExactly("the stage is near its end, and job-1/map/3/0 on w1@1 is at 60 % after 6.5 s, about"
                         + " 4.3 s left, where others take 6.0 s");
         signs.put(last, new AttemptActivity(0.6, 0, 5_900, 0));
-        assertThat(backups(places(w2, 1))).as("it is as fast as the others").isEmpty();
+        assertThat(speculative(places(w2, 1))).as("it is as fast as the others").isEmpty();
     }
 
     @Test
@@ -213,9 +213,9 @@ class SpeculationTest {
         done(map(job, 0), w2, 4_000);
         AttemptId attempt = running(map(job, 1), w1, 0.5, 4_000);
         signs.put(attempt, new AttemptActivity(0.5, 0.45, 4_000, 0));
-        assertThat(backups(places(w3, 1))).hasSize(1);
+        assertThat(speculative(places(w3, 1))).hasSize(1);
         signs.put(attempt, new AttemptActivity(0.5, 0, 4_000, 0));
-        assertThat(backups(places(w3, 1))).isEmpty();
+        assertThat(speculative(places(w3, 1))).isEmpty();
     }
 
     @Test
@@ -229,7 +229,7 @@ class SpeculationTest {
         world.fail(slow.attempt(0), w3);
         running(slow, w1, 0.1, 9_000);
         running(map(job, 7), w2, 0.1, 9_000);
-        assertThat(backups(places(w1, 2), places(w2, 2), places(w3, 2))).containsExactly("job-1/map/7 w3@1");
+        assertThat(speculative(places(w1, 2), places(w2, 2), places(w3, 2))).containsExactly("job-1/map/7 w3@1");
     }
 
     @Test
@@ -239,8 +239,8 @@ class SpeculationTest {
         signs.put(only, new AttemptActivity(0, 0, 30_000, 30_000));
         List<List<String>> rounds = new ArrayList<>();
         for (int round = 0; round < 5; round++) {
-            rounds.add(backups(places(w2, 1)));
-            backups(0, Set.of(), places(w2, 1)).forEach(backup -> {
+            rounds.add(speculative(places(w2, 1)));
+            speculative(0, Set.of(), places(w2, 1)).forEach(backup -> {
                 world.apply(backup);
                 world.apply(new Command.ReleaseAttempt(backup.task().attempt(worldStarted(backup.task()) - 1), w2, ""));
             });
@@ -262,7 +262,7 @@ class SpeculationTest {
                 w1, 1, 1, new JobSpec.Options(0, 0, false, 4, 100, false, 0, 0, 0, 0, HoldPolicy.DEFAULT));
         AttemptId only = running(map(job, 0), w1, 0, 30_000);
         signs.put(only, new AttemptActivity(0, 0, 30_000, 30_000));
-        assertThat(backups(places(w2, 1))).isEmpty();
+        assertThat(speculative(places(w2, 1))).isEmpty();
     }
 
     @Test
@@ -271,9 +271,9 @@ class SpeculationTest {
         done(map(job, 0), w2, 4_000);
         TaskId reduce = new TaskId(job, TaskKind.REDUCE, 0);
         signs.put(world.run(reduce, w1), new AttemptActivity(0, 0, 30_000, 30_000));
-        assertThat(backups(places(w3, 1))).containsExactly("job-1/reduce/0 w3@1");
+        assertThat(speculative(places(w3, 1))).containsExactly("job-1/reduce/0 w3@1");
         world.apply(new Command.FenceWorker(w2, "silent"));
-        assertThat(backups(places(w3, 1))).as("it waits for a map").isEmpty();
+        assertThat(speculative(places(w3, 1))).as("it waits for a map").isEmpty();
     }
 
     @Test
@@ -289,10 +289,10 @@ class SpeculationTest {
             running(map(job, i), w1, 0.1, 8_000);
         }
         running(map(job, 20), w2, 0.9, 4_000);
-        List<Command.AssignAttempt> chosen = backups(0, Set.of(), places(w3, 9));
+        List<Command.AssignAttempt> chosen = speculative(0, Set.of(), places(w3, 9));
         assertThat(chosen).as("of 40 slots").hasSize(4);
         world.apply(chosen.get(0));
-        assertThat(backups(places(w3, 9))).hasSize(3);
+        assertThat(speculative(places(w3, 9))).hasSize(3);
     }
 
     @Test
@@ -302,7 +302,7 @@ class SpeculationTest {
         done(map(job, 1), w2, 1_000);
         done(map(job, 2), w2, 4_000);
         running(map(job, 5), w1, 0.1, 9_000);
-        assertThat(backups(0, Set.of(), places(w3, 1)))
+        assertThat(speculative(0, Set.of(), places(w3, 1)))
                 .singleElement()
                 .extracting(Command.AssignAttempt::reason)
                 .asString()
@@ -318,9 +318,9 @@ class SpeculationTest {
         running(map(job, 0), w1, 0.6, 6_500);
         running(map(job, 1), w1, 0.6, 6_500);
         AttemptId third = running(map(job, 2), w2, 0.6, 5_000);
-        assertThat(backups(places(w3, 2))).isEmpty();
+        assertThat(speculative(places(w3, 2))).isEmpty();
         world.commitMap(third, w2);
-        assertThat(backups(places(w3, 2))).hasSize(2);
+        assertThat(speculative(places(w3, 2))).hasSize(2);
     }
 
     @Test
@@ -328,6 +328,6 @@ class SpeculationTest {
         JobId job = world.planned(w1, 2, 1);
         signs.put(world.run(map(job, 0), w1), new AttemptActivity(0, 0, 30_000, 12_000));
         signs.put(world.run(map(job, 1), w2), new AttemptActivity(0, 0, 30_000, 500));
-        assertThat(backups(places(w3, 1))).containsExactly("job-1/map/0 w3@1");
+        assertThat(speculative(places(w3, 1))).containsExactly("job-1/map/0 w3@1");
     }
 }

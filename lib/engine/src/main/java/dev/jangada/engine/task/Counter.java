@@ -27,7 +27,7 @@ public enum Counter {
     /** Records and key groups that were skipped because user code failed on them. */
     RECORDS_SKIPPED("jangada.records.skipped"),
     /** Loops that reached their iteration limit before a stop condition held. */
-    LOOPS_UNCONVERGED("jangada.loops.unsettled"),
+    LOOPS_UNCONVERGED("jangada.loops.unconverged"),
     /** Bytes of named data sets that map tasks read from the warehouse because their worker had no cached copy. */
     DATA_FETCHED_BYTES("jangada.data.fetched.bytes"),
     /** Records written to the output. */

@@ -26,7 +26,7 @@ final class Submission {
     static String submit(Message asked, MasterClient masters, boolean isEmbedded) {
         JobOptions.Builder options = JobOptions.newBuilder()
                 .setFailureBudget(asked.number(Field.MAX_ATTEMPTS))
-                .setBackups(asked.is(Field.SPECULATES))
+                .setSpeculation(asked.is(Field.SPECULATES))
                 .setAttemptTimeoutMillis(Long.parseLong(asked.text(Field.TIMEOUT_MILLIS)))
                 .setHoldForMillis(0); // A driver expects a job to end, and may then submit the next.
         if (isEmbedded) {

@@ -52,7 +52,7 @@ public final class GrpcHandshakeClient implements HandshakeClient, AutoCloseable
             channel.resetConnectBackoff();
             PeerGrpc.newStub(channel)
                     .withDeadlineAfter(HANDSHAKE_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS)
-                    .introduce(message, answer);
+                    .handshake(message, answer);
             calls.add(answer.future);
         }
         List<PeerHandshake> answers = new ArrayList<>();

@@ -235,7 +235,7 @@ public final class PeerCalls implements AutoCloseable {
         UnaryObserver<FindMissingArtifactsResponse> answer = new UnaryObserver<>();
         PeerGrpc.newStub(channel(master))
                 .withDeadlineAfter(PROBE_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS)
-                .lackedArtifacts(
+                .findMissingArtifacts(
                         FindMissingArtifactsRequest.newBuilder()
                                 .setHeader(header())
                                 .addAllDigests(digests)

@@ -30,7 +30,7 @@ public final class PeerHandshakeCodec {
                 .setStart(handshake.start())
                 .setGeneration(handshake.generation())
                 .setIndex(handshake.index())
-                .setRuns(handshake.runs())
+                .setRunning(handshake.runs())
                 .setKnownFormat(handshake.formats().known())
                 .setAgreedFormat(handshake.formats().agreed());
         for (KnownPeer known : handshake.known()) {
@@ -69,7 +69,7 @@ public final class PeerHandshakeCodec {
                 word("start", message.getStart()),
                 message.getGeneration(),
                 message.getIndex(),
-                message.getRuns(),
+                message.getRunning(),
                 new PeerHandshake.Formats(
                         Math.max(LogFormat.FIRST, message.getKnownFormat()),
                         Math.max(LogFormat.FIRST, message.getAgreedFormat())),

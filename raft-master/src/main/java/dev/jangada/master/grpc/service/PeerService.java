@@ -39,7 +39,7 @@ public final class PeerService extends PeerGrpc.PeerImplBase {
     }
 
     @Override
-    public void introduce(HandshakeMessage request, StreamObserver<HandshakeMessage> call) {
+    public void handshake(HandshakeMessage request, StreamObserver<HandshakeMessage> call) {
         Responses.answer(guard, call, () -> {
             guard.checkCluster(request.getHeader().getClusterId());
             PeerHandshake answer = handshakeHandler.apply(PeerHandshakeCodec.decode(request));
@@ -56,7 +56,7 @@ public final class PeerService extends PeerGrpc.PeerImplBase {
     }
 
     @Override
-    public void lackedArtifacts(
+    public void findMissingArtifacts(
             FindMissingArtifactsRequest request, StreamObserver<FindMissingArtifactsResponse> call) {
         Responses.answer(guard, call, () -> {
             guard.checkCluster(request.getHeader().getClusterId());

@@ -30,22 +30,22 @@ final class StorageRelay {
         guard.leader(request.getHeader());
         check(request);
         Set<String> wanted = Set.copyOf(request.getWorkersList());
-        Map<String, String> machines = guard.core().read(state -> {
+        Map<String, String> hostIds = guard.core().read(state -> {
             Map<String, String> active = new TreeMap<>();
             state.workers().stream()
                     .filter(worker -> worker.state() == WorkerState.ACTIVE)
                     .filter(worker ->
                             wanted.isEmpty() || wanted.contains(worker.id().value()))
                     .forEach(worker ->
-                            active.put(worker.id().value(), worker.profile().machine()));
+                            active.put(worker.id().value(), worker.profile().hostId()));
             return active;
         });
-        return sessions.ask(machines.keySet(), request.getQuery()).thenApply(answers -> {
+        return sessions.ask(hostIds.keySet(), request.getQuery()).thenApply(answers -> {
             QueryStorageResponse.Builder response = QueryStorageResponse.newBuilder()
                     .setHeader(guard.header())
-                    .setSilent(machines.size() - answers.size());
+                    .setSilent(hostIds.size() - answers.size());
             answers.forEach((worker, answer) -> response.addAnswers(
-                    answer.toBuilder().setWorker(worker).setMachine(machines.getOrDefault(worker, ""))));
+                    answer.toBuilder().setWorker(worker).setHostId(hostIds.getOrDefault(worker, ""))));
             return response.build();
         });
     }

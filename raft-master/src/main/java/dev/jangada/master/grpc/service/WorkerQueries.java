@@ -67,7 +67,7 @@ public final class WorkerQueries {
      */
     public CompletableFuture<Map<String, LogAnswer>> ask(Set<String> workers, LogQuery.Builder query) {
         query.setId(ids.incrementAndGet())
-                .setMostBytes(ANSWER_BYTES / Math.max(1, Math.min(workers.size(), WORKERS_ASKED)));
+                .setMaxBytes(ANSWER_BYTES / Math.max(1, Math.min(workers.size(), WORKERS_ASKED)));
         return ask(
                 workers,
                 query.getId(),

@@ -26,8 +26,8 @@ import dev.jangada.master.codec.IdCodec;
 import dev.jangada.master.codec.SizingCodec;
 import dev.jangada.master.codec.SpecCodec;
 import dev.jangada.protocol.v1.Assignment;
+import dev.jangada.protocol.v1.FinishedWork;
 import dev.jangada.protocol.v1.JobDescription;
-import dev.jangada.protocol.v1.KeptWork;
 import dev.jangada.protocol.v1.WinningPart;
 import java.util.List;
 import java.util.Optional;
@@ -75,7 +75,7 @@ public final class JobMessages {
             }
             case PUBLISH -> addWinners(job, state.lastStep(job), assignment);
             case PLAN -> assignment.setClusterSlots(slots(state)).setAdaptive(canAdapt(state));
-            case CHECK -> assignment.setKept(keptWork(job, state));
+            case CHECK -> assignment.setFinishedWork(finishedWork(job, state));
             case ABORT -> {
                 // An abort task needs only the job description.
             }
@@ -104,7 +104,7 @@ public final class JobMessages {
         return hasPool ? Math.max(MIN_POOL_SLOTS, slots) : slots;
     }
 
-    private static KeptWork keptWork(Job job, ClusterState state) {
+    private static FinishedWork finishedWork(Job job, ClusterState state) {
         ResumeRequest request = job.resume().pending().orElseThrow().request();
         Job step = state.currentStep(job);
         Blob latest = step.plan()
@@ -112,7 +112,7 @@ public final class JobMessages {
                 .filter(shared -> shared.size() > 0)
                 .or(() -> step.steps().step().map(Step::from))
                 .orElse(Blob.EMPTY);
-        KeptWork.Builder kept = KeptWork.newBuilder()
+        FinishedWork.Builder kept = FinishedWork.newBuilder()
                 .setStep(step.id().value())
                 .setStepNumber(state.currentStepNumber(job))
                 .setLatest(BlobCodec.encode(latest))

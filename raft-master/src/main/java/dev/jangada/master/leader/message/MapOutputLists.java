@@ -128,7 +128,7 @@ public final class MapOutputLists {
         return WorkerLocation.newBuilder()
                 .setWorker(token)
                 .setAddress(worker.profile().address())
-                .setMachine(worker.profile().machine())
+                .setHostId(worker.profile().hostId())
                 .setDirectory(worker.profile().directory())
                 .build();
     }

@@ -47,7 +47,7 @@ final class StepMessages {
             addCheckpoint(step, state, first.steps().checkpoints(), description);
             // The task of a tentative plan has already passed records to user code.
             int abandoned = first.hasOutgrownOneTask() ? 1 : 0;
-            first.steps().taken().ifPresent(taken -> description.setRestarts(taken.undone() + abandoned));
+            first.steps().taken().ifPresent(taken -> description.setRollbacks(taken.undone() + abandoned));
         });
         return description.build();
     }
@@ -80,14 +80,14 @@ final class StepMessages {
     private static Pruning.Builder pruning(Step step, ClusterState state, Checkpoints checkpoints) {
         Pruning.Builder pruning = Pruning.newBuilder();
         for (JobId read : checkpoints.missing(step.reads())) {
-            pruning.addKept(read.value());
+            pruning.addRetained(read.value());
             if (state.job(read).map(StepResult::producerKind).orElse(TaskKind.MAP) == TaskKind.REDUCE) {
                 pruning.addReduced(read.value());
             }
         }
         for (Checkpoint.Result result :
                 checkpoints.latest().map(Checkpoint::results).orElse(List.of())) {
-            pruning.addKept(result.step().value());
+            pruning.addRetained(result.step().value());
             if (result.files().stream().anyMatch(file -> file.kind() == TaskKind.REDUCE)) {
                 pruning.addReduced(result.step().value());
             }
@@ -113,7 +113,7 @@ final class StepMessages {
         });
         return ResultDescription.newBuilder()
                 .setParts(places)
-                .setMadeBy(IdCodec.encode(StepResult.producerKind(result)))
+                .setStage(IdCodec.encode(StepResult.producerKind(result)))
                 .setCount(parts.size())
                 .build();
     }

@@ -91,14 +91,14 @@ public final class RaftSettings {
         RaftServerConfigKeys.Log.setUnsafeFlushEnabled(properties, false);
         RaftServerConfigKeys.Log.setAsyncFlushEnabled(properties, false);
         RaftServerConfigKeys.Log.setPurgeUptoSnapshotIndex(properties, true);
-        RaftServerConfigKeys.Log.setPurgePreservationLogNum(properties, tuning.entriesKept());
+        RaftServerConfigKeys.Log.setPurgePreservationLogNum(properties, tuning.retainedEntries());
         RaftServerConfigKeys.Log.setPurgeGap(properties, (int) Math.min(1024, tuning.snapshotEntries()));
     }
 
     private static void setSnapshots(RaftProperties properties, RaftTuning tuning) {
         RaftServerConfigKeys.Snapshot.setAutoTriggerEnabled(properties, true);
         RaftServerConfigKeys.Snapshot.setAutoTriggerThreshold(properties, tuning.snapshotEntries());
-        RaftServerConfigKeys.Snapshot.setRetentionFileNum(properties, tuning.snapshotsKept());
+        RaftServerConfigKeys.Snapshot.setRetentionFileNum(properties, tuning.retainedSnapshots());
         RaftServerConfigKeys.Snapshot.setTriggerWhenStopEnabled(properties, tuning.snapshotAtStop());
         RaftServerConfigKeys.Snapshot.setTriggerWhenRemoveEnabled(properties, false);
     }

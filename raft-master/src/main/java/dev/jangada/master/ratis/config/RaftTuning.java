@@ -15,8 +15,8 @@ import java.time.Duration;
  * @param segmentBytes the size of a log segment
  * @param preallocatedBytes the increment by which a segment file grows
  * @param snapshotEntries the number of log entries between snapshots
- * @param snapshotsKept the number of snapshots to keep
- * @param entriesKept the number of entries to keep before the latest snapshot, for lagging followers
+ * @param retainedSnapshots the number of snapshots to keep
+ * @param retainedEntries the number of entries to keep before the latest snapshot, for lagging followers
  * @param snapshotAtStop whether a clean shutdown takes a snapshot
  * @param reconnects when to reconnect to silent masters
  * @param freeSpaceMinBytes the free disk space below which the replica does not start and the watchdog warns
@@ -31,8 +31,8 @@ public record RaftTuning(
         long segmentBytes,
         long preallocatedBytes,
         long snapshotEntries,
-        int snapshotsKept,
-        long entriesKept,
+        int retainedSnapshots,
+        long retainedEntries,
         boolean snapshotAtStop,
         ReconnectPolicy.Times reconnects,
         long freeSpaceMinBytes) {
@@ -94,7 +94,7 @@ public record RaftTuning(
                 bytesPerSegment,
                 Math.min(preallocatedBytes, bytesPerSegment),
                 entries,
-                snapshotsKept,
+                retainedSnapshots,
                 kept,
                 snapshotAtStop,
                 reconnects,
@@ -113,8 +113,8 @@ public record RaftTuning(
                 segmentBytes,
                 preallocatedBytes,
                 snapshotEntries,
-                snapshotsKept,
-                entriesKept,
+                retainedSnapshots,
+                retainedEntries,
                 snapshotAtStop,
                 times,
                 freeSpaceMinBytes);

@@ -28,7 +28,7 @@ import org.slf4j.LoggerFactory;
 /**
  * A master's data directory, locked against other processes and checked before its log is used or created. It contains
  * the file {@code lock}, the {@link MasterIdentity} in {@code identity}, the {@link KnownPeers} in
- * {@code acquaintances}, and the Ratis log and snapshots under {@code raft/}.
+ * {@code peers}, and the Ratis log and snapshots under {@code raft/}.
  *
  * <p>Ratis silently creates a log wherever it finds none. The identity file and the explicit {@link StartMode} prevent
  * this sequence:

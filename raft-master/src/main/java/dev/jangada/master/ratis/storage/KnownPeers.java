@@ -12,11 +12,11 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * The persistent record of the other masters, in the file {@code acquaintances}. Each line has a master's id, API
+ * The persistent record of the other masters, in the file {@code peers}. Each line has a master's id, API
  * address, disk id, boot count, log index and start id. Guarded by this object's lock.
  */
 public final class KnownPeers {
-    static final String FILE = "acquaintances";
+    static final String FILE = "peers";
 
     /** A safety limit that no real cluster reaches. */
     private static final int MAX_PEERS = 1_000;

@@ -106,7 +106,7 @@ final class Fleet implements AutoCloseable {
         String id = "sim-" + number;
         WorkerDetails details = WorkerDetails.newBuilder()
                 .setAddress(id + ".cluster.example:7100")
-                .setMachine(id)
+                .setHostId(id)
                 .setDirectory("/var/lib/jangada/" + id)
                 .setSlots(slots)
                 .setVersion("simulated")

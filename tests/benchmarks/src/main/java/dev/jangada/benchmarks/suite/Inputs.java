@@ -20,7 +20,7 @@ import java.util.stream.Stream;
 final class Inputs {
     static final long SEED = 1;
     /** The number of iterations of the iterative workloads. */
-    static final int ROUNDS = 10;
+    static final int ITERATIONS = 10;
 
     private static final int TEXT_FILES = 4;
     private static final int RECORD_BYTES = 100;

@@ -50,7 +50,7 @@ public final class IterationBenchmark {
         }
     }
 
-    private Job ranks(long links, int rounds) throws IOException {
+    private Job ranks(long links, int iterations) throws IOException {
         Path input = Files.createDirectories(directory.resolve("links-" + links));
         TableGenerator.links(input, links, Inputs.SEED);
         // Add a page that links only to itself. Its rank keeps changing for more than 200 iterations.
@@ -62,25 +62,25 @@ public final class IterationBenchmark {
                 .input(input)
                 .output(directory.resolve("ranks"))
                 .overwrite()
-                .arg("rounds", String.valueOf(rounds))
+                .arg("iterations", String.valueOf(iterations))
                 .arg("tolerance", "0");
     }
 
     private void watchMemory(String title, JobHandle job, BenchmarkCluster cluster) throws Exception {
-        for (int round : SAMPLED_ITERATIONS) {
+        for (int iteration : SAMPLED_ITERATIONS) {
             for (JobStatus now = job.status();
                     now.steps()
                                     .flatMap(JobStatus.Steps::iteration)
                                     .map(JobStatus.Iteration::number)
                                     .orElse(0)
-                            < round;
+                            < iteration;
                     now = job.status()) {
                 if (now.isTerminal()) {
-                    throw new IOException("the job ended before iteration " + round);
+                    throw new IOException("the job ended before iteration " + iteration);
                 }
                 Thread.sleep(50);
             }
-            StringBuilder line = new StringBuilder(title + ", iteration " + round + ", resident MiB:");
+            StringBuilder line = new StringBuilder(title + ", iteration " + iteration + ", resident MiB:");
             for (String name : PROCESSES) {
                 line.append(' ')
                         .append(name)

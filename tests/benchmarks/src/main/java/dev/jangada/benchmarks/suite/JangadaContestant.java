@@ -43,7 +43,7 @@ record JangadaContestant(String name, Programs programs, Optional<String> master
 
     @Override
     public Optional<List<String>> command(Workload workload, Path input, Path output) {
-        String rounds = "rounds=" + Inputs.ROUNDS;
+        String iterations = "iterations=" + Inputs.ITERATIONS;
         List<String> job = switch (workload) {
             case WORD_COUNT_STRINGS -> own("StringWordCount");
             case WORD_COUNT_VIEWS -> example("wordcount", "WordCount");
@@ -51,8 +51,8 @@ record JangadaContestant(String name, Programs programs, Optional<String> master
             case GREP -> example("grep", "Grep", "pattern=" + Inputs.rareWord());
             case INDEX -> own("DocumentIndex");
             case VISITS -> example("visits-by-country", "VisitsByCountry");
-            case PAGE_RANK -> example("pagerank", "PageRank", rounds, "tolerance=0");
-            case K_MEANS -> example("kmeans", "KMeans", rounds);
+            case PAGE_RANK -> example("pagerank", "PageRank", iterations, "tolerance=0");
+            case K_MEANS -> example("kmeans", "KMeans", iterations);
             case TF_IDF -> example("tf-idf", "TfIdf");
         };
         List<String> inputs = switch (workload) {

@@ -47,7 +47,7 @@ record MainContestant(String name, String java, Class<?> main, Set<Workload> wor
             case K_MEANS -> "kmeans";
             case TF_IDF -> "tf-idf";
         };
-        return Optional.of(command(job, input.toString(), output.toString(), String.valueOf(Inputs.ROUNDS)));
+        return Optional.of(command(job, input.toString(), output.toString(), String.valueOf(Inputs.ITERATIONS)));
     }
 
     @Override

@@ -66,7 +66,7 @@ final class SparkContestant implements Contestant {
                     case TF_IDF -> "tf-idf";
                 });
         command.addAll(List.of(input.toString(), output.toString()));
-        command.add(workload == Workload.GREP ? Inputs.rareWord() : String.valueOf(Inputs.ROUNDS));
+        command.add(workload == Workload.GREP ? Inputs.rareWord() : String.valueOf(Inputs.ITERATIONS));
         return Optional.of(command);
     }
 }

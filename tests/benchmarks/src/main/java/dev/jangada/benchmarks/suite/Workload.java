@@ -8,8 +8,8 @@ enum Workload {
     GREP("grep, rare match", Input.TEXT, false),
     INDEX("inverted index of documents", Input.DOCUMENTS, false),
     VISITS("visits by country", Input.VISITS, false),
-    PAGE_RANK("PageRank, " + Inputs.ROUNDS + " iterations", Input.LINKS, false),
-    K_MEANS("k-means, " + Inputs.ROUNDS + " iterations", Input.POINTS, false),
+    PAGE_RANK("PageRank, " + Inputs.ITERATIONS + " iterations", Input.LINKS, false),
+    K_MEANS("k-means, " + Inputs.ITERATIONS + " iterations", Input.POINTS, false),
     TF_IDF("TF-IDF", Input.ARTICLES, false);
 
     /** The kinds of generated input. */

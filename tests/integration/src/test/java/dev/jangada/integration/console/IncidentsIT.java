@@ -59,7 +59,7 @@ class IncidentsIT {
 
     private static void wakeUp(String... firstPage) {
         browser.open(OPERATOR.link(cluster.leader()));
-        browser.sees(".verdict, .problem", firstPage);
+        browser.sees(".summary, .problem", firstPage);
     }
 
     /**
@@ -75,7 +75,7 @@ class IncidentsIT {
                 OperatorSession.soon().until(() -> OPERATOR.jangada("status"), ran -> ran.code() == exitCode);
         assertThat(status.out()).contains(sentence);
         SEEN.append("## %s, %d clicks%n%s%n$ jangada status: %d%n%s"
-                .formatted(incident, browser.clicks(), browser.text(".verdict"), status.code(), status.out()));
+                .formatted(incident, browser.clicks(), browser.text(".summary"), status.code(), status.out()));
         for (String node : cluster.cluster().nodes()) {
             SEEN.append(node + ": "
                     + OperatorSession.soon()
@@ -98,11 +98,11 @@ class IncidentsIT {
         String victim = cluster.followers().get(0);
         cluster.kill(victim);
         // Its proxy still accepts connections, so the others have no evidence that it has stopped.
-        String verdict = "Master " + victim + " cannot be reached";
-        wakeUp(verdict, "Losing one more master may stop the cluster.");
+        String summary = "Master " + victim + " cannot be reached";
+        wakeUp(summary, "Losing one more master may stop the cluster.");
         browser.click("Details of " + victim);
-        browser.sees("td", verdict);
-        allAgree("master-down", 1, verdict, "JangadaMasterDown", Map.of(victim, "no answer"));
+        browser.sees("td", summary);
+        allAgree("master-down", 1, summary, "JangadaMasterDown", Map.of(victim, "no answer"));
         cluster.start(victim);
         browser.sees("td", "is no longer missing");
     }

@@ -188,14 +188,14 @@ class JobViewsIT {
 
     @Test
     @Tag("nightly")
-    void loopOf200RoundsKeepsItsStepsAndChartsOverAFailover() throws IOException {
+    void loopOf200IterationsKeepsItsStepsAndChartsOverAFailover() throws IOException {
         gated = "countdown";
         String id = cluster.client()
                 .submit(job(SlowJobs.Countdown.class, "countdown")
                         .reducers(2)
                         .withoutSpeculation()
-                        .arg("rounds", "200")
-                        .arg("gateRound", "100")
+                        .arg("iterations", "200")
+                        .arg("gateIteration", "100")
                         .arg("gate", cluster.data().resolve("countdown.gate").toString()))
                 .id();
         String leader = cluster.leader();
@@ -226,7 +226,7 @@ class JobViewsIT {
                 .isEqualTo(before);
         assertThat(OPERATOR.json(next, "/v1/jobs/" + id + "/steps")
                         .path("steps")
-                        .findValues("round"))
+                        .findValues("iteration"))
                 .extracting(JsonNode::asInt)
                 .contains(1, 99, 100, 200);
         JsonNode history = OPERATOR.json(next, "/v1/history?fromMillis=" + (killed - 20_000) + "&toMillis=" + killed);

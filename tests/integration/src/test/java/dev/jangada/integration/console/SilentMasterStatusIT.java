@@ -29,7 +29,7 @@ class SilentMasterStatusIT {
                 StatusResponse status =
                         client.query(ClientGrpc.getGetStatusMethod(), GetStatusRequest.getDefaultInstance());
 
-                assertThat(status.getVerdict().getKind()).isNotEqualTo("NO_LEADER");
+                assertThat(status.getSummary().getKind()).isNotEqualTo("NO_LEADER");
             }
         }
     }

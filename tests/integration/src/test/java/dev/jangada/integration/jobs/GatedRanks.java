@@ -9,7 +9,7 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Runs PageRank for {@code rounds} iterations. Each iteration has a numbered {@link Gate}, named by the argument
+ * Runs PageRank for {@code iterations} iterations. Each iteration has a numbered {@link Gate}, named by the argument
  * {@code gate}.
  */
 public final class GatedRanks implements JobDefinition {
@@ -37,15 +37,15 @@ public final class GatedRanks implements JobDefinition {
                     return new Page(all);
                 });
         pages.mapValues(page -> 1.0)
-                .iterate(job.arguments().intValue("rounds"), (ranks, round) -> {
-                    round.until(moved, n -> n == 0);
+                .iterate(job.arguments().intValue("iterations"), (ranks, iteration) -> {
+                    iteration.until(moved, n -> n == 0);
                     return pages.flatJoin(ranks, Page::shares)
                             .values()
                             .keyBy(Share::page)
                             .mapValues(Share::rank)
                             .sum()
                             .mapValues(sum -> {
-                                gates.number(round.number().get()).pass();
+                                gates.number(iteration.number().get()).pass();
                                 moved.add(1);
                                 return 1 - DAMPING + DAMPING * sum;
                             });

@@ -19,7 +19,7 @@ import java.util.concurrent.ThreadLocalRandom;
  */
 public final class GatedTrade implements JobDefinition {
 
-    private static final int LAST_ROUND = 4;
+    private static final int LAST_ITERATION = 4;
 
     record Link(String from, String to) {}
 
@@ -55,10 +55,10 @@ public final class GatedTrade implements JobDefinition {
                 });
         Broadcast<List<String>> names = pages.keys().toList();
         pages.mapValues(page -> 1_000L)
-                .iterate(2 * LAST_ROUND, (coins, round) -> {
-                    round.until(early, n -> n == 0);
+                .iterate(2 * LAST_ITERATION, (coins, iteration) -> {
+                    iteration.until(early, n -> n == 0);
                     KeyedDataSet<String, Long> next = pages.flatJoin(coins, (page, own) -> {
-                                gates.number(round.number().get()).pass();
+                                gates.number(iteration.number().get()).pass();
                                 return page.deal(own, isRandom);
                             })
                             .values()
@@ -67,12 +67,12 @@ public final class GatedTrade implements JobDefinition {
                             .sum()
                             .mapValues(sum -> {
                                 early.add(
-                                        round.number().get() < LAST_ROUND
+                                        iteration.number().get() < LAST_ITERATION
                                                 ? names.get().size()
                                                 : 0);
                                 return sum;
                             });
-                    next.writeText("rounds");
+                    next.writeText("iterations");
                     return next;
                 })
                 .union(popular)

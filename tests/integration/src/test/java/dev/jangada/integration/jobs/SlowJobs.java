@@ -65,23 +65,24 @@ public final class SlowJobs {
         }
     }
 
-    /** A loop whose counter falls to 0 in the last round. The round {@code gateRound} waits for the file {@code gate}. */
+    /** A loop whose counter falls to 0 in the last iteration. The iteration {@code gateIteration} waits for the file {@code gate}. */
     public static final class Countdown implements JobDefinition {
         @Override
         public void define(JobBuilder job) {
-            long rounds = job.arguments().intValue("rounds");
-            long waitsAt = rounds - job.arguments().intValue("gateRound");
+            long iterations = job.arguments().intValue("iterations");
+            long waitsAt = iterations - job.arguments().intValue("gateIteration");
             Path gate = Path.of(job.arguments().string("gate"));
             Counter positive = job.counter("positive");
             job.generate(2)
-                    .flatMap(task -> LongStream.rangeClosed(1, rounds).boxed().toList())
+                    .flatMap(task ->
+                            LongStream.rangeClosed(1, iterations).boxed().toList())
                     .keyBy(start -> start)
                     .reduce(Long::max)
                     .iterate(
-                            (int) rounds,
+                            (int) iterations,
                             (values, iteration) -> values.mapGroups((start, group) -> {
                                 long value = group.iterator().next() - 1;
-                                while (start == rounds
+                                while (start == iterations
                                         && value == waitsAt
                                         && !Files.exists(gate)
                                         && !Thread.currentThread().isInterrupted()) {

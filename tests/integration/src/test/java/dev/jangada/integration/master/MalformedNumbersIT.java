@@ -181,7 +181,7 @@ class MalformedNumbersIT {
                 .setIncarnation("raw-process")
                 .setDetails(WorkerDetails.newBuilder()
                         .setAddress("127.0.0.1:1")
-                        .setMachine("raw")
+                        .setHostId("raw")
                         .setDirectory("/nowhere")
                         .setSlots(slots));
     }
@@ -243,7 +243,7 @@ class MalformedNumbersIT {
         AttemptRef reach(TaskStage stage) throws InterruptedException {
             job = client().submitJob(request(JobOptions.newBuilder()
                             .setFailureBudget(1)
-                            .setBackups(false)
+                            .setSpeculation(false)
                             .build()))
                     .getJob();
             AttemptRef attempt = assigned(TaskStage.PLAN);

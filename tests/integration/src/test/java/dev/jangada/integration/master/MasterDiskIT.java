@@ -30,8 +30,8 @@ class MasterDiskIT {
     @TempDir(cleanup = CleanupMode.ON_SUCCESS)
     private Path directory;
 
-    private static void awaitAcquaintance(ServerGroup group, String of, String line) {
-        Path file = group.home(of).resolve("acquaintances");
+    private static void awaitKnownPeers(ServerGroup group, String of, String line) {
+        Path file = group.home(of).resolve("peers");
         await().atMost(Timeouts.MEDIUM)
                 .until(() -> Files.exists(file) && Files.readString(file).contains(line));
     }
@@ -50,12 +50,12 @@ class MasterDiskIT {
     void emptyAndOldDisksAreRefused() throws IOException {
         try (ServerGroup group = ServerGroup.founded(directory.resolve("servers"), 3, 0)) {
             String disk = diskOf(group.home("m3"));
-            awaitAcquaintance(group, "m1", disk + " 1 ");
+            awaitKnownPeers(group, "m1", disk + " 1 ");
             group.kill("m3");
             Path old = directory.resolve("old");
             group.copyHome("m3", old);
             group.start("m3");
-            awaitAcquaintance(group, "m1", disk + " 2 ");
+            awaitKnownPeers(group, "m1", disk + " 2 ");
             group.kill("m3");
 
             group.home("m3", directory.resolve("empty"));

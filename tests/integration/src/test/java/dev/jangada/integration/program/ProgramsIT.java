@@ -51,14 +51,14 @@ class ProgramsIT {
      * The point in a job at which the processes are killed.
      *
      * @param step the number of the step
-     * @param round the iteration of the loop, or 0 outside a loop
+     * @param iteration the iteration of the loop, or 0 outside a loop
      * @param tasks hooks that pause the tasks at their start
      */
-    private record Moment(int step, int round, List<Hook> tasks) {
+    private record Moment(int step, int iteration, List<Hook> tasks) {
         static final Moment IN_MAPS = new Moment(1, 0, List.of(MAP));
         static final Moment IN_REDUCES = new Moment(1, 0, List.of(REDUCE));
         static final Moment IN_SECOND_STEP = new Moment(2, 0, List.of(MAP, REDUCE));
-        static final Moment IN_SECOND_ROUND = new Moment(4, 2, List.of(MAP, REDUCE));
+        static final Moment IN_SECOND_ITERATION = new Moment(4, 2, List.of(MAP, REDUCE));
     }
 
     /** Jobs that are not listed have a single step with reduce tasks. */
@@ -69,8 +69,8 @@ class ProgramsIT {
             "visits-by-country", Moment.IN_SECOND_STEP,
             "term-vector", Moment.IN_SECOND_STEP,
             "tf-idf", Moment.IN_SECOND_STEP,
-            "pagerank", Moment.IN_SECOND_ROUND,
-            "kmeans", Moment.IN_SECOND_ROUND);
+            "pagerank", Moment.IN_SECOND_ITERATION,
+            "kmeans", Moment.IN_SECOND_ITERATION);
 
     @RegisterExtension
     static final JangadaCluster cluster = JangadaCluster.of(3, 2).inProcess();
@@ -121,7 +121,7 @@ class ProgramsIT {
         JobHandle disturbed = submitAndHold(job.output(output), moment);
         JobStatus held = disturbed.status();
         assertThat(held.steps().map(JobStatus.Steps::number).orElse(1)).isEqualTo(moment.step());
-        assertThat(round(held)).isEqualTo(moment.round());
+        assertThat(iteration(held)).isEqualTo(moment.iteration());
         killAndRestart(holding(moment).get(0));
 
         assertWasDisturbed(disturbed.await(Timeouts.LONG));
@@ -162,7 +162,7 @@ class ProgramsIT {
                 .toList();
     }
 
-    private static int round(JobStatus job) {
+    private static int iteration(JobStatus job) {
         return job.steps()
                 .flatMap(JobStatus.Steps::iteration)
                 .map(JobStatus.Iteration::number)
@@ -215,7 +215,7 @@ class ProgramsIT {
                     .withoutSpeculation());
             cluster.awaitThat(
                     "the page is asked for, and nothing else runs", () -> site.isHolding() && busy().size() == 1);
-            assertThat(round(crawl.status())).isGreaterThan(1);
+            assertThat(iteration(crawl.status())).isGreaterThan(1);
             killAndRestart(busy().get(0));
 
             assertWasDisturbed(crawl.await(Timeouts.LONG));

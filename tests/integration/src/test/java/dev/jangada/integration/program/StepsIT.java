@@ -40,8 +40,8 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("nightly")
 @Tag("processes")
 class StepsIT {
-    /** The number of iterations. {@code -Dsteps.rounds=50} runs more. */
-    private static final int ROUNDS = Integer.getInteger("steps.rounds", 5);
+    /** The number of iterations. {@code -Dsteps.iterations=50} runs more. */
+    private static final int ITERATIONS = Integer.getInteger("steps.iterations", 5);
 
     private static final int PAGES = 60;
 
@@ -98,7 +98,7 @@ class StepsIT {
     private static Job ranks(String output) {
         return asked(Job.of(GatedRanks.class), output)
                 .input(directory.resolve("links"))
-                .arg("rounds", String.valueOf(ROUNDS));
+                .arg("iterations", String.valueOf(ITERATIONS));
     }
 
     private static Job places(String output) {
@@ -152,29 +152,31 @@ class StepsIT {
         JobStatus job = calm.job();
         assertThat(job.steps().orElseThrow().number()).isEqualTo(steps(calm).size() + 1);
         assertThat(job.outputRecords()).isPositive();
-        assertThat(job.attempts().started()).isGreaterThan(3 * ROUNDS);
-        assertThat(job.counters()).containsEntry("jangada.loops.unsettled", 1L).containsKey("moved");
+        assertThat(job.attempts().started()).isGreaterThan(3 * ITERATIONS);
+        assertThat(job.counters())
+                .containsEntry("jangada.loops.unconverged", 1L)
+                .containsKey("moved");
     }
 
     @Test
     void jobsRestartWhenTheirResultsAndTheLeaderAreLost() throws IOException {
         LocalCluster cluster = cluster();
         try (Jangada jangada = Jangada.connect(masters)) {
-            Gate inRound = gate("ranks-disturbed").number(3).close();
+            Gate inIteration = gate("ranks-disturbed").number(3).close();
             Gate inStep = gate("places-disturbed").close();
             JobHandle ranks = jangada.submit(ranks("ranks-disturbed"));
             JobHandle places = jangada.submit(places("places-disturbed"));
-            await().atMost(Timeouts.LONG).until(() -> inRound.isReached() && inStep.isReached());
+            await().atMost(Timeouts.LONG).until(() -> inIteration.isReached() && inStep.isReached());
             WorkerStatus holder = jangada.workers().stream()
                     .max(Comparator.comparingInt(WorkerStatus::outputs))
                     .orElseThrow();
             assertThat(holder.outputs()).isPositive();
             assertThat(ranks.status().steps().flatMap(JobStatus.Steps::iteration))
-                    .contains(new JobStatus.Iteration(3, ROUNDS));
+                    .contains(new JobStatus.Iteration(3, ITERATIONS));
             String leader = leader(jangada);
             cluster.kill(leader);
             cluster.kill(holder.id());
-            inRound.open();
+            inIteration.open();
             inStep.open();
 
             ranks.await(Timeouts.LONG);
@@ -246,7 +248,7 @@ class StepsIT {
             assertThat(back.job().steps().orElseThrow().number())
                     .isEqualTo(without.status().steps().orElseThrow().number());
             assertThat(back.findings())
-                    .anyMatch(finding -> finding.startsWith("The job rolled back to its checkpoint in round 2,")
+                    .anyMatch(finding -> finding.startsWith("The job rolled back to its checkpoint in iteration 2,")
                             && finding.endsWith("1 finished step had to run again."));
         }
     }
@@ -278,22 +280,22 @@ class StepsIT {
             long coins = Outputs.counts(directory.resolve("random")).values().stream()
                     .mapToLong(Long::longValue)
                     .sum();
-            assertThat(coins).as("of four rounds and the end").isEqualTo(5 * 1_000L * PAGES);
+            assertThat(coins).as("of four iterations and the end").isEqualTo(5 * 1_000L * PAGES);
         }
     }
 
     @Test
-    void noStepIsRepeatedWhenLeadersAreLostInEveryOtherRound() throws IOException {
+    void noStepIsRepeatedWhenLeadersAreLostInEveryOtherIteration() throws IOException {
         LocalCluster cluster = cluster();
         try (Jangada jangada = Jangada.connect(masters)) {
-            for (int round = 2; round <= ROUNDS; round += 2) {
-                gate("stormy").number(round).close();
+            for (int iteration = 2; iteration <= ITERATIONS; iteration += 2) {
+                gate("stormy").number(iteration).close();
             }
             HealthProbe health = new HealthProbe(masters, List.of("m1", "m2", "m3"), List.of());
             JobHandle stormy = jangada.submit(ranks("stormy"));
             int lost = 0;
-            for (int round = 2; round <= ROUNDS; round += 2) {
-                Gate gate = gate("stormy").number(round);
+            for (int iteration = 2; iteration <= ITERATIONS; iteration += 2) {
+                Gate gate = gate("stormy").number(iteration);
                 await().atMost(Timeouts.LONG).until(gate::isReached);
                 String leader = leader(jangada);
                 cluster.kill(leader);
@@ -314,7 +316,7 @@ class StepsIT {
             assertThat(steps(explanation))
                     .doesNotHaveDuplicates()
                     .hasSameSizeAs(steps(calm))
-                    .hasSizeGreaterThan(ROUNDS);
+                    .hasSizeGreaterThan(ITERATIONS);
         }
     }
 }

@@ -69,7 +69,7 @@ class ScriptFaultIT {
     @CsvSource({
         "wordcount, python3 $EXAMPLES/python/wordcount.py --python $PWD/gated, text",
         "visits-by-country, python3 $EXAMPLES/python/visits_by_country.py --python $PWD/gated, visits=visits users=users",
-        "pagerank, python3 $EXAMPLES/python/pagerank.py --python $PWD/gated, links --arg rounds=3",
+        "pagerank, python3 $EXAMPLES/python/pagerank.py --python $PWD/gated, links --arg iterations=3",
         "wordcount, jangada run --mapper \"$PWD/gated map.py\" --reducer reduce.py --file $EXAMPLES/streaming/map.py"
                 + " --file $EXAMPLES/streaming/reduce.py, text"
     })

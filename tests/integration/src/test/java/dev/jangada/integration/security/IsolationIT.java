@@ -202,7 +202,7 @@ class IsolationIT {
                 "ana",
                 Job.builtIn("pagerank")
                         .input(links)
-                        .arg("rounds", "2")
+                        .arg("iterations", "2")
                         .reducers(4)
                         .output(cluster.data().resolve("ranks")));
 

@@ -64,7 +64,7 @@ class CheckpointJobsIT {
             commands.succeed("cluster", "restart", "w2", "--dir", cluster);
             Job ranks = Job.builtIn("pagerank")
                     .input(links())
-                    .arg("rounds", "8")
+                    .arg("iterations", "8")
                     .arg("tolerance", "0")
                     .reducers(4);
 

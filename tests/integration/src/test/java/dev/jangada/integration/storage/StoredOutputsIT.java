@@ -11,7 +11,7 @@ import dev.jangada.client.JobHandle;
 import dev.jangada.client.JobStatus;
 import dev.jangada.client.Stage;
 import dev.jangada.integration.jobs.GatedReduce;
-import dev.jangada.integration.jobs.SlowRounds;
+import dev.jangada.integration.jobs.SlowIterations;
 import dev.jangada.s3server.S3Server;
 import dev.jangada.storage.hadoop.HdfsPaths;
 import dev.jangada.testsupport.Timeouts;
@@ -169,14 +169,14 @@ class StoredOutputsIT {
         Path words = Files.write(
                 directory.resolve("words"),
                 IntStream.range(0, 240).mapToObj(i -> "w" + i + "-\t" + i).toList());
-        Job rounds = Job.of(SlowRounds.class)
+        Job iterations = Job.of(SlowIterations.class)
                 .input(words)
                 .reducers(24)
-                .arg("rounds", "10")
+                .arg("iterations", "10")
                 .withoutSpeculation();
         try (Jangada jangada = start(3)) {
-            JobStatus calm = jangada.run(rounds.arg("millis", "0").output(directory.resolve("calm")));
-            JobHandle job = jangada.submit(rounds.arg("millis", "250").output(directory.resolve("preempted")));
+            JobStatus calm = jangada.run(iterations.arg("millis", "0").output(directory.resolve("calm")));
+            JobHandle job = jangada.submit(iterations.arg("millis", "250").output(directory.resolve("preempted")));
             long next = System.nanoTime();
             for (int kill = 0; kill < 9; kill++) {
                 next += Duration.ofSeconds(10).toNanos();

@@ -30,27 +30,27 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("nightly")
 class WorkerChurnIT {
     private static final int PAGES = 20_000;
-    private static final int ROUNDS = 16;
-    private static final int ROUNDS_BETWEEN_LOSSES = 5;
+    private static final int ITERATIONS = 16;
+    private static final int ITERATIONS_BETWEEN_LOSSES = 5;
 
     @TempDir
     private Path directory;
 
     @Test
-    void loopFinishesAlthoughAWorkerIsLostEveryFewRounds() throws Exception {
+    void loopFinishesAlthoughAWorkerIsLostEveryFewIterations() throws Exception {
         String masters = TestTerminal.startCluster(directory.resolve("cluster"), 1, 2, 2);
         LocalCluster cluster = LocalCluster.open(directory.resolve("cluster"), line -> {});
         try (Jangada jangada = Jangada.connect(masters)) {
             Job ranks = Job.builtIn("pagerank")
                     .input(links())
-                    .arg("rounds", String.valueOf(ROUNDS))
+                    .arg("iterations", String.valueOf(ITERATIONS))
                     .arg("tolerance", "0")
                     .checkpointEvery(Duration.ofHours(1))
                     .reducers(4);
             JobHandle job = jangada.submit(ranks.output(directory.resolve("churn")));
             int losses = 0;
-            while (awaitRounds(job)) {
-                assertThat(++losses).as("losses before the job ends").isLessThan(ROUNDS);
+            while (awaitIterations(job)) {
+                assertThat(++losses).as("losses before the job ends").isLessThan(ITERATIONS);
                 WorkerStatus holder =
                         Collections.max(jangada.workers(), Comparator.comparingInt(WorkerStatus::outputs));
                 cluster.kill(holder.id());
@@ -80,15 +80,15 @@ class WorkerChurnIT {
     }
 
     /** Waits until the job is a few iterations past its last rollback. Returns false if it has ended. */
-    private static boolean awaitRounds(JobHandle job) {
+    private static boolean awaitIterations(JobHandle job) {
         int[] lowest = {Integer.MAX_VALUE};
         return !await().atMost(Timeouts.LONG)
                 .pollInterval(Duration.ofMillis(20))
                 .until(job::status, status -> {
-                    Optional<Integer> round =
+                    Optional<Integer> iteration =
                             status.steps().flatMap(JobStatus.Steps::iteration).map(JobStatus.Iteration::number);
-                    round.ifPresent(number -> lowest[0] = Math.min(lowest[0], number));
-                    return status.isTerminal() || round.orElse(0) - lowest[0] >= ROUNDS_BETWEEN_LOSSES;
+                    iteration.ifPresent(number -> lowest[0] = Math.min(lowest[0], number));
+                    return status.isTerminal() || iteration.orElse(0) - lowest[0] >= ITERATIONS_BETWEEN_LOSSES;
                 })
                 .isTerminal();
     }

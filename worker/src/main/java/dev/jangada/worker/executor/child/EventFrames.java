@@ -121,7 +121,7 @@ public final class EventFrames {
             case REQUESTS_COMMIT -> Optional.of(event.getRequestsCommit());
             case FINISHED -> Optional.of(event.getFinished().getAttempt());
             case PROFILE -> Optional.of(event.getProfile().getAttempt());
-            case INSPECTED, CLOSED, LAST_WORDS, RESOURCES, EVENT_NOT_SET -> Optional.empty();
+            case INSPECTED, CLOSED, EXIT_REASON, RESOURCES, EVENT_NOT_SET -> Optional.empty();
         };
     }
 }

@@ -6,8 +6,8 @@ import dev.jangada.protocol.v1.AttemptProgress;
 import dev.jangada.protocol.v1.AttemptRef;
 import dev.jangada.protocol.v1.ExecutorCommand;
 import dev.jangada.protocol.v1.ExecutorEvent;
-import dev.jangada.protocol.v1.ExecutorLastWords;
-import dev.jangada.protocol.v1.ExecutorLastWords.Cause;
+import dev.jangada.protocol.v1.ExecutorExitReason;
+import dev.jangada.protocol.v1.ExecutorExitReason.Cause;
 import dev.jangada.protocol.v1.ExecutorSetup;
 import dev.jangada.protocol.v1.Inspection;
 import dev.jangada.protocol.v1.InspectionAnswer;
@@ -183,7 +183,7 @@ public final class ExecutorMain {
     private JobRuntime.SharedResources sharedResources() {
         ExecutorContext context = new ExecutorContext(
                 setup.getWorker(),
-                setup.getMachine(),
+                setup.getHostId(),
                 Path.of(setup.getDirectory()),
                 setup.getSlots(),
                 setup.getAttemptMemoryBytes(),
@@ -223,10 +223,10 @@ public final class ExecutorMain {
     }
 
     private static ExecutorEvent exitReport(Cause cause, Optional<AttemptRef> attempt, String where) {
-        ExecutorLastWords.Builder words =
-                ExecutorLastWords.newBuilder().setCause(cause).setWhere(where);
+        ExecutorExitReason.Builder words =
+                ExecutorExitReason.newBuilder().setCause(cause).setWhere(where);
         attempt.ifPresent(words::setAttempt);
-        return ExecutorEvent.newBuilder().setLastWords(words).build();
+        return ExecutorEvent.newBuilder().setExitReason(words).build();
     }
 
     /** Sends the events of attempts to the worker. */

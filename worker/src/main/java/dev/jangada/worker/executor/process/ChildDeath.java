@@ -1,8 +1,8 @@
 package dev.jangada.worker.executor.process;
 
 import dev.jangada.protocol.v1.AttemptRef;
-import dev.jangada.protocol.v1.ExecutorLastWords;
-import dev.jangada.protocol.v1.ExecutorLastWords.Cause;
+import dev.jangada.protocol.v1.ExecutorExitReason;
+import dev.jangada.protocol.v1.ExecutorExitReason.Cause;
 import dev.jangada.worker.attempt.AttemptNames;
 import dev.jangada.worker.executor.child.ExecutorMain;
 import java.util.Map;
@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
  */
 record ChildDeath(
         int exitCode,
-        @Nullable ExecutorLastWords exitReport,
+        @Nullable ExecutorExitReason exitReport,
         @Nullable String strayOutput,
         long heapBytes,
         int slots) {

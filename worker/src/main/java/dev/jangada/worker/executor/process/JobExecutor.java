@@ -4,7 +4,7 @@ import dev.jangada.protocol.v1.Assignment;
 import dev.jangada.protocol.v1.AttemptRef;
 import dev.jangada.protocol.v1.ExecutorCommand;
 import dev.jangada.protocol.v1.ExecutorEvent;
-import dev.jangada.protocol.v1.ExecutorLastWords;
+import dev.jangada.protocol.v1.ExecutorExitReason;
 import dev.jangada.protocol.v1.ExecutorSetup;
 import dev.jangada.protocol.v1.FailureKind;
 import dev.jangada.protocol.v1.Inspection;
@@ -68,7 +68,7 @@ final class JobExecutor implements ChildProcess.Owner {
     private JobDescription description;
 
     private @Nullable ChildProcess child;
-    private @Nullable ExecutorLastWords exitReport;
+    private @Nullable ExecutorExitReason exitReport;
     private @Nullable AttemptRef killedFor;
     /** The version of the job when the child was launched. A child cannot load the jars of a later version. */
     private int childVersion;
@@ -481,9 +481,9 @@ final class JobExecutor implements ChildProcess.Owner {
             case REQUESTS_COMMIT -> listener.requestsCommit(event.getRequestsCommit());
             case CLOSED -> closedIn(from, event.getClosed());
             case FINISHED -> finished(event.getFinished());
-            case LAST_WORDS -> {
+            case EXIT_REASON -> {
                 synchronized (this) {
-                    exitReport = event.getLastWords();
+                    exitReport = event.getExitReason();
                 }
                 killLater(from); // A shutdown hook of user code might never return.
             }

@@ -116,7 +116,7 @@ final class JobLauncher {
                 : own.writableMemory().map(Path::toString).orElse("");
         return ExecutorSetup.newBuilder()
                 .setWorker(context.worker())
-                .setMachine(context.machine())
+                .setHostId(context.hostId())
                 .setDirectory(root(own).toString())
                 .setSlots(context.slots())
                 .setAttemptMemoryBytes(context.attemptMemoryBytes())

@@ -16,8 +16,8 @@ import dev.jangada.protocol.v1.Problem;
 import java.util.Optional;
 
 /** Summarizes the state of a job in one sentence, with a suggested fix if the job has a problem. */
-public final class JobVerdict {
-    private JobVerdict() {}
+public final class JobDiagnosis {
+    private JobDiagnosis() {}
 
     public static Problem of(Job job, ClusterState state, SoftState soft, WaitReasons waiting) {
         return failure(job)

@@ -5,10 +5,10 @@ import dev.jangada.api.JobDefinition;
 import java.util.concurrent.locks.LockSupport;
 
 /**
- * Counts words, and regroups the counts in several rounds. Each word takes {@code millis} in each round, without using
+ * Counts words, and regroups the counts in several iterations. Each word takes {@code millis} in each iteration, without using
  * the processor.
  */
-public final class SlowRounds implements JobDefinition {
+public final class SlowIterations implements JobDefinition {
     record Count(String word, long count) {}
 
     @Override
@@ -19,8 +19,8 @@ public final class SlowRounds implements JobDefinition {
                 .mapValues(Count::count)
                 .sum()
                 .iterate(
-                        Integer.parseInt(job.arguments().string("rounds")),
-                        (counts, round) -> counts.map((word, count) -> {
+                        Integer.parseInt(job.arguments().string("iterations")),
+                        (counts, iteration) -> counts.map((word, count) -> {
                                     LockSupport.parkNanos(nanos);
                                     return new Count(word + count % 10, count + 1);
                                 })

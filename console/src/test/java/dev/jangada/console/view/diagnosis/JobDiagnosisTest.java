@@ -13,21 +13,21 @@ import dev.jangada.master.leader.SampleCluster;
 import dev.jangada.master.view.JobWithSteps;
 import dev.jangada.protocol.v1.Problem;
 import dev.jangada.protocol.v1.Severity;
-import dev.jangada.protocol.v1.StageSpread;
+import dev.jangada.protocol.v1.StageDistribution;
 import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
-class JobVerdictTest {
+class JobDiagnosisTest {
     private final SampleCluster cluster = new SampleCluster();
     private final Job job = cluster.job("ana", Map.of(), 2);
 
-    private Problem verdict() {
-        return JobVerdict.of(
+    private Problem summary() {
+        return JobDiagnosis.of(
                 job, cluster.state(), cluster.soft(), new WaitReasons(cluster.state(), cluster.soft(), cluster.now()));
     }
 
-    private StageSpread spread() {
+    private StageDistribution spread() {
         return Skew.of(JobWithSteps.of(job, cluster.state())).get(0);
     }
 
@@ -44,7 +44,7 @@ class JobVerdictTest {
         cluster.reduce(job, 0, 1_000, 5_000, "'a'");
         cluster.reduce(job, 1, 1_000, 6_000, "'b'");
 
-        assertThat(verdict().getSentence())
+        assertThat(summary().getMessage())
                 .isEqualTo("job-1 (count, user ana) succeeded in 2.0 s; 1 attempt failed or were lost.");
         assertThat(spread().getSkewed()).isFalse();
     }
@@ -54,16 +54,16 @@ class JobVerdictTest {
         failAtARecord();
         failAtARecord();
 
-        assertThat(verdict().getSentence()).contains("failed: ", "no number");
-        assertThat(verdict().getRemedy()).contains("--skip-records");
-        assertThat(verdict().getCommand()).isEqualTo("jangada logs job-1 job-1/reduce/0/1");
+        assertThat(summary().getMessage()).contains("failed: ", "no number");
+        assertThat(summary().getRemedy()).contains("--skip-records");
+        assertThat(summary().getCommand()).isEqualTo("jangada logs job-1 job-1/reduce/0/1");
     }
 
     @Test
     void cancellingIsNoProblem() {
         cluster.apply(new Command.CancelJob(job.id(), ""));
 
-        assertThat(verdict()).isEqualTo(Problems.healthy("job/job-1", "job-1 (count, user ana) was cancelled."));
+        assertThat(summary()).isEqualTo(Problems.healthy("job/job-1", "job-1 (count, user ana) was cancelled."));
     }
 
     @Test
@@ -72,10 +72,10 @@ class JobVerdictTest {
         cluster.start(other, 0, W1);
         cluster.start(other, 1, W2);
         cluster.pass(9_999);
-        assertThat(verdict().getSeverity()).isEqualTo(Severity.WELL);
+        assertThat(summary().getSeverity()).isEqualTo(Severity.HEALTHY);
 
         cluster.pass(1);
-        assertThat(verdict().getSentence())
+        assertThat(summary().getMessage())
                 .endsWith("all slots are busy: 2 of 2. Slots in use: job-2 (count, user bob) has 2.");
     }
 
@@ -83,8 +83,8 @@ class JobVerdictTest {
     void jobThatWaitsBesideFreeSlotsIsPromisedNothing() {
         cluster.pass(10_000);
 
-        assertThat(verdict().getSentence()).contains("2 of 2 slots are free").doesNotContain("about to");
-        assertThat(verdict().getRemedy()).doesNotContain("Start a worker");
+        assertThat(summary().getMessage()).contains("2 of 2 slots are free").doesNotContain("about to");
+        assertThat(summary().getRemedy()).doesNotContain("Start a worker");
     }
 
     @Test
@@ -95,7 +95,7 @@ class JobVerdictTest {
                 new Command.RetireWorker(W2.worker()));
         cluster.pass(10_000);
 
-        assertThat(verdict().getSentence()).endsWith("the only worker is draining or drained.");
+        assertThat(summary().getMessage()).endsWith("the only worker is draining or drained.");
     }
 
     @Test
@@ -103,7 +103,7 @@ class JobVerdictTest {
         cluster.reduce(job, 0, 100, 1_000, "");
         cluster.reduce(job, 1, 2_000, 9_000, "'the'");
 
-        assertThat(verdict().getSentence())
+        assertThat(summary().getMessage())
                 .contains("had a hot key", "reduce 1 on w1 read 90 %", "'the' alone has 4,500 values");
     }
 
@@ -114,7 +114,7 @@ class JobVerdictTest {
 
         assertThat(Skew.problem(single, cluster.state(), cluster.soft())
                         .orElseThrow()
-                        .getSentence())
+                        .getMessage())
                 .contains("only reduce task", "'anonymous' has 200,000 of its 400,000 values");
     }
 
@@ -131,7 +131,7 @@ class JobVerdictTest {
         cluster.reduce(job, 0, 1_000, 5_000, "'a'");
         cluster.reduce(job, 1, 9_000, 5_000, "'b'");
 
-        assertThat(spread().getSentence()).contains("reduce 1 on w1 took 9.0 s", "Its worker may be slow");
-        assertThat(verdict().getSeverity()).isEqualTo(Severity.WELL);
+        assertThat(spread().getMessage()).contains("reduce 1 on w1 took 9.0 s", "Its worker may be slow");
+        assertThat(summary().getSeverity()).isEqualTo(Severity.HEALTHY);
     }
 }
