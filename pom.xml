@@ -53,7 +53,7 @@
     <project.build.outputTimestamp>2026-01-01T00:00:00Z</project.build.outputTimestamp>
     <maven.compiler.release>17</maven.compiler.release>
 
-    <!-- Libraries. docs/decisions/0001-build-tools-and-dependencies.md gives the reason for each. -->
+    <!-- Libraries. docs/decisions/0001-dependencies.md gives the reason for each. -->
     <asm.version>9.10.1</asm.version>
     <awssdk.version>2.59.7</awssdk.version>
     <hadoop.version>3.5.0</hadoop.version>

@@ -20,8 +20,8 @@ class VocabularyTest {
     private static final Pattern CHECKED =
             Pattern.compile(".*\\.(java|proto|md|js|html|css|xml|ya?ml|sh|service)|(bin|docker)/[^.]+");
 
-    /** Build results, sample data, recorded bytes, and documents that describe the past. */
-    private static final Pattern EXEMPT = Pattern.compile(".*/(target|golden)/.*|examples/data/.*|docs/decisions/0.*");
+    /** Build results, sample data and recorded bytes. */
+    private static final Pattern EXEMPT = Pattern.compile(".*/(target|golden)/.*|examples/data/.*");
 
     private static final Vocabulary SAMPLE = new Vocabulary(List.of("# comment", "old OLDEST_ FormerName | new"));
 
