@@ -25,7 +25,7 @@ class TestProcessesIT {
             assertThat(output.readLine()).startsWith("[" + orphan + " ").endsWith("sleep 600]");
             awaitExit(orphan);
         } finally {
-            jvm.destroyForcibly();
+            jvm.children().forEach(ProcessHandle::destroyForcibly);
         }
     }
 
@@ -36,16 +36,21 @@ class TestProcessesIT {
             long orphan = Long.parseLong(output.readLine());
             assertThat(isRunning(orphan)).isTrue();
 
-            jvm.toHandle().destroyForcibly();
+            jvm.children().forEach(ProcessHandle::destroyForcibly);
 
             awaitExit(orphan);
         } finally {
-            jvm.destroyForcibly();
+            jvm.children().forEach(ProcessHandle::destroyForcibly);
         }
     }
 
+    /** Starts the JVM through a shell, as Surefire does. */
     private static Process start() throws IOException {
         ProcessBuilder builder = new ProcessBuilder(
+                "sh",
+                "-c",
+                "\"$@\"; exit $?",
+                "sh",
                 Path.of(System.getProperty("java.home"), "bin", "java").toString(),
                 "-cp",
                 System.getProperty("java.class.path"),

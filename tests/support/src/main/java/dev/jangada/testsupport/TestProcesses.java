@@ -33,11 +33,15 @@ public final class TestProcesses {
             .filter(id -> Files.exists(Path.of("/proc/self/environ")))
             .map(id -> VARIABLE + "=" + id);
 
-    /** Waits until the process $1 has exited, and kills all with the mark $2. It repeats, because they may fork. */
+    /** Surefire starts this JVM through a shell, which has the mark too and reports the JVM's exit code. */
+    private static final Optional<ProcessHandle> PARENT =
+            ProcessHandle.current().parent();
+
+    /** Waits until process $1 has exited, and kills all with the mark $2 except $3. It repeats, because they may fork. */
     private static final String WATCHDOG = """
             while grep -qzxF "$2" "/proc/$1/environ"; do sleep 1; done
             for pass in 1 2 3 4 5; do
-                pids=$(grep -lzxF "$2" /proc/[0-9]*/environ | cut -d/ -f3)
+                pids=$(grep -lzxF "$2" /proc/[0-9]*/environ | cut -d/ -f3 | grep -vx "$3")
                 [ -n "$pids" ] || break
                 kill -KILL $pids
                 sleep 1
@@ -67,9 +71,10 @@ public final class TestProcesses {
             return;
         }
         String pid = String.valueOf(ProcessHandle.current().pid());
+        String parent = String.valueOf(PARENT.map(ProcessHandle::pid).orElse(0L));
         // The watchdog has its own session, so that a signal to the build's process group does not reach it.
         ProcessBuilder watchdog = new ProcessBuilder(
-                        "sh", "-c", "setsid sh -c \"$0\" watchdog \"$1\" \"$2\" &", WATCHDOG, pid, MARK.get())
+                        "sh", "-c", "setsid sh -c \"$0\" watchdog \"$@\" &", WATCHDOG, pid, MARK.get(), parent)
                 .redirectOutput(Redirect.DISCARD)
                 .redirectError(Redirect.DISCARD);
         watchdog.environment().remove(VARIABLE);
@@ -108,6 +113,7 @@ public final class TestProcesses {
         Set<ProcessHandle> ignored = new HashSet<>(SHARED);
         SHARED.forEach(server -> server.descendants().forEach(ignored::add));
         ignored.add(self);
+        PARENT.ifPresent(ignored::add);
         return Stream.concat(self.descendants(), ProcessHandle.allProcesses().filter(TestProcesses::isMarked))
                 .distinct()
                 .filter(process ->
