@@ -21,7 +21,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Rejects references to decision records and to classes that do not exist. */
+/** Checks that the decision records and the internals pages match the repository. */
 class DocumentReferencesTest {
     private static final String RECORDS = "docs/decisions/";
     private static final String SELF = "DocumentReferencesTest.java";
@@ -34,6 +34,9 @@ class DocumentReferencesTest {
     /** Matches "decision 4" and "decision records 4 and 5", also if a comment wraps the line. */
     private static final Pattern RECORD_NUMBERS =
             Pattern.compile("\\b[Dd]ecisions?(?: records?)?\\s[\\s*/#]*(\\d+(?:(?:, | and )\\d+)*)\\b");
+
+    private static final Pattern DEPENDENCY =
+            Pattern.compile("<dependency>\\s*<groupId>[^<]+</groupId>\\s*<artifactId>([^<]+)<");
 
     private static final Pattern NUMBER = Pattern.compile("\\d+");
 
@@ -85,19 +88,36 @@ class DocumentReferencesTest {
     @Test
     void everyReferencedRecordExists() {
         List<String> records = records();
-        assertThat(report(FILES.stream(), text -> missingRecords(text, records)))
+        Stream<SourceFile> candidates = FILES.stream()
+                .filter(file -> file.text().contains("ecision") || file.text().contains(".md"));
+        assertThat(report(candidates, text -> missingRecords(text, records)))
                 .as("references to records that are not in " + RECORDS)
                 .isEmpty();
     }
 
     @Test
     void indexListsEveryRecord() {
-        SourceFile index = FILES.stream()
-                .filter(file -> file.path().equals(RECORDS + "README.md"))
-                .findFirst()
-                .orElseThrow();
-        assertThat(RECORD_FILE.matcher(index.text()).results().map(MatchResult::group))
+        assertThat(RECORD_FILE.matcher(textOf(RECORDS + "README.md")).results().map(MatchResult::group))
                 .containsExactlyInAnyOrderElementsOf(records());
+    }
+
+    @Test
+    void everyDependencyHasAReason() {
+        String reasons = textOf(RECORDS + "0001-dependencies.md");
+        // Spark and the systems that the benchmarks compare with are not part of the build.
+        Stream<SourceFile> poms = FILES.stream()
+                .filter(file -> file.path().endsWith("pom.xml"))
+                .filter(file -> !file.path().matches("tests/(spark|benchmarks/peers)/.*"));
+        assertThat(report(
+                        poms,
+                        pom -> DEPENDENCY
+                                .matcher(pom)
+                                .results()
+                                .map(match -> match.group(1))
+                                .filter(id -> !id.startsWith("jangada-") && !id.endsWith("-bom"))
+                                .filter(id -> !reasons.contains("`" + id + "`"))))
+                .as("libraries that decision 1 does not list")
+                .isEmpty();
     }
 
     @Test
@@ -131,6 +151,14 @@ class DocumentReferencesTest {
     void missingClassIsReported() {
         assertThat(missingClasses("`Kept`, `Kept.method()`, `STATE`, `Gone`, `Lost.field`", Set.of("Kept")))
                 .containsExactly("Gone", "Lost");
+    }
+
+    private static String textOf(String path) {
+        return FILES.stream()
+                .filter(file -> file.path().equals(path))
+                .findFirst()
+                .orElseThrow()
+                .text();
     }
 
     private static List<String> records() {
