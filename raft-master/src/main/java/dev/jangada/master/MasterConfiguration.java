@@ -34,7 +34,7 @@ import org.jspecify.annotations.Nullable;
  * @param security how this master and its callers authenticate each other
  * @param leader the timeouts and limits of the leader
  * @param snapshots the snapshot interval, or null for the default that suits the group's size
- * @param logFormat the newest log format to agree to; a value below {@link LogFormat#LATEST} keeps a downgrade possible
+ * @param logFormat the newest log format to agree to; a value below {@link LogFormat#latest} keeps a downgrade possible
  * @param fatal ends the master after an unrecoverable error
  * @param warehouse the warehouse (the location of named data sets) that is advertised to clients; may be empty
  * @param otlpEndpoint the URL of an OTLP/HTTP trace collector; empty to disable tracing
@@ -78,7 +78,7 @@ public record MasterConfiguration(
                 security,
                 LeaderSettings.DEFAULT,
                 null,
-                LogFormat.LATEST,
+                LogFormat.latest(),
                 fatal,
                 "",
                 "",

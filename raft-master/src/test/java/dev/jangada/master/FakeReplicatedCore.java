@@ -38,7 +38,7 @@ public final class FakeReplicatedCore implements ReplicatedCore {
     private long term = 1;
     private long silentMillis = 1;
     private long index;
-    private int format = LogFormat.LATEST;
+    private int format = LogFormat.latest();
 
     @Override
     public CompletableFuture<AppliedBatch> propose(long proposedTerm, List<Command> batch) {

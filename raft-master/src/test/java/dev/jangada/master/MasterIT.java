@@ -128,7 +128,7 @@ class MasterIT {
                 Security.NONE,
                 LeaderSettings.DEFAULT,
                 null,
-                LogFormat.LATEST,
+                LogFormat.latest(),
                 FATAL,
                 "",
                 "",

@@ -51,7 +51,7 @@ public final class TestGroup implements AutoCloseable {
                             Security.NONE,
                             LeaderSettings.DEFAULT,
                             null,
-                            LogFormat.LATEST,
+                            LogFormat.latest(),
                             FATAL,
                             "",
                             "",

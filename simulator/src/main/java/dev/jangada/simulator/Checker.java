@@ -2,7 +2,6 @@ package dev.jangada.simulator;
 
 import dev.jangada.api.internal.JobId;
 import dev.jangada.core.AttemptId;
-import dev.jangada.core.LogFormat;
 import dev.jangada.core.TaskId;
 import dev.jangada.core.TaskKind;
 import dev.jangada.core.WorkerId;
@@ -46,17 +45,11 @@ final class Checker {
     private final Map<Long, Integer> leaders = new HashMap<>();
     private final Map<String, Published> seen = new HashMap<>();
     private boolean wasRestored;
-    private int format;
 
     Checker(Simulation sim) {
         this.sim = sim;
         this.shadow = new ShadowState(sim);
         this.operators = new JournalAndUsageChecker(sim);
-    }
-
-    /** Returns the log format of the latest entry. */
-    int format() {
-        return format;
     }
 
     ShadowState shadow() {
@@ -114,7 +107,6 @@ final class Checker {
     void applied(SimMaster master, RaftEntry entry, AppliedCore.Outcome outcome) {
         boolean isFirst = isFirst(entry);
         if (isFirst) {
-            format = master.core().read(ClusterState::format);
             enter(entry, outcome, master.core().read(ClusterState::timeMillis));
             master.core().read(state -> {
                 operators.record(outcome.decisions(), state);
@@ -331,7 +323,7 @@ final class Checker {
         return sim.masters().stream()
                 .filter(master -> !master.isPermanentlyDown())
                 .allMatch(master -> master.core()
-                        .read(state -> state.format() == LogFormat.LATEST
+                        .read(state -> state.format() == SimMaster.finalFormat(sim.schedule())
                                 && !state.incarnation().name().isEmpty()));
     }
 
@@ -375,7 +367,7 @@ final class Checker {
         if (!wasRestored) {
             return; // Without snapshots, every replica has already replayed the whole log.
         }
-        AppliedCore fresh = new AppliedCore(Simulation.CLUSTER);
+        AppliedCore fresh = new AppliedCore(Simulation.CLUSTER, SimMaster.NEXT_FORMAT);
         for (RaftEntry entry : log) {
             if (entry.isOfLibrary()) {
                 fresh.passed(new AppliedCore.LogPosition(entry.term(), entry.index()));

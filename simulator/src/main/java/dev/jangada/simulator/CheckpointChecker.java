@@ -2,7 +2,6 @@ package dev.jangada.simulator;
 
 import dev.jangada.api.internal.JobId;
 import dev.jangada.core.AttemptId;
-import dev.jangada.core.LogFormat;
 import dev.jangada.core.TaskId;
 import dev.jangada.core.TaskKind;
 import dev.jangada.core.WorkerId;
@@ -59,7 +58,6 @@ final class CheckpointChecker {
     private static final class JobCheckpoints {
         private final long interval;
         private final Set<String> files = new HashSet<>();
-        private @Nullable Step live;
 
         /** The step that began at the latest checkpoint. */
         private @Nullable Step writer;
@@ -124,7 +122,7 @@ final class CheckpointChecker {
                     SimCheck.BACK_TO_THE_CHECKPOINT,
                     undone + " did not discard the unreadable checkpoint");
             checkpointsOf(undone.job()).atRiskSince = millis;
-            checkpointsOf(undone.job()).wentBackAt = sim.checker().format() >= LogFormat.V8 ? millis : 0;
+            checkpointsOf(undone.job()).wentBackAt = millis;
             checkpointsOf(undone.job()).goesBack = true;
         }
     }
@@ -223,11 +221,8 @@ final class CheckpointChecker {
             Optional<JobId> culprit = moved.failureCause()
                     .flatMap(FailureCause::attempt)
                     .map(attempt -> attempt.task().job());
-            boolean isByCopy = checkpoints.live != null
-                    && checkpoints.live.writesCheckpoint()
-                    && culprit.equals(Optional.of(checkpoints.live.id()));
             ShadowState.require(
-                    !isByCopy && !checkpoints.isJustAbandoned,
+                    !checkpoints.isJustAbandoned,
                     SimCheck.CHECKPOINTS_FAIL_NO_JOB,
                     moved.job() + " failed because of a checkpoint: " + culprit);
         }
@@ -252,21 +247,14 @@ final class CheckpointChecker {
         JobCheckpoints checkpoints = checkpointsOf(step.first());
         boolean isSettled = checkpoints.goesBack || checkpoints.isJustWritten || checkpoints.isJustAbandoned;
         ShadowState.require(
-                step.writesCheckpoint() == (!isSettled && !checkpoints.isResumed && isDue(checkpoints, millis)),
+                isSettled || checkpoints.isResumed || !isDue(checkpoints, millis),
                 SimCheck.CHECKPOINTS_ARE_ON_TIME,
                 step + " begins with " + (millis - checkpoints.atRiskSince) + " ms at risk");
-        boolean mustBeStored = checkpoints.hasStaging
-                && !checkpoints.isResumed
-                && !checkpoints.isJustAbandoned
-                && soleHolders(step.first()).allMatch(WorkerProfile::canStore);
+        boolean mustBeStored = checkpoints.hasStaging && !checkpoints.isResumed && !checkpoints.isJustAbandoned;
         ShadowState.require(
                 !mustBeStored || soleHolders(step.first()).noneMatch(WorkerProfile::isPreemptible),
                 SimCheck.PREEMPTIBLE_RESULTS_ARE_STORED,
                 step + " reads a part that only a preemptible worker holds");
-        ShadowState.require(
-                !mustBeStored || !step.writesCheckpoint() || sim.checker().format() < LogFormat.V9,
-                SimCheck.CHECKPOINTS_ARE_ON_TIME,
-                step + " copies results that their workers could store");
         if (checkpoints.isJustWritten) {
             written(checkpoints, step);
         }
@@ -287,7 +275,6 @@ final class CheckpointChecker {
         }
         checkpoints.goesBack = false;
         checkpoints.isResumed = false;
-        checkpoints.live = step;
     }
 
     private static List<JobId> results(Step step) {

@@ -2,7 +2,6 @@ package dev.jangada.simulator;
 
 import dev.jangada.api.internal.JobId;
 import dev.jangada.core.AttemptId;
-import dev.jangada.core.LogFormat;
 import dev.jangada.core.TaskKind;
 import dev.jangada.core.WorkerId;
 import dev.jangada.core.command.EventKind;
@@ -45,7 +44,6 @@ final class JournalAndUsageChecker {
 
     private long sequence;
     private long now;
-    private boolean isKept;
 
     JournalAndUsageChecker(Simulation sim) {
         this.sim = sim;
@@ -54,13 +52,10 @@ final class JournalAndUsageChecker {
     /** Processes the decisions of one entry, and compares the model with the state after that entry. */
     void record(List<Decision> decisions, ClusterState state) {
         now = state.timeMillis();
-        isKept = state.format() >= LogFormat.V7;
         List<String> expected = new ArrayList<>();
         for (Decision decision : decisions) {
             for (Event event : decision.events()) {
-                if (isKept) {
-                    expectJournalEntry(event, expected);
-                }
+                expectJournalEntry(event, expected);
                 if (event instanceof Event.AttemptAssigned assigned
                         && assigned.attempt().task().kind() == TaskKind.PUBLISH) {
                     publishers.add(assigned.attempt().task().job());
@@ -75,7 +70,7 @@ final class JournalAndUsageChecker {
         }
         List<String> recorded = state.journal().entries().tailMap(sequence, false).values().stream()
                 .map(Journal.Entry::event)
-                .filter(event -> !isKept || COMPARED.contains(event.kind()))
+                .filter(event -> COMPARED.contains(event.kind()))
                 .map(event -> event.kind() + " " + event.subject())
                 .toList();
         sequence = state.journal().lastSequence();
@@ -103,7 +98,7 @@ final class JournalAndUsageChecker {
             expected.add("OPERATION " + recorded.event().subject());
             sim.cover(Coverage.EVENT_RECORDED);
         } else if (event instanceof Event.JobStateChanged moved && submitters.containsKey(moved.job())) {
-            boolean waitsForEnd = sim.checker().format() >= LogFormat.V8 && publishers.contains(moved.job());
+            boolean waitsForEnd = publishers.contains(moved.job());
             if (moved.to() == JobState.SUCCEEDED) {
                 expected.add("JOB_SUCCEEDED job/" + moved.job());
             } else if (moved.to() == (waitsForEnd ? JobState.FAILED : JobState.FAILING)) {
@@ -118,7 +113,7 @@ final class JournalAndUsageChecker {
         if (event instanceof Event.JobSubmitted submitted) {
             submitters.put(
                     submitted.job(),
-                    isKept ? sim.plan(submitted.spec().name()).spec().origin().submitter() : "");
+                    sim.plan(submitted.spec().name()).spec().origin().submitter());
         } else if (event instanceof Event.AttemptStarted start) {
             started.put(start.attempt(), now);
         } else if (event instanceof Event.AttemptCommitted end) {
@@ -136,7 +131,7 @@ final class JournalAndUsageChecker {
 
     private void ended(AttemptId attempt, long measuredMillis) {
         long millis = measuredMillis > 0 ? measuredMillis : now - started.getOrDefault(attempt, now);
-        if (isKept && millis > 0) {
+        if (millis > 0) {
             slotMillis.merge(submitters.getOrDefault(Step.first(attempt.task().job()), ""), millis, Long::sum);
         }
     }
@@ -152,9 +147,7 @@ final class JournalAndUsageChecker {
                     id + " is active again without having been resumed");
         } else if (event instanceof Event.WorkerFenced fenced) {
             unfencedProcesses.remove(fenced.worker().worker());
-        } else if (event instanceof Event.WorkerRetired gone
-                && isKept
-                && unfencedProcesses.containsKey(gone.worker())) {
+        } else if (event instanceof Event.WorkerRetired gone && unfencedProcesses.containsKey(gone.worker())) {
             drained.add(gone.worker());
         } else if (event instanceof Event.WorkerResumed resumed && drained.remove(resumed.worker())) {
             sim.cover(Coverage.DRAINED_RESUMED);

@@ -2,7 +2,6 @@ package dev.jangada.simulator;
 
 import dev.jangada.api.internal.JobId;
 import dev.jangada.core.AttemptId;
-import dev.jangada.core.LogFormat;
 import dev.jangada.core.TaskId;
 import dev.jangada.core.TaskKind;
 import dev.jangada.core.WorkerId;
@@ -177,10 +176,6 @@ final class ShadowState {
             boolean isTrusted = sender.equals(trusted.get(sender.worker()));
             require(isTrusted, SimCheck.STALE_EPOCH_REFUSED, command + " was accepted");
         }
-        require(
-                !(command instanceof Command.RequestCommit) || sim.checker().format() >= LogFormat.V11,
-                SimCheck.FORMAT_IS_AGREED,
-                command + " is in a log of format " + sim.checker().format());
         count(command, decision, sender);
         for (Event event : decision.events()) {
             sim.costs().onEvent(event);
@@ -306,7 +301,7 @@ final class ShadowState {
         private void onOtherEvent(Event event) {
             if (event instanceof Event.JobSubmitted submitted) {
                 jobSubmitted(submitted);
-            } else if (event instanceof Event.FormatRaised && sim.schedule().hasUpgrades()) {
+            } else if (event instanceof Event.FormatRaised) {
                 sim.cover(Coverage.FORMAT_RAISED);
             } else if (event instanceof Event.JobStateChanged moved) {
                 jobStateChanged(moved);
@@ -365,8 +360,7 @@ final class ShadowState {
             boolean warns = event.failureCause()
                     .filter(failureCause -> failureCause.kind() == FailureCause.Kind.OUTCOME_UNKNOWN)
                     .isPresent();
-            job.admitsOutput =
-                    event.to() == JobState.FAILED && (warns || sim.checker().format() < LogFormat.V8);
+            job.admitsOutput = event.to() == JobState.FAILED && warns;
             if (event.to().isEnded()) {
                 sim.checker().ended(event.job(), job);
             }

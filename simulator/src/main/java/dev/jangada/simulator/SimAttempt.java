@@ -146,8 +146,7 @@ final class SimAttempt {
             case MAP -> {
                 if (isOfInput()) {
                     map();
-                } else if (copies()) {
-                    executor.end(this, failed(FailureKind.PERMANENT, "only older workers run a copy step"));
+
                 } else {
                     read(split(), split() + 1);
                 }
@@ -179,10 +178,6 @@ final class SimAttempt {
         } else {
             fetched(List.of(), 0);
         }
-    }
-
-    private boolean copies() {
-        return job.description().getStep().getCopiesCount() > 0;
     }
 
     private void runAndMaybeRepeat(Runnable change) {
@@ -289,9 +284,8 @@ final class SimAttempt {
                 .setPublishes(plan.publishes() || plan.isRuntime())
                 .setInputFiles(1)
                 .setInputBytes(100);
-        SimSizing.plan(plan, step.merged(plan))
-                .filter(sizing -> assignment.getAdaptive())
-                .ifPresent(planned::setSizing);
+        SimSizing.plan(plan, step.merged(plan)).ifPresent(planned::setSizing);
+
         if (!job.hasNextStep()) {
             commit(AttemptOutcome.newBuilder().setPlanned(planned));
             return;

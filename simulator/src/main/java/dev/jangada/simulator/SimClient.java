@@ -146,12 +146,7 @@ final class SimClient {
 
     private void refused(Reply reply) {
         boolean isStale = reply instanceof Reply.Refused refused && refused.code() == Refusal.STALE_TERM;
-        boolean awaitsUpgrade = plan.isRuntime()
-                && sim.schedule().hasUpgrades()
-                && reply instanceof Reply.Refused refused
-                && refused.code() == Refusal.WRONG_STATE;
-        ShadowState.require(
-                isStale || awaitsUpgrade, SimCheck.ONE_JOB_PER_TOKEN, plan.name() + " was answered with " + reply);
+        ShadowState.require(isStale, SimCheck.ONE_JOB_PER_TOKEN, plan.name() + " was answered with " + reply);
         retry(this::submit);
     }
 

@@ -28,6 +28,7 @@ import dev.jangada.simulator.event.SimProcess;
 import dev.jangada.simulator.model.RaftDisk;
 import dev.jangada.simulator.model.RaftEntry;
 import dev.jangada.simulator.schedule.RandomFault;
+import dev.jangada.simulator.schedule.Schedule;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -41,6 +42,9 @@ import org.jspecify.annotations.Nullable;
  * {@link LeaderTerm} while it is the leader.
  */
 final class SimMaster extends SimProcess {
+    /** The log format of a simulated next release. It exists only here, and decides like the latest real one. */
+    static final int NEXT_FORMAT = LogFormat.latest() + 1;
+
     private static final long START = 20 * EventQueue.MILLI;
     private static final long LONGEST_APPEND = 1_500;
     private static final long LONGEST_REPLY = 300;
@@ -76,7 +80,7 @@ final class SimMaster extends SimProcess {
         super(node);
         this.sim = sim;
         this.id = "m" + node;
-        this.knownFormat = sim.schedule().isUpgraded(node) ? LogFormat.FIRST : LogFormat.LATEST;
+        this.knownFormat = sim.schedule().isUpgraded(node) ? LogFormat.latest() : finalFormat(sim.schedule());
         this.core = new AppliedCore(Simulation.CLUSTER, knownFormat);
         this.clock = newClock();
     }
@@ -159,8 +163,13 @@ final class SimMaster extends SimProcess {
 
     /** Kills the process and restarts it with the current version after {@code length} microseconds. */
     void upgrade(long length) {
-        knownFormat = LogFormat.LATEST;
+        knownFormat = NEXT_FORMAT;
         crash(length);
+    }
+
+    /** Returns the log format that all masters support at the end of a run. */
+    static int finalFormat(Schedule schedule) {
+        return schedule.hasUpgrades() ? NEXT_FORMAT : LogFormat.latest();
     }
 
     /** Returns the newest log format that this master supports. */

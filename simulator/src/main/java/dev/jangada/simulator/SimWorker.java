@@ -80,7 +80,6 @@ final class SimWorker extends SimProcess {
                 .setDirectory(Integer.toString(node()))
                 .setSlots(slots)
                 .setVersion("sim")
-                .setCanStore(true)
                 .setPreemptible(sim.random().occurs(RandomFault.PREEMPTIBLE_WORKER, node(), generation(), 0))
                 .build();
         WorkerCore core = new WorkerCore(new WorkerCore.Identity(id, incarnation, details), "");

@@ -203,7 +203,7 @@ final class CommandFuzzer {
 
     private static ByteBuffer entry(long term, long time, Command command) {
         LogEntryCodec.Origin origin = new LogEntryCodec.Origin(Simulation.CLUSTER, term, time, "m0", 1);
-        return LogEntryCodec.encode(LogFormat.LATEST, origin, List.of(command))
+        return LogEntryCodec.encode(LogFormat.latest(), origin, List.of(command))
                 .toByteString()
                 .asReadOnlyByteBuffer();
     }

@@ -4,7 +4,6 @@ import dev.jangada.api.internal.JobId;
 import dev.jangada.core.AttemptId;
 import dev.jangada.core.EntryPosition;
 import dev.jangada.core.Limits;
-import dev.jangada.core.LogFormat;
 import dev.jangada.core.TaskId;
 import dev.jangada.core.TaskKind;
 import dev.jangada.core.WorkerId;
@@ -335,9 +334,8 @@ public final class CommandRules {
      * try.
      */
     private static void lost(Event.MapOutputsLost event, Command command, Decision decision, ClusterState state) {
-        boolean isCutOff = command instanceof Command.ReportOutputLost report
-                && report.errorKind() == FetchErrorKind.CUT_OFF
-                && state.format() >= LogFormat.V8;
+        boolean isCutOff =
+                command instanceof Command.ReportOutputLost report && report.errorKind() == FetchErrorKind.CUT_OFF;
         boolean isOne = !isCutOff
                 && command instanceof Command.ReportOutputLost report
                 && report.errorKind() != FetchErrorKind.UNREACHABLE;

@@ -5,6 +5,7 @@ import dev.jangada.core.AttemptId;
 import dev.jangada.core.Blob;
 import dev.jangada.core.CounterSet;
 import dev.jangada.core.EntryPosition;
+import dev.jangada.core.StableHash;
 import dev.jangada.core.TaskId;
 import dev.jangada.core.TaskKind;
 import dev.jangada.core.WorkerId;
@@ -27,9 +28,9 @@ import dev.jangada.core.state.ClusterState;
 import dev.jangada.core.state.Job;
 import dev.jangada.core.state.Stage;
 import dev.jangada.core.state.Worker;
-import dev.jangada.core.value.StableHash;
 import java.lang.ref.WeakReference;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
@@ -341,41 +342,43 @@ final class ModelState {
 
     /** Returns a finer key than {@link #canonicalForm}. It ignores only histories, reasons and terms. */
     long key() {
-        StableHash hash = new StableHash();
-        hash.add(environment.crashes()).add(environment.terms());
-        environment.processes().forEach(hash::add);
-        add(hash, environment.sent());
-        add(hash, environment.acknowledged());
+        List<Object> key = new ArrayList<>(List.of(environment.crashes(), environment.terms()));
+        environment.processes().forEach(key::add);
+        add(key, environment.sent());
+        add(key, environment.acknowledged());
         ClusterImage.JobImage job = image.jobs().get(0);
-        hash.add(job.state())
-                .add(job.mapOutputsVersion())
-                .add(job.failureCause().isPresent());
+        Collections.addAll(
+                key, job.state(), job.mapOutputsVersion(), job.failureCause().isPresent());
         for (ClusterImage.StageImage stage : job.stages()) {
-            hash.add(stage.kind());
-            stage.states().forEach(hash::add);
+            key.add(stage.kind());
+            stage.states().forEach(key::add);
             for (ClusterImage.TaskImage task : stage.tasks()) {
-                hash.add(task.index()).add(task.started()).add(task.failures()).add(task.losses());
-                hash.add(task.releases()).add(task.lastChange());
+                Collections.addAll(key, task.index(), task.started(), task.failures(), task.losses());
+                Collections.addAll(key, task.releases(), task.lastChange());
                 for (ClusterImage.AttemptImage attempt : task.attempts()) {
-                    hash.add(attempt.number()).add(attempt.state()).add(attempt.consumedVersion());
-                    hash.add(attempt.worker().worker().value())
-                            .add(attempt.worker().epoch());
+                    Collections.addAll(key, attempt.number(), attempt.state(), attempt.consumedVersion());
+                    Collections.addAll(
+                            key,
+                            attempt.worker().worker().value(),
+                            attempt.worker().epoch());
                 }
             }
         }
         for (ClusterImage.WorkerImage worker : image.workers()) {
-            hash.add(worker.ref().epoch()).add(worker.incarnation()).add(worker.state());
+            Collections.addAll(key, worker.ref().epoch(), worker.incarnation(), worker.state());
         }
-        return hash.value();
+        return StableHash.of(key);
     }
 
-    private static void add(StableHash hash, SortedSet<Sent> commits) {
-        hash.add(commits.size());
+    private static void add(List<Object> key, SortedSet<Sent> commits) {
+        key.add(commits.size());
         for (Sent sent : commits) {
-            hash.add(sent.attempt().toString())
-                    .add(sent.by().epoch())
-                    .add(sent.by().worker().value());
-            hash.add(sent.read());
+            Collections.addAll(
+                    key,
+                    sent.attempt().toString(),
+                    sent.by().epoch(),
+                    sent.by().worker().value());
+            key.add(sent.read());
         }
     }
 }

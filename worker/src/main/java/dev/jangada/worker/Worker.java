@@ -147,7 +147,6 @@ public final class Worker implements AutoCloseable {
                 .setDirectory(directory.path().toString())
                 .setSlots(configuration.slots())
                 .setVersion(version())
-                .setCanStore(true)
                 .setPreemptible(configuration.isPreemptible())
                 .build();
         if (configuration.executors().kind() == ExecutorKind.IN_PROCESS) {

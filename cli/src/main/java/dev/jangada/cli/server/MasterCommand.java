@@ -149,13 +149,13 @@ public final class MasterCommand extends ServerCommand {
 
     private static int logFormat(Settings settings) {
         if (settings.find("log-format").isEmpty()) {
-            return LogFormat.LATEST;
+            return LogFormat.latest();
         }
         int format = settings.number("log-format", LogFormat.FIRST);
-        if (format > LogFormat.LATEST) {
+        if (format > LogFormat.latest()) {
             settings.problem(
                     "log-format",
-                    "is newer than " + LogFormat.LATEST + ", the newest format that this version supports");
+                    "is newer than " + LogFormat.latest() + ", the newest format that this version supports");
         }
         return format;
     }

@@ -1,10 +1,8 @@
 package dev.jangada.console.monitor;
 
 import dev.jangada.console.view.diagnosis.ClusterDiagnosis;
-import dev.jangada.core.LogFormat;
 import dev.jangada.core.command.ClusterEvent;
 import dev.jangada.core.command.EventKind;
-import dev.jangada.core.state.ClusterState;
 import dev.jangada.master.grpc.peer.PeerCalls;
 import dev.jangada.master.leader.CurrentLeadership;
 import dev.jangada.master.leader.LeaderSession;
@@ -129,13 +127,10 @@ public final class ClusterMonitor implements AutoCloseable {
                             + String.join(", ", membersBefore) + ".",
                     false));
         }
-        int format = core.read(ClusterState::format);
-        if (format >= LogFormat.V7) {
-            events.removeIf(event -> event.kind().format() > format);
-            events.forEach(event -> LOG.info("event={} {}", event.kind(), event.text()));
-            CompletableFuture.allOf(events.stream().map(leader::record).toArray(CompletableFuture<?>[]::new))
-                    .join();
-        }
+
+        events.forEach(event -> LOG.info("event={} {}", event.kind(), event.text()));
+        CompletableFuture.allOf(events.stream().map(leader::record).toArray(CompletableFuture<?>[]::new))
+                .join();
     }
 
     private void note(String subject, RefusedCalls calls) {

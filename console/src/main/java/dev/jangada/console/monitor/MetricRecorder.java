@@ -2,8 +2,6 @@ package dev.jangada.console.monitor;
 
 import com.codahale.metrics.Timer;
 import dev.jangada.console.view.diagnosis.ClusterDiagnosis;
-import dev.jangada.core.LogFormat;
-import dev.jangada.core.state.ClusterState;
 import dev.jangada.master.grpc.peer.PeerCalls;
 import dev.jangada.master.leader.CurrentLeadership;
 import dev.jangada.master.leader.LeaderContext;
@@ -86,9 +84,6 @@ public final class MetricRecorder implements AutoCloseable {
             Leadership here = core.leadership();
             List<MasterAddress> others = peers.others();
             sources.keySet().retainAll(others.stream().map(MasterAddress::id).toList());
-            if (core.read(ClusterState::format) < LogFormat.V10) {
-                return; // A master of an earlier release would count the call as refused.
-            }
             for (MasterAddress other : others) {
                 Source source = sources.computeIfAbsent(other.id(), id -> new Source());
                 boolean isLeader = here.leader().map(MasterAddress::id).equals(Optional.of(other.id()));

@@ -1,7 +1,6 @@
 package dev.jangada.console.view;
 
 import dev.jangada.core.Limits;
-import dev.jangada.core.LogFormat;
 import dev.jangada.core.command.ClusterEvent;
 import dev.jangada.core.command.EventKind;
 import dev.jangada.core.state.ClusterState;
@@ -139,9 +138,6 @@ public final class EventsView {
 
     private static List<String> gaps(ClusterState state, ListEventsRequest request, long nowMillis) {
         List<String> gaps = new ArrayList<>();
-        if (state.format() < LogFormat.V7) {
-            gaps.add("No events are recorded until all masters are upgraded.");
-        }
         if (request.getFromMillis() > 0 && nowMillis - request.getFromMillis() > Limits.JOURNAL_RETENTION_MILLIS) {
             gaps.add("Events are kept for 35 days.");
         }

@@ -12,6 +12,6 @@ package dev.jangada.core;
 public record EntryPosition(long term, long index, long timeMillis, int format) {
     /** Creates a position in the latest log format. */
     public EntryPosition(long term, long index, long timeMillis) {
-        this(term, index, timeMillis, LogFormat.LATEST);
+        this(term, index, timeMillis, LogFormat.latest());
     }
 }

@@ -19,11 +19,9 @@ public final class Limits {
     public static final long MIN_ATTEMPT_TIMEOUT_MILLIS = 1_000;
     /** The longest timeout, deadline or checkpoint interval: one year. */
     public static final long JOB_TIME_MILLIS = 365L * 24 * 3_600_000;
-    /** The maximum total size of a step's splits. */
-    public static final long SPLIT_BYTES_PER_JOB = 256L << 20;
     /**
      * The maximum total size of the specs, plans and failure records of all jobs, live and finished. A master needs
-     * about four times as much heap. Since log format 3.
+     * about four times as much heap.
      */
     public static final long STATE_BYTES = 64L << 20;
     /** The maximum number of steps in a job. Checkpoint steps do not count; at most one follows each regular step. */
@@ -98,16 +96,16 @@ public final class Limits {
      */
     public static final int USAGE_ROWS_PER_HOUR = 100;
 
-    /** The maximum number of live jobs of one submitter. Since log format 7. */
+    /** The maximum number of live jobs of one submitter. */
     public static final int LIVE_JOBS_PER_SUBMITTER = LIVE_JOBS / 2;
-    /** The share of {@link #STATE_BYTES} that one submitter's live jobs may use. Since log format 7. */
+    /** The share of {@link #STATE_BYTES} that one submitter's live jobs may use. */
     public static final long STATE_BYTES_PER_SUBMITTER = STATE_BYTES / 2;
     /** The maximum number of subjects with revoked certificates. They are never dropped. */
     public static final int REVOKED_SUBJECTS = 10_000;
     /** The maximum length of a certificate subject, in characters. */
     public static final int SUBJECT_LENGTH = 120;
 
-    /** The maximum size of the step summaries of one job. Since log format 10. */
+    /** The maximum size of the step summaries of one job. */
     public static final long SUMMARY_BYTES_PER_JOB = 4L << 20;
 
     /** The maximum size of the step summaries of all jobs. They do not count against {@link #STATE_BYTES}. */

@@ -20,17 +20,16 @@ import org.junit.jupiter.api.Test;
 class BoundsTest {
     private final Coordinator coordinator = new Coordinator(new ClusterState());
     private long term = 1;
-    private int format = LogFormat.LATEST;
 
     private Reply apply(String words) {
         return coordinator
-                .apply(new EntryPosition(term, 1, 1_000, format), TranscriptCommands.parse(List.of(words.split(" "))))
+                .apply(new EntryPosition(term, 1, 1_000), TranscriptCommands.parse(List.of(words.split(" "))))
                 .reply();
     }
 
     private Job setup(String words) {
         TranscriptCommands.setup(List.of(words.split(" ")))
-                .forEach(command -> coordinator.apply(new EntryPosition(term, 1, 1_000, format), command));
+                .forEach(command -> coordinator.apply(new EntryPosition(term, 1, 1_000), command));
         return coordinator.state().job(new JobId("job-1")).orElseThrow();
     }
 
@@ -91,17 +90,6 @@ class BoundsTest {
                 .extracting(TermRecord::term)
                 .isEqualTo(1_902L);
         checkImage();
-    }
-
-    @Test
-    void stateHashIsUnchanged() {
-        format = LogFormat.V6; // Later formats hash more. The recorded logs of raft-master cover them.
-        setup("maps=2 reduces=1");
-        apply("assign job-1/map/0 w1@1");
-        apply("map job-1/map/0/0 w1@1");
-        assertThat(Long.toHexString(coordinator.state().hash()))
-                .as("another way to hash needs another ClusterState.HASH_VERSION")
-                .isEqualTo("ba820dd0203c3713");
     }
 
     @Test

@@ -101,7 +101,7 @@ class CoordinatorSimTest {
         private void apply(Command command) {
             index++;
             millis += random.nextInt(20) - 5;
-            int format = LogFormat.FIRST + random.nextInt(LogFormat.LATEST - LogFormat.FIRST + 1);
+            int format = LogFormat.FIRST + random.nextInt(2);
             EntryPosition position = new EntryPosition(term, index, millis, format);
             Decision decision = first.apply(position, command);
             Decision other = second.apply(position, command);
@@ -116,7 +116,9 @@ class CoordinatorSimTest {
                 assertThat(after).as("%s without events", command).isEqualTo(hash);
             }
             hash = after;
-            Invariants.check(first.state());
+            assertThat(Invariants.violations(first.state()))
+                    .as("after %s: %s", command, decision)
+                    .isEmpty();
         }
     }
 }

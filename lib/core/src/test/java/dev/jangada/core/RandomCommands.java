@@ -89,7 +89,7 @@ final class RandomCommands {
         }
         if (dice < 17) {
             return switch (random.nextInt(5)) {
-                case 0 -> new Command.RaiseFormat(random.nextInt(LogFormat.LATEST + 2));
+                case 0 -> new Command.RaiseFormat(random.nextInt(LogFormat.latest() + 2));
                 case 1 -> new Command.BeginIncarnation("life" + random.nextInt(100));
                 default -> new Command.BeginTerm("m" + random.nextInt(3), random.nextInt(1_000));
             };
@@ -177,14 +177,13 @@ final class RandomCommands {
         Optional<Worker> known = state.worker(id);
         boolean same = known.isPresent() && random.nextInt(4) > 0;
         String incarnation = same ? known.get().incarnation() : "i" + (random.nextInt(3) == 0 ? 0 : incarnations++);
-        // One worker runs an older release, and one is preemptible.
+        // One worker is preemptible.
         WorkerProfile profile = new WorkerProfile(
                 id + ":1",
                 "machine",
                 "/tmp",
                 1 + random.nextInt(2),
                 "test",
-                !id.value().equals("w0"),
                 id.value().equals("w1"));
         return new Command.RegisterWorker(id, incarnation, same ? known.get().profile() : profile);
     }
@@ -316,9 +315,6 @@ final class RandomCommands {
     }
 
     private AttemptResult result(Job job, AttemptId id) {
-        if (job.steps().writesCheckpoint() && random.nextInt(10) > 0) {
-            return new AttemptResult.Mapped(CounterSet.EMPTY, 0, Optional.empty());
-        }
         int index = id.task().index();
         boolean goesOn = job.steps().next().isPresent();
         boolean mapOnly = !goesOn

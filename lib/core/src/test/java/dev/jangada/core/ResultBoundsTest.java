@@ -32,16 +32,12 @@ class ResultBoundsTest {
     private Coordinator coordinator = new Coordinator(new ClusterState());
 
     private Reply apply(Command command) {
-        return coordinator
-                .apply(new EntryPosition(1, 1, 1_000, format), command)
-                .reply();
+        return coordinator.apply(new EntryPosition(1, 1, 1_000), command).reply();
     }
 
     private Reply apply(String words) {
         return apply(TranscriptCommands.parse(List.of(words.split(" "))));
     }
-
-    private int format = LogFormat.LATEST;
 
     private void setup(String words) {
         coordinator = new Coordinator(new ClusterState());
@@ -147,17 +143,6 @@ class ResultBoundsTest {
                 .extracting(
                         failed -> failed.failure().message() + failed.failure().logTail())
                 .containsExactly("no number in line 3");
-    }
-
-    @Test
-    void splitBytesAreBoundedPerJobInOlderFormats() {
-        format = LogFormat.FIRST;
-        planning("");
-        Blob megabyte = Blob.copyOf(new byte[1 << 20]);
-        int max = (int) (Limits.SPLIT_BYTES_PER_JOB >> 20);
-        assertAccepted(splits(0, Collections.nCopies(max - 1, megabyte)));
-        assertRefused(splits(max - 1, List.of(megabyte, Blob.copyOf(new byte[1]))), "bytes");
-        assertAccepted(splits(max - 1, List.of(megabyte)));
     }
 
     private static AttemptResult mapped(CounterSet counters, long bytes) {

@@ -100,9 +100,6 @@ final class TranscriptCommands {
                 new Command.CommitAttempt(
                         attempt, worker, new AttemptResult.Planned(plan(rest), next(rest), counters(rest)));
             case "map" -> new Command.CommitAttempt(attempt, worker, mapped(attempt, rest), statistics(rest));
-            case "copy" ->
-                new Command.CommitAttempt(
-                        attempt, worker, new AttemptResult.Mapped(CounterSet.EMPTY, 0, Optional.empty()));
             case "reduce" -> new Command.CommitAttempt(attempt, worker, reduced(attempt, rest), statistics(rest));
             case "keep" ->
                 new Command.CommitAttempt(
@@ -202,7 +199,6 @@ final class TranscriptCommands {
                 "/tmp",
                 number(words, "slots", 2),
                 "test",
-                words.contains("stores") || words.contains("preemptible"),
                 words.contains("preemptible"));
         return new Command.RegisterWorker(new WorkerId(words.get(0)), words.get(1), profile);
     }

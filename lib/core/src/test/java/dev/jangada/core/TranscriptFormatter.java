@@ -104,7 +104,7 @@ final class TranscriptFormatter {
                     + failure.record().map(record -> " at " + value(record)).orElse("");
         }
         if (value instanceof WorkerProfile profile) {
-            return "slots=" + profile.slots() + " at " + profile.address() + (profile.canStore() ? " stores" : "")
+            return "slots=" + profile.slots() + " at " + profile.address()
                     + (profile.isPreemptible() ? " preemptible" : "");
         }
         return valueOfWork(value);
@@ -129,8 +129,7 @@ final class TranscriptFormatter {
             String from =
                     step.from().size() == 0 ? "the beginning" : step.from().toString();
             return step.id() + " from " + from + " reading " + value(step.reads())
-                    + (step.stored().isEmpty() ? "" : " and of the checkpoint " + value(step.stored()))
-                    + (step.writesCheckpoint() ? " to write a checkpoint" : "");
+                    + (step.stored().isEmpty() ? "" : " and of the checkpoint " + value(step.stored()));
         }
         if (value instanceof Checkpoint to) {
             return "after " + to.steps() + " steps, from " + to.from() + " with " + value(to.ids()) + ", counters "

@@ -20,9 +20,10 @@ import java.util.List;
 /**
  * Runs a transcript. A line that starts with {@code $} is a command in the syntax of {@link TranscriptCommands}. The
  * lines after it are the expected output: one event per line, then the reply. {@code #} starts a comment.
- * {@code $ format N} makes the following commands use an older log format.
+ * {@code $ format N} sets the log format of the following entries.
  *
- * <p>After each command, the invariants are checked and the state is restored from its image.
+ * <p>After each command, the invariants are checked. Each command is also applied to a copy of the state that was just
+ * restored from its image. A field that the image lacks makes the copy decide differently, or end in another state.
  */
 final class TranscriptRunner {
     private static final long FIRST_MILLIS = 1_000;
@@ -32,7 +33,7 @@ final class TranscriptRunner {
     private long term = 1;
     private long index;
     private long millis = FIRST_MILLIS;
-    private int format = LogFormat.LATEST;
+    private int format = LogFormat.latest();
 
     TranscriptRunner(TransitionListener listener) {
         this.coordinator = new Coordinator(new ClusterState(listener));
@@ -96,20 +97,23 @@ final class TranscriptRunner {
 
     private void apply(Command command, boolean told) {
         index++;
+        Coordinator restored =
+                told ? new Coordinator(ClusterState.of(coordinator.state().image())) : null;
         Decision decision = coordinator.apply(stamp(), command);
         if (told) {
             decision.events().forEach(event -> lines.add("  " + TranscriptFormatter.tell((Record) event)));
             lines.add("  " + TranscriptFormatter.tell(decision.reply()));
         }
-        if (told) {
-            check(command, decision);
+        if (restored != null) {
+            check(command, decision, restored);
         }
     }
 
-    private void check(Command command, Decision decision) {
+    private void check(Command command, Decision decision, Coordinator restored) {
         ClusterState state = coordinator.state();
         Invariants.check(state);
-        if (state.hash() != ClusterState.of(state.image()).hash()) {
+        if (!restored.apply(stamp(), command).equals(decision)
+                || !restored.state().image().equals(state.image())) {
             String events = decision.events().stream().map(Event::toString).collect(joining("\n"));
             throw new AssertionError("the image misses something after " + command + "\n" + events);
         }

@@ -19,7 +19,6 @@ public final class CheckpointCodec {
 
     static SavedCheckpoints encode(Checkpoints checkpoints) {
         SavedCheckpoints.Builder saved = SavedCheckpoints.newBuilder()
-                .setBegun(checkpoints.begun())
                 .setWritten(checkpoints.written())
                 .setLastStep(checkpoints.lastStep())
                 .setSinceMillis(checkpoints.sinceMillis())
@@ -62,7 +61,6 @@ public final class CheckpointCodec {
     static Checkpoints decode(SavedCheckpoints saved) throws MalformedMessageException {
         return new Checkpoints(
                 saved.hasLatest() ? Optional.of(decode(saved.getLatest())) : Optional.empty(),
-                saved.getBegun(),
                 saved.getWritten(),
                 saved.getLastStep(),
                 saved.getSinceMillis(),

@@ -3,7 +3,6 @@ package dev.jangada.master.codec;
 import com.google.protobuf.ByteString;
 import dev.jangada.api.internal.JobId;
 import dev.jangada.core.Blob;
-import dev.jangada.core.LogFormat;
 import dev.jangada.core.command.Failure;
 import dev.jangada.core.command.JobSpec;
 import dev.jangada.core.command.PoisonRecord;
@@ -257,7 +256,7 @@ public final class StateCodec {
                 () -> new ClusterImage(
                         state.getTimeMillis(),
                         state.getJobsSubmitted(),
-                        Math.max(LogFormat.FIRST, state.getFormat()),
+                        state.getFormat(),
                         new Incarnation(state.getIncarnation(), state.getIncarnationTerm()),
                         terms,
                         jobs,

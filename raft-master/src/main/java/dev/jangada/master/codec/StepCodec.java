@@ -40,7 +40,7 @@ final class StepCodec {
                     .setFrom(BlobCodec.encode(place.from()));
             place.reads().forEach(id -> step.addReads(id.value()));
             place.stored().forEach(id -> step.addStored(id.value()));
-            job.setStep(step.setWritesCheckpoint(place.writesCheckpoint()));
+            job.setStep(step);
         });
         if (!steps.checkpoints().equals(Checkpoints.NONE)) {
             job.setCheckpoints(CheckpointCodec.encode(steps.checkpoints()));
@@ -77,8 +77,7 @@ final class StepCodec {
                 step.getNumber(),
                 BlobCodec.decode(step.getFrom()),
                 ids(step.getReadsList()),
-                ids(step.getStoredList()),
-                step.getWritesCheckpoint());
+                ids(step.getStoredList()));
     }
 
     private static StepsTaken decode(SavedStepsTaken taken) {

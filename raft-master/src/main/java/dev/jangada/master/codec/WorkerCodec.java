@@ -14,7 +14,6 @@ public final class WorkerCodec {
                 .setDirectory(profile.directory())
                 .setSlots(profile.slots())
                 .setVersion(profile.version())
-                .setCanStore(profile.canStore())
                 .setPreemptible(profile.isPreemptible())
                 .build();
     }
@@ -28,7 +27,6 @@ public final class WorkerCodec {
                         details.getDirectory(),
                         details.getSlots(),
                         details.getVersion(),
-                        details.getCanStore(),
                         details.getPreemptible()));
     }
 }

@@ -1,10 +1,8 @@
 package dev.jangada.master.leader;
 
-import dev.jangada.core.LogFormat;
 import dev.jangada.core.WorkerId;
 import dev.jangada.core.WorkerRef;
 import dev.jangada.core.command.Command;
-import dev.jangada.core.command.Refusal;
 import dev.jangada.core.command.Reply;
 import dev.jangada.core.decide.Decision;
 import dev.jangada.core.event.Event;
@@ -25,7 +23,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
-import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -81,8 +78,7 @@ public final class LeaderTerm {
                 new WorkerSessions(new WorkerSession.LeaderIdentity(term, context.clusterId()), core, pendingCommands);
         this.health = new WorkerHealth(term, core, soft, context);
         this.scheduler = new Scheduler(term, context, pendingCommands, soft, sessions, health);
-        this.reports = new WorkerReports(
-                proposals, pendingCommands, sessions, soft, scheduler, health, () -> core.read(ClusterState::format));
+        this.reports = new WorkerReports(proposals, pendingCommands, sessions, soft, scheduler, health);
         proposals.add(new Command.BeginTerm(context.self(), outageMillis), CommandBatcher.Callback.NONE);
         propose(core.read(this::maintenanceCommands));
     }
@@ -134,37 +130,17 @@ public final class LeaderTerm {
     }
 
     /**
-     * Returns the cluster-wide commands that are due: raising the log format, starting an incarnation, and completing
-     * worker profiles.
+     * Returns the cluster-wide commands that are due: raising the log format, and starting an incarnation.
      */
     private List<Command> maintenanceCommands(ClusterState state) {
         List<Command> due = new ArrayList<>();
         Optional<Command.RaiseFormat> raise = FormatUpgrade.due(state, core.knownFormats());
         raise.ifPresent(due::add);
-        int format = raise.map(Command.RaiseFormat::format).orElse(state.format());
-        if (format >= LogFormat.V3 && !state.incarnation().isCurrentIn(term)) {
+        if (!state.incarnation().isCurrentIn(term)) {
             due.add(new Command.BeginIncarnation(context.incarnation()));
-        }
-        for (WorkerSession session : sessions.registered()) {
-            // An older format has dropped a part of the profile.
-            session.ref()
-                    .flatMap(state::trusted)
-                    .filter(worker -> !worker.profile().equals(session.profile().inFormat(state.format())))
-                    .ifPresent(worker ->
-                            due.add(new Command.RegisterWorker(worker.id(), session.incarnation(), session.profile())));
         }
         due.removeIf(pendingCommands::isProposed);
         return due;
-    }
-
-    /**
-     * Returns whether a command that is proposed now is decided in {@code format} or a later one. A new cluster can get
-     * its first job while the command that raises the format is still in flight.
-     */
-    private boolean reachesFormat(int format) {
-        return core.read(ClusterState::format) >= format
-                || IntStream.rangeClosed(format, LogFormat.LATEST)
-                        .anyMatch(raised -> pendingCommands.isProposed(new Command.RaiseFormat(raised)));
     }
 
     private void propose(Iterable<Command> commands) {
@@ -264,14 +240,6 @@ public final class LeaderTerm {
     private final class EventHandler implements LeaderEvent.Handler {
         @Override
         public void commandSubmitted(LeaderEvent.CommandSubmitted event) {
-            if (event.command() instanceof Command.SubmitJob submit
-                    && submit.spec().isRuntimeJob()
-                    && !reachesFormat(LogFormat.V11)) {
-                // The core cannot refuse it, because that would change its decisions for recorded logs.
-                Reply refusal = new Reply.Refused(Refusal.WRONG_STATE, WorkerReports.RUNTIME_JOBS_NEED_UPGRADE);
-                event.answer().complete(new CommandResult(refusal, term, 0));
-                return;
-            }
             proposals.add(event.command(), new CommandBatcher.Callback() {
                 @Override
                 public void decided(Decision decision, AppliedBatch applied) {

@@ -4,7 +4,6 @@ import dev.jangada.api.internal.JobId;
 import dev.jangada.core.AttemptId;
 import dev.jangada.core.Blob;
 import dev.jangada.core.Limits;
-import dev.jangada.core.LogFormat;
 import dev.jangada.core.WorkerRef;
 import dev.jangada.core.command.Command;
 import dev.jangada.core.command.Failure;
@@ -31,15 +30,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.IntSupplier;
 
 /**
  * Turns workers' reports into commands, and acknowledges each outcome once its command is decided. Owned by the leader
  * loop.
  */
 final class WorkerReports {
-    static final String RUNTIME_JOBS_NEED_UPGRADE = "runtime jobs need log format " + LogFormat.V11
-            + ": finish the upgrade of all masters, and start them without --log-format";
 
     private final CommandBatcher proposals;
     private final PendingCommands pendingCommands;
@@ -47,7 +43,6 @@ final class WorkerReports {
     private final SoftState soft;
     private final Listener listener;
     private final WorkerHealth health;
-    private final IntSupplier logFormat;
 
     /**
      * The first refusal of each attempt whose outcome is in flight. If splits are refused, the commit that follows them is
@@ -61,15 +56,13 @@ final class WorkerReports {
             WorkerSessions sessions,
             SoftState soft,
             Listener listener,
-            WorkerHealth health,
-            IntSupplier logFormat) {
+            WorkerHealth health) {
         this.proposals = proposals;
         this.pendingCommands = pendingCommands;
         this.sessions = sessions;
         this.soft = soft;
         this.listener = listener;
         this.health = health;
-        this.logFormat = logFormat;
     }
 
     /** Receives the progress and run times of attempts, for scheduling. */
@@ -175,11 +168,6 @@ final class WorkerReports {
     /** Proposes a request for the right to commit. The session derives the grant from the state. */
     private void requestCommit(WorkerRef worker, AttemptId attempt) {
         if (pendingCommands.isEnding(attempt)) {
-            return;
-        }
-        if (logFormat.getAsInt() < LogFormat.V11) {
-            // Masters of an older release cannot decode the command. Such a master must have accepted the job.
-            fail(attempt, worker, RUNTIME_JOBS_NEED_UPGRADE);
             return;
         }
         proposals.add(

@@ -36,7 +36,7 @@ public final class AppliedCore {
 
     /** Creates an empty core that supports all log formats of this version. */
     public AppliedCore(String clusterId) {
-        this(clusterId, LogFormat.LATEST);
+        this(clusterId, LogFormat.latest());
     }
 
     /** Creates an empty core that supports log formats up to {@code knownFormat}. */
@@ -180,24 +180,19 @@ public final class AppliedCore {
             if (broken) {
                 throw new IllegalStateException("the core is broken and must not be written to a snapshot");
             }
-            ClusterState state = coordinator.state();
-            return new StateCopy(appliedIndex, state.hash(), state.image());
+            return new StateCopy(appliedIndex, coordinator.state().image());
         } finally {
             lock.unlock();
         }
     }
 
-    /** An immutable copy of the state, with its log index and hash. */
-    public record StateCopy(long index, long hash, ClusterImage image) {}
+    /** An immutable copy of the state, with its log index. */
+    public record StateCopy(long index, ClusterImage image) {}
 
-    /** Returns the hash of the state with its log index. */
+    /** Returns the hash of the state with its log index. Only copying the state holds the lock. */
     public StateDigest digest() {
-        lock.lock();
-        try {
-            return new StateDigest(appliedIndex, coordinator.state().hash());
-        } finally {
-            lock.unlock();
-        }
+        StateCopy copy = read(state -> new StateCopy(appliedIndex, state.image()));
+        return new StateDigest(copy.index(), copy.image().hash());
     }
 
     /** Returns the position of the last applied entry. The term is 0 before the first entry. */

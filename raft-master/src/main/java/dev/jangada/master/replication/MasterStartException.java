@@ -54,6 +54,8 @@ public final class MasterStartException extends Exception {
         STORAGE_DAMAGED,
         /** The directory was written by a newer version. */
         NEWER_FORMAT,
+        /** The directory was written by a development version from before the first release. */
+        OLDER_FORMAT,
         /** An address is in use by another process, or does not belong to this machine. */
         ADDRESS_UNAVAILABLE
     }

@@ -118,10 +118,10 @@ class CommandCodecTest {
     void entryKeepsItsOriginAndTheOrderOfItsCommands() throws Exception {
         List<Command> batch = SampleCommands.all().toList();
         LogEntryCodec.Origin origin = new LogEntryCodec.Origin("cluster", 4, 1_700_000_000_000L, "m2", 17);
-        LogEntry entry = LogEntryCodec.parse(LogEntryCodec.encode(LogFormat.LATEST, origin, batch)
+        LogEntry entry = LogEntryCodec.parse(LogEntryCodec.encode(LogFormat.latest(), origin, batch)
                 .toByteString()
                 .asReadOnlyByteBuffer());
-        assertThat(entry.getFormat()).isEqualTo(LogFormat.LATEST);
+        assertThat(entry.getFormat()).isEqualTo(LogFormat.latest());
         assertThat(new LogEntryCodec.Origin(
                         entry.getClusterId(),
                         entry.getLeaderTerm(),

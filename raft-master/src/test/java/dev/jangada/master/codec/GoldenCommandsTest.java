@@ -25,11 +25,11 @@ class GoldenCommandsTest {
     @BeforeAll
     static void create() throws Exception {
         LogEntry entry = LogEntryCodec.encode(
-                LogFormat.LATEST,
+                LogFormat.latest(),
                 new LogEntryCodec.Origin("golden", 3, 1_700_000_000_000L, "m1", 9),
                 SampleCommands.all().toList());
         GoldenFiles.createIfAsked(
-                GoldenFiles.version(KIND, "v" + LogFormat.LATEST).resolve("entry.bin"), entry.toByteArray());
+                GoldenFiles.version(KIND, "v" + LogFormat.latest()).resolve("entry.bin"), entry.toByteArray());
     }
 
     static Stream<Path> versions() throws Exception {
@@ -53,6 +53,6 @@ class GoldenCommandsTest {
     void formatOfThisVersionHasAGoldenFile() throws Exception {
         assertThat(versions().map(version -> version.getFileName().toString()))
                 .as("run this test once with -Dgolden.update=true, and commit the new file")
-                .contains("v" + LogFormat.LATEST);
+                .contains("v" + LogFormat.latest());
     }
 }

@@ -6,8 +6,6 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Map;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
@@ -17,29 +15,6 @@ import java.util.stream.Stream;
  */
 public final class GoldenFiles {
     private static final Path ROOT = Path.of("src", "test", "resources", "golden");
-
-    /**
-     * The records and components that were renamed after the texts were written, with their current names. Java names
-     * are not stored, so a rename leaves the golden files unchanged.
-     */
-    private static final Map<String, String> RENAMED = Map.ofEntries(
-            Map.entry("BackupStarted[", "SpeculationStarted["),
-            Map.entry("JobMoved[", "JobStateChanged["),
-            Map.entry("TaskAgain[", "TaskRequeued["),
-            Map.entry("backups=", "speculation="),
-            Map.entry("because=", "reason="),
-            Map.entry("caution=", "restrictions="),
-            Map.entry("failuresThere=", "consecutiveFailures="),
-            Map.entry("isBackup=", "isSpeculative="),
-            Map.entry("mostRounds=", "maxRounds="),
-            Map.entry("place=", "step="),
-            Map.entry("trouble=", "errorKind="),
-            Map.entry("unreached=", "fetchFailures="),
-            Map.entry("verdict=", "failureCause="),
-            Map.entry("what=", "event="),
-            Map.entry("why=", "reason="));
-
-    private static final Pattern NAME = Pattern.compile("[A-Za-z]+[=\\[]");
 
     private GoldenFiles() {}
 
@@ -75,11 +50,7 @@ public final class GoldenFiles {
         }
         assertThat(lines)
                 .as("%s; if a field was added, run this with -Dgolden.update=true and read the difference", text)
-                .isEqualTo(withCurrentNames(Files.readString(text)));
-    }
-
-    private static String withCurrentNames(String text) {
-        return NAME.matcher(text).replaceAll(name -> RENAMED.getOrDefault(name.group(), name.group()));
+                .isEqualTo(Files.readString(text));
     }
 
     private static boolean isUpdating() {

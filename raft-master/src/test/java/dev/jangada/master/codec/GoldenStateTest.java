@@ -14,7 +14,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 /** Tests that snapshots of every format still decode to the same state. */
 class GoldenStateTest {
     private static final String KIND = "state";
-    private static final String NEWEST = "v7";
+    private static final String NEWEST = "v1";
 
     /** An artificial state in which every component differs from its default. */
     @BeforeAll

@@ -8,18 +8,39 @@ import dev.jangada.core.command.JobOrigin;
 import java.lang.reflect.ParameterizedType;
 import java.lang.reflect.RecordComponent;
 import java.lang.reflect.Type;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /**
  * Creates records whose components all have distinct non-default values, which exposes a codec that omits one. It
  * cycles through enum constants and the subtypes of sealed interfaces.
  */
 final class RecordFiller {
+    private final int changed;
+    private final int elements;
     private int count;
+
+    RecordFiller() {
+        this(-1, 3);
+    }
+
+    private RecordFiller(int changed, int elements) {
+        this.changed = changed;
+        this.elements = elements;
+    }
+
+    /** Returns a filler of short lists that gives another value at one position, counted from 1. */
+    static RecordFiller changing(int position) {
+        return new RecordFiller(position, 1);
+    }
+
+    /** Returns the number of values that were filled so far. */
+    int values() {
+        return count;
+    }
 
     Object fill(Type type) {
         if (type instanceof ParameterizedType generic) {
@@ -29,34 +50,34 @@ final class RecordFiller {
             }
             return generic.getRawType() == Optional.class
                     ? Optional.of(fill(element))
-                    : List.of(fill(element), fill(element), fill(element));
+                    : Stream.generate(() -> fill(element)).limit(elements).toList();
         }
         Class<?> raw = (Class<?>) type;
-        count++;
+        int number = ++count == changed ? count + 1 : count;
         if (raw == int.class || raw == Integer.class) {
-            return count;
+            return number;
         } else if (raw == long.class || raw == Long.class) {
-            return count * 1_000_000_007L;
+            return number * 1_000_000_007L;
         } else if (raw == boolean.class) {
-            return true;
+            return count != changed;
         } else if (raw == String.class) {
-            return "text " + count;
+            return "text " + number;
         } else if (raw == JobId.class) {
-            return new JobId("job-" + count);
+            return new JobId("job-" + number);
         } else if (raw == WorkerId.class) {
-            return new WorkerId("w" + count);
+            return new WorkerId("w" + number);
         } else if (raw == CounterSet.class) {
-            return new CounterSet(new TreeMap<>(Map.of("text " + count, (long) count)));
+            return new CounterSet(new TreeMap<>(Map.of("text " + number, (long) number)));
         } else if (raw == JobOrigin.class) {
             return new JobOrigin(
-                    "user " + count,
-                    new TreeMap<>(Map.of("key " + count, "value " + count)),
-                    "principal " + count,
+                    "user " + number,
+                    new TreeMap<>(Map.of("key " + number, "value " + number)),
+                    "principal " + number,
                     true);
         } else if (raw == Blob.class) {
-            return Blob.copyOf(new byte[] {(byte) count, (byte) (count >> 8)});
+            return Blob.copyOf(new byte[] {(byte) number, (byte) (number >> 8)});
         } else if (raw.isEnum()) {
-            return raw.getEnumConstants()[count % raw.getEnumConstants().length];
+            return raw.getEnumConstants()[number % raw.getEnumConstants().length];
         } else if (raw.isSealed()) {
             return fill(raw.getPermittedSubclasses()[count % raw.getPermittedSubclasses().length]);
         }

@@ -113,7 +113,7 @@ public final class SampleCommands {
                 new Command.ReportOutputLost(REDUCE_ATTEMPT, REF, MAP_ATTEMPT, FetchErrorKind.UNREACHABLE, "refused"),
                 new Command.ReportUpload(MAP_ATTEMPT, REF, UploadResult.FAILED, "full"),
                 new Command.BeginTerm("m1", 800),
-                new Command.RaiseFormat(LogFormat.LATEST),
+                new Command.RaiseFormat(LogFormat.latest()),
                 new Command.BeginIncarnation("3f9a0c"),
                 new Command.ForgetJob(JOB));
         Stream<Command> failures = Stream.of(Failure.Kind.values())

@@ -16,6 +16,7 @@ import dev.jangada.core.command.JobSpec;
 import dev.jangada.core.command.NextStep;
 import dev.jangada.core.command.PlanSummary;
 import dev.jangada.core.command.StepLabel;
+import dev.jangada.core.command.UploadResult;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -36,10 +37,9 @@ public final class SampleSteps {
      * Returns the commands for three jobs. One is in its third step after a rollback, one was cancelled in its second
      * step, and one has rolled back to its checkpoint.
      */
-    public static List<Command> story(int format) {
+    public static List<Command> story() {
         SampleSteps story = new SampleSteps();
         story.commands.add(new Command.BeginTerm("m1", 0));
-        story.commands.add(new Command.RaiseFormat(format));
         story.commands.add(new Command.BeginIncarnation("recorded"));
         story.commands.add(new Command.RegisterWorker(W1.worker(), "a", SampleCommands.profile()));
         story.commands.add(new Command.RegisterWorker(W2.worker(), "b", SampleCommands.profile()));
@@ -81,17 +81,14 @@ public final class SampleSteps {
     private void withCheckpoint(JobId job) {
         submit(job, 1);
         step(job, next(2));
-        commit(
-                new JobId(job + "-2"),
-                TaskKind.MAP,
-                0,
-                W1,
-                new AttemptResult.Mapped(CounterSet.EMPTY, 0, Optional.empty()));
-        step(new JobId(job + "-3"), next(3, job));
-        TaskId copy = new TaskId(new JobId(job + "-4"), TaskKind.MAP, 0);
-        AttemptId part = new TaskId(new JobId(job + "-3"), TaskKind.REDUCE, 0).attempt(0);
-        commands.add(new Command.AssignAttempt(copy, W1, "free"));
-        commands.add(new Command.ReportOutputLost(copy.attempt(0), W1, part, FetchErrorKind.MISSING, "not there"));
+        AttemptId first = new TaskId(job, TaskKind.REDUCE, 0).attempt(0);
+        commands.add(new Command.ReportUpload(first, W1, UploadResult.STORED, ""));
+        step(new JobId(job + "-2"), next(3, job));
+        AttemptId second = new TaskId(new JobId(job + "-2"), TaskKind.REDUCE, 0).attempt(0);
+        commands.add(new Command.ReportUpload(second, W1, UploadResult.REFUSED, "no rights"));
+        TaskId reader = new TaskId(new JobId(job + "-3"), TaskKind.PLAN, 0);
+        commands.add(new Command.AssignAttempt(reader, W1, "free"));
+        commands.add(new Command.ReportOutputLost(reader.attempt(0), W1, second, FetchErrorKind.MISSING, "not there"));
     }
 
     private void submit(JobId job) {

@@ -7,7 +7,6 @@ import dev.jangada.core.Blob;
 import dev.jangada.core.CounterSet;
 import dev.jangada.core.EntryPosition;
 import dev.jangada.core.Limits;
-import dev.jangada.core.LogFormat;
 import dev.jangada.core.TaskId;
 import dev.jangada.core.TaskKind;
 import dev.jangada.core.WorkerRef;
@@ -43,13 +42,12 @@ class StepSummariesTest {
     private static final WorkerRef WORKER = new WorkerRef(SampleCommands.WORKER, 1);
 
     private final Coordinator coordinator = new Coordinator(new ClusterState());
-    private int format = LogFormat.LATEST;
     private long index;
     private long nowMillis = 1_700_000_000_000L;
 
     private void apply(Command command) {
         assertThat(coordinator
-                        .apply(new EntryPosition(1, ++index, nowMillis, format), command)
+                        .apply(new EntryPosition(1, ++index, nowMillis), command)
                         .reply())
                 .isNotInstanceOf(Reply.Refused.class);
     }
@@ -120,16 +118,7 @@ class StepSummariesTest {
     }
 
     @Test
-    void olderLogFormatKeepsNoSummaries() {
-        format = 9;
-        Job job = submit();
-        iteration(job, 1, 2, 10);
-        iteration(job, 2, 2, 10);
-        assertThat(job.steps().summaries()).isEqualTo(StepSummaries.NONE);
-    }
-
-    @Test
-    void longLoopStaysWithinItsLimitAndKeepsItsTotalsAndItsSlowestIteration() {
+    void longLoopStaysWithinItsLimitAndKeepsItsTotalsAndItsSlowestRound() {
         Job job = submit();
         int iterations = 3_000;
         for (int iteration = 1; iteration <= iterations; iteration++) {

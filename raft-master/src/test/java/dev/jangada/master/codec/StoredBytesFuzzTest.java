@@ -42,7 +42,7 @@ class StoredBytesFuzzTest {
 
     private static ByteBuffer entry(List<Command> commands) {
         return ByteBuffer.wrap(
-                LogEntryCodec.encode(LogFormat.LATEST, new LogEntryCodec.Origin(CLUSTER, 1, 1_000, "m1", 1), commands)
+                LogEntryCodec.encode(LogFormat.latest(), new LogEntryCodec.Origin(CLUSTER, 1, 1_000, "m1", 1), commands)
                         .toByteArray());
     }
 
@@ -85,7 +85,8 @@ class StoredBytesFuzzTest {
         AppliedCore.StateCopy frozen = core.freeze();
         SavedState saved =
                 SavedState.parseFrom(StateCodec.encode(frozen.image()).toByteArray());
-        assertThat(ClusterState.of(StateCodec.decode(saved)).hash()).isEqualTo(frozen.hash());
+        assertThat(ClusterState.of(StateCodec.decode(saved)).hash())
+                .isEqualTo(frozen.image().hash());
     }
 
     static Stream<byte[]> states() throws IOException {
@@ -127,7 +128,7 @@ class StoredBytesFuzzTest {
                                 1,
                                 100,
                                 true,
-                                new PeerHandshake.Formats(LogFormat.LATEST, LogFormat.FIRST),
+                                new PeerHandshake.Formats(LogFormat.latest(), LogFormat.FIRST),
                                 List.of(known)))
                         .toByteArray());
     }

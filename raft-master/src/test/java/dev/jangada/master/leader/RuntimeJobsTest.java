@@ -3,7 +3,6 @@ package dev.jangada.master.leader;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import dev.jangada.core.LogFormat;
 import dev.jangada.core.command.Command;
 import dev.jangada.core.command.JobSpec;
 import dev.jangada.core.command.Reply;
@@ -106,36 +105,5 @@ class RuntimeJobsTest {
                 .helloReceived(again, again.hello().setEpoch(1).addHeld(map).build());
         await().until(() -> again.granted().equals(List.of(map)));
         assertThat(again.assigned()).isEmpty();
-    }
-
-    @Test
-    void runtimeJobIsRefusedBeforeFormat11() throws Exception {
-        core.supports(LogFormat.V10);
-        assertThat(submit(lead(1), "runtime:test").get(Timeouts.SHORT.toSeconds(), TimeUnit.SECONDS))
-                .isInstanceOfSatisfying(
-                        Reply.Refused.class,
-                        refused -> assertThat(refused.message()).contains("finish the upgrade"));
-        assertThat(isProposed(Command.SubmitJob.class)).isFalse();
-    }
-
-    @Test
-    void runtimeJobIsAcceptedWhileTheFormatIsBeingRaised() throws Exception {
-        core.hold();
-        CompletableFuture<Reply> reply = submit(lead(1), "runtime:test");
-        await().until(() -> isProposed(Command.SubmitJob.class));
-        core.release();
-        assertThat(reply.get(Timeouts.SHORT.toSeconds(), TimeUnit.SECONDS)).isInstanceOf(Reply.JobAccepted.class);
-    }
-
-    @Test
-    void requestFailsItsAttemptBeforeFormat11() throws Exception {
-        core.supports(LogFormat.V10);
-        LeaderSession leader = lead(1);
-        FakeWorker worker = worker();
-        AttemptRef map = runMap(leader, worker, "builtin:test");
-        leader.reportReceived(worker, request(map));
-        await().until(() -> worker.settled().contains(map));
-        assertThat(isProposed(Command.FailAttempt.class)).isTrue();
-        assertThat(isProposed(Command.RequestCommit.class)).isFalse();
     }
 }

@@ -7,7 +7,6 @@ import dev.jangada.core.AttemptId;
 import dev.jangada.core.Blob;
 import dev.jangada.core.CounterSet;
 import dev.jangada.core.EntryPosition;
-import dev.jangada.core.LogFormat;
 import dev.jangada.core.TaskId;
 import dev.jangada.core.TaskKind;
 import dev.jangada.core.WorkerId;
@@ -46,7 +45,6 @@ public final class SampleCluster {
 
     public SampleCluster() {
         elect("m1");
-        apply(new Command.RaiseFormat(LogFormat.LATEST));
         register(W1.worker());
         register(W2.worker());
     }

@@ -85,7 +85,7 @@ class AppliedCoreTest {
     @Tag("scenario:input-unappliable-command")
     void entryOfANewerVersionBreaksTheReplicaForGood() {
         LogEntry entry = LogBytes.entry(2, register).toBuilder()
-                .setFormat(LogFormat.LATEST + 1)
+                .setFormat(LogFormat.latest() + 1)
                 .build();
         assertThatThrownBy(() -> apply(2, 1, entry)).hasMessageContaining("start a newer version");
         assertThatThrownBy(() -> apply(2, 2, LogBytes.entry(2, register))).hasMessageContaining("broke");
@@ -105,6 +105,6 @@ class AppliedCoreTest {
         AppliedCore other = new AppliedCore(LogBytes.CLUSTER);
         other.restore(ClusterState.of(frozen.image()), new AppliedCore.LogPosition(2, frozen.index()));
         assertThat(other.digest()).isEqualTo(core.digest());
-        assertThat(frozen.hash()).isEqualTo(core.digest().hash());
+        assertThat(frozen.image().hash()).isEqualTo(core.digest().hash());
     }
 }

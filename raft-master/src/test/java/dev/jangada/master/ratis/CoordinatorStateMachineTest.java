@@ -41,7 +41,7 @@ class CoordinatorStateMachineTest {
             "m1",
             local,
             core,
-            new Snapshots(LogBytes.CLUSTER, LogFormat.LATEST),
+            new Snapshots(LogBytes.CLUSTER, LogFormat.latest()),
             proposals,
             tracker,
             new CoordinatorStateMachine.ProcessContext(Path.of("/var/lib/m1"), () -> 5, fatal));
@@ -80,7 +80,7 @@ class CoordinatorStateMachineTest {
     @Tag("scenario:input-unappliable-command")
     void applyFailureHaltsTheMasterWithoutAdvancingTheIndex() {
         LogEntry newer = LogBytes.entry(2, TestGroup.registration("w1")).toBuilder()
-                .setFormat(LogFormat.LATEST + 1)
+                .setFormat(LogFormat.latest() + 1)
                 .build();
         assertThat(machine.applyTransaction(committed(2, 1, LogBytes.entry(2, TestGroup.registration("w1")))))
                 .isCompleted();

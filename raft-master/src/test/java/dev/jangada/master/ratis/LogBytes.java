@@ -18,7 +18,7 @@ final class LogBytes {
 
     static LogEntry entry(long leaderTerm, Command... commands) {
         return LogEntryCodec.encode(
-                LogFormat.LATEST, new LogEntryCodec.Origin(CLUSTER, leaderTerm, 1_000, "m1", 1), List.of(commands));
+                LogFormat.latest(), new LogEntryCodec.Origin(CLUSTER, leaderTerm, 1_000, "m1", 1), List.of(commands));
     }
 
     static ByteBuffer bytes(LogEntry entry) {

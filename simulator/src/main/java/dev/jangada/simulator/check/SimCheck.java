@@ -119,9 +119,9 @@ public enum SimCheck {
     CHECKPOINTS_ARE_PRUNED,
     /** No job fails because a checkpoint could not be written. */
     CHECKPOINTS_FAIL_NO_JOB,
-    /** From log format 7 on, each election, fence, job end and recorded event is in the journal exactly once. */
+    /** Each election, fence, job end and recorded event is in the journal exactly once. */
     JOURNAL_RECORDS_ONCE,
-    /** From log format 7 on, each submitter is charged exactly the slot time of its finished attempts. */
+    /** Each submitter is charged exactly the slot time of its finished attempts. */
     SLOT_TIME_ADDS_UP,
     /** A drained worker process does not get a new epoch by registering again. */
     DRAINED_STAYS_DRAINED,

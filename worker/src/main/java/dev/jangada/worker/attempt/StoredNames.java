@@ -7,7 +7,6 @@ import dev.jangada.protocol.v1.ResultDescription;
 import dev.jangada.protocol.v1.StepDescription;
 import dev.jangada.protocol.v1.StoredPart;
 import dev.jangada.protocol.v1.StoredResult;
-import dev.jangada.protocol.v1.TaskStage;
 import dev.jangada.protocol.v1.WorkerLocation;
 import dev.jangada.protocol.v1.WorkerToken;
 import java.util.HashSet;
@@ -53,16 +52,12 @@ public final class StoredNames {
         };
     }
 
-    /**
-     * Describes a result in the checkpoint as a result whose workers have all left. The parts that a copy step of an
-     * older release wrote will be reported as missing.
-     */
+    /** Describes a result in the checkpoint as a result whose workers have all left. */
     public static ResultDescription describe(StoredResult result) {
-        StoredPart unknown = StoredPart.newBuilder().setStage(TaskStage.MAP).build();
         ResultDescription.Builder description = ResultDescription.newBuilder().setCount(result.getParts());
         Map<WorkerToken, HeldOutputsCodec.Encoder> held = new LinkedHashMap<>();
         for (int part = 0; part < result.getParts(); part++) {
-            StoredPart file = part < result.getFilesCount() ? result.getFiles(part) : unknown;
+            StoredPart file = result.getFiles(part);
             description.setStage(file.getStage());
             held.computeIfAbsent(
                             WorkerToken.newBuilder().setEpoch(file.getEpoch()).build(), HeldOutputsCodec.Encoder::new)

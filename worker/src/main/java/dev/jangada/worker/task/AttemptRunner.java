@@ -133,10 +133,6 @@ public final class AttemptRunner {
         return switch (attempt.getStage()) {
             case PLAN, MAP, REDUCE -> {
                 job.paths().checkOutput(job);
-                if (job.description().getStep().getCopiesCount() > 0) {
-                    throw StorageException.permanent(
-                            "Checkpoints resume once all masters and workers run this release: finish the upgrade.");
-                }
                 yield runStep(graphs());
             }
             case PUBLISH -> publish(part -> true);

@@ -65,7 +65,7 @@ final class PlanAttempt {
         this.job = job;
         this.attempt = assignment.getAttempt();
         this.slots = Math.max(job.context().slots(), assignment.getClusterSlots());
-        this.isAdaptive = assignment.getAdaptive() && job.request().getOptions().getReducers() == 0;
+        this.isAdaptive = job.request().getOptions().getReducers() == 0;
         this.listener = listener;
         this.view = PathFingerprints.in(job.description());
     }

@@ -98,10 +98,7 @@ final class JobFindings {
                 .steps()
                 .filter(steps -> !job.isEnded() && !steps.getCall().isEmpty() && steps.getAll() != 1)
                 .ifPresent(steps -> findings.add(
-                        withSteps.step().steps().writesCheckpoint()
-                                ? "A checkpoint is being written (" + steps.getId() + ")."
-                                : "Step " + steps.getNumber() + " (" + steps.getId() + ") computes " + steps.getCall()
-                                        + "."));
+                        "Step " + steps.getNumber() + " (" + steps.getId() + ") computes " + steps.getCall() + "."));
         Map<String, List<Rollback>> byCause = new LinkedHashMap<>();
         int first = 1;
         int last = 1;

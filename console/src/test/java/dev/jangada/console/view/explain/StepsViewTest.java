@@ -57,7 +57,7 @@ class StepsViewTest {
         for (Command command : commands) {
             index++;
             assertThat(coordinator
-                            .apply(new EntryPosition(term, index, 1_000 * index, LogFormat.LATEST), command)
+                            .apply(new EntryPosition(term, index, 1_000 * index, LogFormat.latest()), command)
                             .reply())
                     .as(command.toString())
                     .isNotInstanceOf(Reply.Refused.class);
@@ -169,7 +169,7 @@ class StepsViewTest {
     @Test
     void outstandingUploadsAndLostReduceOutputsAreExplained() {
         WorkerRef spot = new WorkerRef(new WorkerId("spot"), 1);
-        after(new Command.RegisterWorker(spot.worker(), "a", new WorkerProfile("h:1", "h", "/d", 2, "0", true, true)));
+        after(new Command.RegisterWorker(spot.worker(), "a", new WorkerProfile("h:1", "h", "/d", 2, "0", true)));
         plan(SECOND, true);
         run(map(SECOND), spot, new AttemptResult.Mapped(words(5), 10, Optional.empty()));
         assertThat(explained().getFindingsList())

@@ -93,8 +93,7 @@ public sealed interface AttemptResult {
     }
 
     /**
-     * The result of an ABORT task. After it, no attempt can publish the output. Before log format 8 it is treated as
-     * {@link Done}.
+     * The result of an ABORT task. After it, no attempt can publish the output.
      *
      * @param isPublished whether a PUBLISH attempt had already published the output
      */
@@ -106,8 +105,8 @@ public sealed interface AttemptResult {
     }
 
     /**
-     * The result of a PUBLISH task. Workers of older versions also send it for an ABORT task, without reporting whether
-     * the output is published.
+     * The result of a PUBLISH task. It is also the result of an ABORT task that cannot tell whether the job has
+     * published, as in a runtime job without an output.
      */
     record Done() implements AttemptResult {
         @Override

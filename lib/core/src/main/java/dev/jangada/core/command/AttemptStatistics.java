@@ -6,10 +6,10 @@ package dev.jangada.core.command;
  * @param runMillis how long the attempt occupied a slot; 0 if unknown
  * @param hotKey the reduce key with the most values, as text; empty if no key stood out
  * @param hotKeyValues the number of values of that key
- * @param usage its CPU, garbage collection and disk time; since log format 10
+ * @param usage its CPU, garbage collection and disk time
  */
 public record AttemptStatistics(long runMillis, String hotKey, long hotKeyValues, TaskUsage usage) {
-    /** The statistics of an attempt that has not succeeded, or that succeeded before log format 7. */
+    /** The statistics of an attempt that has not succeeded. */
     public static final AttemptStatistics NONE = new AttemptStatistics(0, "", 0);
 
     /** Creates statistics without a usage. */

@@ -29,7 +29,7 @@ public sealed interface Command {
     /**
      * Cancels a job. Sent by a client. It is also accepted if the job is already cancelling or cancelled.
      *
-     * @param isForced whether the job ends immediately, without cleanup; ignored before log format 8
+     * @param isForced whether the job ends immediately, without cleanup
      */
     record CancelJob(JobId job, String reason, boolean isForced) implements Command {
         /** Creates a cancellation that waits for the cleanup. */
@@ -125,10 +125,7 @@ public sealed interface Command {
         }
     }
 
-    /**
-     * Removes a fenced or retired worker from the state, if it still has the given epoch. Sent by the leader, since log
-     * format 8.
-     */
+    /** Removes a fenced or retired worker from the state, if it still has the given epoch. Sent by the leader. */
     record ForgetWorker(WorkerRef worker) implements Command {
         @Override
         public <R> R accept(Visitor<R> visitor) {
@@ -222,7 +219,7 @@ public sealed interface Command {
         }
     }
 
-    /** Stops a job's attempts and assigns no new ones until it is resumed. Sent by a client, since log format 9. */
+    /** Stops a job's attempts and assigns no new ones until it is resumed. Sent by a client. */
     record PauseJob(JobId job) implements Command {
         @Override
         public <R> R accept(Visitor<R> visitor) {
@@ -230,7 +227,7 @@ public sealed interface Command {
         }
     }
 
-    /** Resumes a paused or held job. Sent by a client, since log format 9. It is idempotent. */
+    /** Resumes a paused or held job. Sent by a client. It is idempotent. */
     record ResumeJob(JobId job, ResumeRequest request) implements Command {
         @Override
         public <R> R accept(Visitor<R> visitor) {
@@ -270,7 +267,7 @@ public sealed interface Command {
     }
 
     /**
-     * Reports the end of an upload of a committed attempt's output. Sent by the worker that holds it, since log format 9.
+     * Reports the end of an upload of a committed attempt's output. Sent by the worker that holds it.
      *
      * @param cause the error; empty if the output is stored
      */

@@ -49,22 +49,7 @@ public enum EventKind {
     /** A certificate is about to expire. */
     CERTIFICATE_EXPIRING,
     /** A worker cannot reach another worker or a master. */
-    LINK_DOWN(LogFormat.V8),
+    LINK_DOWN,
     /** A job keeps failing attempts and makes no progress. */
-    JOB_STALLED(LogFormat.V8);
-
-    private final int format;
-
-    EventKind() {
-        this(LogFormat.V7);
-    }
-
-    EventKind(int format) {
-        this.format = format;
-    }
-
-    /** Returns the first log format that may record this kind. */
-    public int format() {
-        return format;
-    }
+    JOB_STALLED
 }

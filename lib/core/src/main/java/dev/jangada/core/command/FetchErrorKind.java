@@ -13,7 +13,7 @@ public enum FetchErrorKind {
     UNREACHABLE,
     /**
      * The holder could not be reached, and the leader knows that the link to it is down. All of its outputs for the job
-     * are lost. Before log format 8 this is treated as {@link #MISSING}, because older masters decode it that way.
+     * are lost.
      */
     CUT_OFF
 }

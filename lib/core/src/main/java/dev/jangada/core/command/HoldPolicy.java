@@ -1,7 +1,7 @@
 package dev.jangada.core.command;
 
 /**
- * Determines whether a job that fails is held, so that it can be resumed. Since log format 9.
+ * Determines whether a job that fails is held, so that it can be resumed.
  *
  * @param afterMillis the time since the job's start from which a failure holds it
  * @param forMillis how long the job is held before it is cleaned up; 0 if it is never held

@@ -1,6 +1,5 @@
 package dev.jangada.core.command;
 
-import dev.jangada.core.LogFormat;
 import java.util.Collections;
 import java.util.SortedMap;
 import java.util.StringJoiner;
@@ -12,13 +11,12 @@ import java.util.TreeMap;
  *
  * @param submitter the user name; empty if unknown
  * @param labels the job's labels, sorted by key
- * @param principal the authenticated submitter as {@code USER@CA}, who owns the output; empty without certificates and
- *     before log format 8
+ * @param principal the authenticated submitter as {@code USER@CA}, who owns the output; empty without certificates
  * @param isOperator whether the principal was an operator when the job was submitted
  */
 public record JobOrigin(String submitter, SortedMap<String, String> labels, String principal, boolean isOperator) {
 
-    /** The origin of a job that was submitted before log format 7. */
+    /** The origin of a job without a submitter or labels. */
     public static final JobOrigin NONE = new JobOrigin("", new TreeMap<>());
 
     public JobOrigin {
@@ -28,21 +26,6 @@ public record JobOrigin(String submitter, SortedMap<String, String> labels, Stri
     /** The origin of a job whose submitter was not authenticated. */
     public JobOrigin(String submitter, SortedMap<String, String> labels) {
         this(submitter, labels, "", false);
-    }
-
-    /** Returns the part of this origin that a {@link LogFormat log format} stores. */
-    public JobOrigin inFormat(int format) {
-        if (format >= LogFormat.V8) {
-            return this;
-        }
-        return format >= LogFormat.V7 ? new JobOrigin(submitter, labels) : NONE;
-    }
-
-    /** Omits an empty principal, so that jobs of earlier formats print as they did then. */
-    @Override
-    public String toString() {
-        String user = principal.isEmpty() ? "" : ", principal=" + principal + ", isOperator=" + isOperator;
-        return "JobOrigin[submitter=" + submitter + ", labels=" + labels + user + "]";
     }
 
     /** Returns the labels as {@code key=value,key=value}. */

@@ -1,6 +1,7 @@
 package dev.jangada.core.command;
 
 import dev.jangada.api.internal.RuntimeJobs;
+import dev.jangada.core.StableHash;
 import dev.jangada.core.TaskKind;
 import java.util.List;
 import java.util.Optional;
@@ -52,6 +53,11 @@ public record JobSpec(
     /** Returns whether a plugin runs the job's tasks. */
     public boolean isRuntimeJob() {
         return RuntimeJobs.isRuntime(definition);
+    }
+
+    /** Returns a hash of everything but the origin. It tells a retried submission from a conflicting one. */
+    public long hash() {
+        return StableHash.of(with(JobOrigin.NONE));
     }
 
     /** Returns the name and submitter for journal messages, such as {@code wordcount, of ana}. */

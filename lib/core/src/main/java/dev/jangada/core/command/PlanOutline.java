@@ -13,7 +13,7 @@ import java.util.List;
  * @param upcoming the planner's description of the steps that it expects next
  */
 public record PlanOutline(int entry, List<Integer> branchMaps, Blob step, Blob upcoming) {
-    /** The outline of a plan from before log format 10. */
+    /** The outline of a plan that describes nothing. */
     public static final PlanOutline NONE = new PlanOutline(0, List.of(), Blob.EMPTY, Blob.EMPTY);
 
     public PlanOutline {

@@ -1,39 +1,26 @@
 package dev.jangada.core.command;
 
-import dev.jangada.core.LogFormat;
-
 /**
  * The properties that a worker reports when it registers.
  *
  * @param address the {@code host:port} of its shuffle service
  * @param hostId identifies its host and file system; workers with the same value can open each other's files
- * @param directory the absolute path of its map outputs; used only by workers with the same {@code machine}
+ * @param directory the absolute path of its map outputs; used only by workers with the same {@code hostId}
  * @param slots the number of attempts that it runs concurrently; at least 1
  * @param version its Jangada version
- * @param canStore whether it can store outputs and read stored ones, which workers of older releases cannot
  * @param isPreemptible whether it may disappear without notice, so that it stores each output at once
  */
 public record WorkerProfile(
-        String address,
-        String hostId,
-        String directory,
-        int slots,
-        String version,
-        boolean canStore,
-        boolean isPreemptible) {
+        String address, String hostId, String directory, int slots, String version, boolean isPreemptible) {
+
     public WorkerProfile {
         if (slots < 1) {
             throw new IllegalArgumentException("a worker must have at least 1 slot, but has " + slots);
         }
     }
 
-    /** Creates the profile of a worker that cannot store outputs. */
+    /** Creates the profile of a worker that is not preemptible. */
     public WorkerProfile(String address, String hostId, String directory, int slots, String version) {
-        this(address, hostId, directory, slots, version, false, false);
-    }
-
-    /** Returns the part of the profile that all masters see in the given log format. */
-    public WorkerProfile inFormat(int format) {
-        return format >= LogFormat.V9 ? this : new WorkerProfile(address, hostId, directory, slots, version);
+        this(address, hostId, directory, slots, version, false);
     }
 }

@@ -2,7 +2,6 @@ package dev.jangada.core.decide;
 
 import dev.jangada.core.AttemptId;
 import dev.jangada.core.Limits;
-import dev.jangada.core.LogFormat;
 import dev.jangada.core.TaskId;
 import dev.jangada.core.TaskKind;
 import dev.jangada.core.WorkerRef;
@@ -180,10 +179,6 @@ final class AttemptDecisions {
      */
     static Reply timeOut(CommandContext context, Command.TimeOutAttempt command) {
         TaskKind kind = command.attempt().task().kind();
-        if (!kind.runsUserCode() && context.format() < LogFormat.V8) {
-            return CommandContext.refused(
-                    Refusal.INVALID, command.attempt() + " runs no user code and cannot time out before log format 8");
-        }
         return withOwnedAttempt(context, command.attempt(), command.worker(), attempt -> {
             Job job = context.state().job(command.attempt().task().job()).orElseThrow();
             long timeoutMillis = job.spec().options().timeoutMillis(kind);

@@ -23,16 +23,16 @@ final class AttemptResultValidator implements AttemptResult.Visitor<Optional<Str
     private final TaskKind kind;
     private final boolean isRuntimeJob;
 
-    private AttemptResultValidator(Job job, AttemptId attempt, boolean isRuntimeJob) {
+    private AttemptResultValidator(Job job, AttemptId attempt) {
         this.job = job;
         this.attempt = attempt;
         this.kind = attempt.task().kind();
-        this.isRuntimeJob = isRuntimeJob;
+        this.isRuntimeJob = job.spec().isRuntimeJob();
     }
 
     /** Returns the first problem, or empty if the result is valid. */
-    static Optional<String> validate(CommandContext context, Job job, AttemptId attempt, AttemptResult result) {
-        Optional<String> problem = result.accept(new AttemptResultValidator(job, attempt, context.isRuntimeJob(job)));
+    static Optional<String> validate(Job job, AttemptId attempt, AttemptResult result) {
+        Optional<String> problem = result.accept(new AttemptResultValidator(job, attempt));
         return problem.isPresent() ? problem : validate(job, result.counters());
     }
 
@@ -94,12 +94,6 @@ final class AttemptResultValidator implements AttemptResult.Visitor<Optional<Str
         }
         if (result.outputBytes() < 0) {
             return Optional.of("the map output has a negative length");
-        }
-        boolean hasComputed =
-                result.outputBytes() > 0 || !result.counters().values().isEmpty();
-        if (job.steps().writesCheckpoint() && hasComputed) {
-            return Optional.of(
-                    attempt + " computed a result instead of copying a part into a checkpoint: upgrade its worker");
         }
         PlanSummary plan = job.plan().orElseThrow();
         boolean makesPart = plan.reduces() == 0 && plan.publishes() && !hasNextStep();

@@ -1,9 +1,7 @@
 package dev.jangada.core.decide;
 
-import dev.jangada.api.internal.JobId;
 import dev.jangada.core.Blob;
 import dev.jangada.core.Limits;
-import dev.jangada.core.LogFormat;
 import dev.jangada.core.command.Command;
 import dev.jangada.core.command.Failure;
 import dev.jangada.core.command.FetchErrorKind;
@@ -11,12 +9,10 @@ import dev.jangada.core.command.PlanSummary;
 import dev.jangada.core.command.Reply;
 import dev.jangada.core.command.StepLabel;
 import dev.jangada.core.event.Event;
-import dev.jangada.core.lifecycle.JobState;
 import dev.jangada.core.state.Attempt;
 import dev.jangada.core.state.Job;
 import dev.jangada.core.value.Checkpoint;
 import dev.jangada.core.value.Checkpoints;
-import dev.jangada.core.value.FailureCause;
 import dev.jangada.core.value.Step;
 import dev.jangada.core.value.StepsTaken;
 import java.util.List;
@@ -25,9 +21,7 @@ import java.util.Optional;
 /**
  * Decides when a job writes a checkpoint, when the checkpoint is complete, and when it is lost.
  *
- * <p>A checkpoint records a step boundary at which all needed results are stored. Before log format 9, and for workers
- * that cannot store outputs, an extra step copies the results instead. Only workers of older releases run such a copy
- * step.
+ * <p>A checkpoint records a step boundary at which all needed results are stored.
  */
 final class CheckpointDecisions {
 
@@ -43,8 +37,7 @@ final class CheckpointDecisions {
     static boolean isDue(CommandContext context, Job first) {
         long interval = first.spec().options().checkpointMillis();
         long since = Math.max(first.startedMillis(), first.steps().checkpoints().sinceMillis());
-        return context.format() >= LogFormat.V6
-                && interval > 0
+        return interval > 0
                 && first.plan().orElseThrow().publishes()
                 && context.state().timeMillis() - since
                         >= currentInterval(first.steps().checkpoints(), interval);
@@ -79,66 +72,10 @@ final class CheckpointDecisions {
                 taken.counters(),
                 taken.skips(),
                 taken.counted(),
-                label(before).map(StepLabel::iteration).orElse(0));
-    }
-
-    /**
-     * Starts the step that writes a checkpoint after {@code done}. It has no PLAN task, because the core already knows
-     * all parts.
-     */
-    static void begin(CommandContext context, Job done, Step stepInfo) {
-        int copies = 0;
-        for (JobId result :
-                context.state().firstStep(done).steps().checkpoints().missing(stepInfo.reads())) {
-            copies += StepDecisions.parts(context, result);
-        }
-        Optional<StepLabel> label =
-                label(done).map(its -> new StepLabel("checkpoint", its.left(), its.iteration(), its.maxIterations()));
-        PlanSummary plan = new PlanSummary(copies, 0, true, false, Blob.EMPTY, 0, 0).withLabel(label);
-        context.emit(new Event.StepBegan(stepInfo));
-        context.emit(new Event.JobStateChanged(stepInfo.id(), JobState.PLANNING, Optional.empty()));
-        context.emit(new Event.JobPlanned(stepInfo.id(), plan, Optional.empty()));
-        context.emit(new Event.JobStateChanged(stepInfo.id(), JobState.RUNNING, Optional.empty()));
-        if (copies == 0) {
-            complete(context, context.state().job(stepInfo.id()).orElseThrow());
-        }
-    }
-
-    private static Optional<StepLabel> label(Job step) {
-        return step.plan().flatMap(PlanSummary::label);
-    }
-
-    /** Completes the checkpoint after all of its copy tasks have committed. */
-    static void complete(CommandContext context, Job step) {
-        Step stepInfo = step.steps().step().orElseThrow();
-        Job before = context.state()
-                .job(stepInfo.reads().get(stepInfo.reads().size() - 1))
-                .orElseThrow();
-        Checkpoint checkpoint = after(context, before, stepInfo.from(), StepDecisions.results(context, step));
-        context.emit(new Event.JobStateChanged(step.id(), JobState.PUBLISHING, Optional.empty()));
-        context.emit(new Event.JobStateChanged(step.id(), JobState.SUCCEEDED, Optional.empty()));
-        context.emit(new Event.CheckpointWritten(stepInfo.first(), checkpoint));
-        resumeJob(context, step);
-    }
-
-    /**
-     * Abandons the checkpoint after a copy task has failed permanently. The job continues, because it would succeed
-     * without checkpoints.
-     */
-    static void abandon(CommandContext context, Job step, FailureCause failureCause) {
-        JobTermination.stopStep(context, step, JobState.FAILING, failureCause);
-        JobTermination.finish(context, step);
-        context.emit(
-                new Event.CheckpointAbandoned(context.state().firstStep(step).id(), failureCause.describe()));
-        resumeJob(context, step);
-    }
-
-    /** Starts the step that follows the checkpoint. */
-    private static void resumeJob(CommandContext context, Job step) {
-        Step stepInfo = step.steps().step().orElseThrow();
-        context.emit(new Event.JobForgotten(step.id()));
-        StepDecisions.begin(
-                context, context.state().firstStep(step), stepInfo.from(), stepInfo.reads(), stepInfo.stored());
+                before.plan()
+                        .flatMap(PlanSummary::label)
+                        .map(StepLabel::iteration)
+                        .orElse(0));
     }
 
     /** Returns whether the report is about a result that the reader's step reads from the checkpoint. */
@@ -163,7 +100,7 @@ final class CheckpointDecisions {
     }
 
     private static void unreadable(CommandContext context, Command.ReportOutputLost report, Attempt reader) {
-        if (report.errorKind() == FetchErrorKind.UNREACHABLE && mayReadAgain(context, reader)) {
+        if (report.errorKind() == FetchErrorKind.UNREACHABLE && mayReadAgain(reader)) {
             return;
         }
         String cause = "its checkpoint can't be read, reported by " + report.reader() + " on " + report.worker() + ": "
@@ -173,15 +110,12 @@ final class CheckpointDecisions {
     }
 
     /**
-     * Returns whether the reader's task tries again after it could not reach the storage. Since log format 9, lost
-     * workers do not count as tries.
+     * Returns whether the reader's task tries again after it could not reach the storage. Lost workers do not count as tries.
      */
-    static boolean mayReadAgain(CommandContext context, Attempt reader) {
-        long failed = context.format() < LogFormat.V9
-                ? reader.task().losses()
-                : reader.task().attempts().stream()
-                        .filter(attempt -> attempt.failure().equals(Optional.of(Failure.Kind.FETCH)))
-                        .count();
+    static boolean mayReadAgain(Attempt reader) {
+        long failed = reader.task().attempts().stream()
+                .filter(attempt -> attempt.failure().equals(Optional.of(Failure.Kind.FETCH)))
+                .count();
         return failed + 1 < MAX_READ_ATTEMPTS;
     }
 }

@@ -1,7 +1,6 @@
 package dev.jangada.core.decide;
 
 import dev.jangada.core.Limits;
-import dev.jangada.core.LogFormat;
 import dev.jangada.core.command.Command;
 import dev.jangada.core.command.Refusal;
 import dev.jangada.core.command.Reply;
@@ -50,10 +49,6 @@ final class ClusterDecisions {
     }
 
     static Reply beginIncarnation(CommandContext context, Command.BeginIncarnation command) {
-        if (context.format() < LogFormat.V3) {
-            return CommandContext.refused(
-                    Refusal.INVALID, "log format " + context.format() + " does not support incarnations");
-        }
         if (!Incarnation.isValidName(command.name())) {
             return CommandContext.refused(
                     Refusal.INVALID, "an incarnation name must have 1 to 32 lower-case letters or digits");
@@ -65,20 +60,11 @@ final class ClusterDecisions {
     }
 
     static Reply record(CommandContext context, Command.RecordEvent command) {
-        if (context.format() < LogFormat.V7) {
-            return needsNewerFormat("a journal");
-        }
-        if (context.format() < command.event().kind().format()) {
-            return needsNewerFormat("an event of kind " + command.event().kind());
-        }
         context.emit(new Event.EventRecorded(command.event()));
         return CommandContext.accepted();
     }
 
     static Reply revoke(CommandContext context, Command.Revoke command) {
-        if (context.format() < LogFormat.V7) {
-            return needsNewerFormat("revoking");
-        }
         if (command.subject().isEmpty()
                 || command.subject().length() > Limits.SUBJECT_LENGTH
                 || command.issuedBeforeMillis() <= 0) {
@@ -97,12 +83,5 @@ final class ClusterDecisions {
             context.emit(new Event.Revoked(command.subject(), command.issuedBeforeMillis()));
         }
         return CommandContext.accepted();
-    }
-
-    /**
-     * Older masters refuse an unknown command as invalid. All masters must do the same until the log format is raised.
-     */
-    static Reply needsNewerFormat(String what) {
-        return CommandContext.refused(Refusal.INVALID, what + " needs a later log format: upgrade all masters first");
     }
 }

@@ -1,12 +1,10 @@
 package dev.jangada.core.decide;
 
 import dev.jangada.core.EntryPosition;
-import dev.jangada.core.LogFormat;
 import dev.jangada.core.command.Refusal;
 import dev.jangada.core.command.Reply;
 import dev.jangada.core.event.Event;
 import dev.jangada.core.state.ClusterState;
-import dev.jangada.core.state.Job;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -29,14 +27,9 @@ final class CommandContext {
         return position;
     }
 
-    /** Returns the log format of this command. A decision that changed between releases must check it. */
+    /** Returns the log format of this command. A decision that changes between releases must check it. */
     int format() {
         return position.format();
-    }
-
-    /** Returns whether the rules for runtime jobs apply to {@code job}. Before log format 11, they apply to no job. */
-    boolean isRuntimeJob(Job job) {
-        return format() >= LogFormat.V11 && job.spec().isRuntimeJob();
     }
 
     List<Event> events() {

@@ -3,7 +3,6 @@ package dev.jangada.core.decide;
 import dev.jangada.core.AttemptId;
 import dev.jangada.core.Blob;
 import dev.jangada.core.Limits;
-import dev.jangada.core.LogFormat;
 import dev.jangada.core.TaskKind;
 import dev.jangada.core.command.AttemptResult;
 import dev.jangada.core.command.AttemptStatistics;
@@ -33,9 +32,6 @@ final class CommitDecisions {
      * because a holder has no other live attempt beside it, and the right ends with its holder.
      */
     static Reply requestCommit(CommandContext context, Command.RequestCommit command) {
-        if (context.format() < LogFormat.V11) {
-            return ClusterDecisions.needsNewerFormat("the right to commit");
-        }
         AttemptId id = command.attempt();
         TaskKind kind = id.task().kind();
         if (kind != TaskKind.MAP && kind != TaskKind.REDUCE && kind != TaskKind.PUBLISH) {
@@ -63,12 +59,8 @@ final class CommitDecisions {
                 return AttemptDecisions.notLive(context, attempt);
             }
             Job job = context.state().job(command.attempt().task().job()).orElseThrow();
-            AttemptResult result = normalize(
-                    context,
-                    context.format() < LogFormat.V9
-                            ? SizingDecisions.withoutSizes(command.result())
-                            : command.result());
-            Optional<String> problem = AttemptResultValidator.validate(context, job, command.attempt(), result)
+            AttemptResult result = normalize(command.result());
+            Optional<String> problem = AttemptResultValidator.validate(job, command.attempt(), result)
                     .or(() -> SizingDecisions.validate(context, job, result));
             if (problem.isPresent()) {
                 return CommandContext.refused(Refusal.INVALID, problem.get());
@@ -92,16 +84,10 @@ final class CommitDecisions {
         });
     }
 
-    /** Removes the parts of a result that the current log format does not support, and truncates the label and the outline. */
-    private static AttemptResult normalize(CommandContext context, AttemptResult result) {
-        if (result instanceof AttemptResult.Cleaned && context.format() < LogFormat.V8) {
-            return new AttemptResult.Done();
-        }
+    /** Truncates the label and the outline of a plan. */
+    private static AttemptResult normalize(AttemptResult result) {
         if (!(result instanceof AttemptResult.Planned planned)) {
             return result;
-        } else if (context.format() < LogFormat.V5) {
-            return new AttemptResult.Planned(
-                    planned.plan().withLabel(Optional.empty()).withOutline(PlanOutline.NONE), planned.next());
         }
         Optional<StepLabel> label = planned.plan()
                 .label()
@@ -110,9 +96,7 @@ final class CommitDecisions {
                         reported.left(),
                         reported.iteration(),
                         reported.maxIterations()));
-        PlanOutline outline = context.format() < LogFormat.V10
-                ? PlanOutline.NONE
-                : planned.plan().outline().bounded();
+        PlanOutline outline = planned.plan().outline().bounded();
         return new AttemptResult.Planned(
                 planned.plan().withLabel(label).withOutline(outline), planned.next(), planned.counters());
     }
@@ -193,8 +177,7 @@ final class CommitDecisions {
         }
         if (job.steps().next().isPresent()) {
             UploadDecisions.endOrWait(context, job);
-        } else if (job.steps().writesCheckpoint()) {
-            CheckpointDecisions.complete(context, job);
+
         } else {
             publish(context, job);
         }
@@ -247,22 +230,16 @@ final class CommitDecisions {
                     Refusal.INVALID, "the splits at index " + first + " were resent with different contents");
         }
         List<Blob> added = command.splits().subList(overlap, command.splits().size());
-        long bytes = job.splitBytes();
+        long bytes = 0;
         for (Blob split : added) {
             bytes += split.size();
         }
-        if (known.size() + (long) added.size() > Limits.TASKS_PER_JOB || bytes > Limits.SPLIT_BYTES_PER_JOB) {
+        if (known.size() + (long) added.size() > Limits.TASKS_PER_JOB) {
             return CommandContext.refused(
-                    Refusal.LIMIT,
-                    "a step may have at most " + Limits.TASKS_PER_JOB + " splits with a total of "
-                            + Limits.SPLIT_BYTES_PER_JOB + " bytes: raise --split-size");
+                    Refusal.LIMIT, "a step may have at most " + Limits.TASKS_PER_JOB + " splits: raise --split-size");
         }
         Optional<Reply> tooLarge = StateQuota.checkBytes(
-                context,
-                job.spec(),
-                "the plan of " + job,
-                bytes - job.splitBytes(),
-                "raise --split-size or read fewer files");
+                context, job.spec(), "the plan of " + job, bytes, "raise --split-size or read fewer files");
         if (tooLarge.isPresent()) {
             return tooLarge.get();
         }
@@ -272,16 +249,11 @@ final class CommitDecisions {
         return CommandContext.accepted();
     }
 
-    /** Drops the statistics before log format 7, and limits the run time to the time since the assignment. */
+    /** Limits the run time to the time since the assignment. */
     private static AttemptStatistics normalize(CommandContext context, Attempt attempt, AttemptStatistics reported) {
-        if (context.format() < LogFormat.V7) {
-            return AttemptStatistics.NONE;
-        }
         long ran =
                 Math.max(0, Math.min(reported.runMillis(), context.position().timeMillis() - attempt.assignedMillis()));
-        TaskUsage usage = context.format() < LogFormat.V10
-                ? TaskUsage.NONE
-                : reported.usage().within(ran);
+        TaskUsage usage = reported.usage().within(ran);
         return attempt.id().task().kind() == TaskKind.REDUCE
                         && !reported.hotKey().isEmpty()
                 ? new AttemptStatistics(

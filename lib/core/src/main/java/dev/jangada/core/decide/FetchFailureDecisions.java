@@ -1,7 +1,6 @@
 package dev.jangada.core.decide;
 
 import dev.jangada.core.Limits;
-import dev.jangada.core.LogFormat;
 import dev.jangada.core.TaskId;
 import dev.jangada.core.TaskKind;
 import dev.jangada.core.WorkerId;
@@ -98,7 +97,7 @@ final class FetchFailureDecisions {
             storageUnreachable(context, job, reader, output, command.cause());
         } else if (command.errorKind() == FetchErrorKind.UNREACHABLE) {
             unreachable(context, job, reader, output.worker(), command.cause());
-        } else if (command.errorKind() == FetchErrorKind.CUT_OFF && context.format() >= LogFormat.V8) {
+        } else if (command.errorKind() == FetchErrorKind.CUT_OFF) {
             String cause = "its holder " + output.worker() + " is cut off from " + command.worker() + ", reported by "
                     + command.reader() + ": " + command.cause();
             loseHolder(context, job, output.worker(), cause);
@@ -115,7 +114,7 @@ final class FetchFailureDecisions {
      */
     private static void storageUnreachable(
             CommandContext context, Job job, Attempt reader, Attempt output, String why) {
-        if (CheckpointDecisions.mayReadAgain(context, reader)) {
+        if (CheckpointDecisions.mayReadAgain(reader)) {
             return;
         }
         String cause =

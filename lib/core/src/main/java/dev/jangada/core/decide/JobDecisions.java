@@ -1,9 +1,7 @@
 package dev.jangada.core.decide;
 
 import dev.jangada.core.Limits;
-import dev.jangada.core.LogFormat;
 import dev.jangada.core.command.Command;
-import dev.jangada.core.command.HoldPolicy;
 import dev.jangada.core.command.JobSpec;
 import dev.jangada.core.command.Refusal;
 import dev.jangada.core.command.Reply;
@@ -13,9 +11,7 @@ import dev.jangada.core.state.ClusterState;
 import dev.jangada.core.state.Job;
 import dev.jangada.core.value.FailureCause;
 import dev.jangada.core.value.ForgottenJob;
-import dev.jangada.core.value.SpecHash;
 import dev.jangada.core.value.StateBytes;
-import java.util.List;
 import java.util.Optional;
 
 /** Decides the commands that submit, cancel, expire and forget jobs. */
@@ -24,34 +20,23 @@ final class JobDecisions {
 
     static Reply submit(CommandContext context, Command.SubmitJob command) {
         ClusterState state = context.state();
-        // Masters of an older format do not see newer options. A submission may also be retried after the format
-        // was raised, so the older forms of the spec must match too.
-        JobSpec reported = command.spec().with(command.spec().origin().inFormat(context.format()));
-        JobSpec beforeV9 = reported.with(reported.options().withSplitBytes(0).with(HoldPolicy.DEFAULT));
-        JobSpec beforeV6 = beforeV9.with(beforeV9.options().withCheckpointMillis(JobSpec.Options.CHECKPOINT_MILLIS));
-        JobSpec older = context.format() >= LogFormat.V6 ? beforeV9 : beforeV6;
-        JobSpec spec = context.format() >= LogFormat.V9 ? reported : older;
-        List<JobSpec> forms = List.of(spec, older, beforeV6);
+        JobSpec spec = command.spec();
         Optional<Job> known = state.jobByToken(command.token());
         if (known.isPresent()) {
             Job job = known.get();
-            JobSpec first = job.spec().with(spec.origin());
-            boolean isSame =
-                    job.resume().revision().isPresent() ? hasHash(forms, job.submittedHash()) : forms.contains(first);
+            boolean isSame = job.resume().revision().isPresent()
+                    ? job.submittedHash() == spec.hash()
+                    : job.spec().with(spec.origin()).equals(spec);
             return isSame ? new Reply.JobAccepted(job.id()) : conflict(job.id().value());
         }
         Optional<ForgottenJob> forgotten = state.forgotten(command.token());
         if (forgotten.isPresent()) {
             ForgottenJob job = forgotten.get();
-            return hasHash(forms, job.specHash())
+            return job.specHash() == spec.hash()
                     ? new Reply.JobAccepted(job.job())
                     : conflict(job.job().value());
         }
         return create(context, command.token(), spec);
-    }
-
-    private static boolean hasHash(List<JobSpec> specs, long hash) {
-        return specs.stream().anyMatch(spec -> SpecHash.of(spec) == hash);
     }
 
     private static Reply create(CommandContext context, String token, JobSpec spec) {
@@ -102,21 +87,18 @@ final class JobDecisions {
             return refuseLaterStep(context, job);
         }
         String reason = Limits.truncate(command.reason(), Limits.REASON_LENGTH);
-        if (job.state().canBeStopped(context.format())) {
+        if (job.state().canBeStopped()) {
             JobTermination.stop(context, job, JobState.CANCELLING, FailureCause.cancelled(reason));
         }
-        if (command.isForced()
-                && context.format() >= LogFormat.V8
-                && job.state().isStopping()) {
+        if (command.isForced() && job.state().isStopping()) {
+
             JobTermination.skipCleanup(context, job, "the job was ended by force (" + reason + ")");
             return CommandContext.accepted();
         }
         return switch (job.state()) {
             case CANCELLING, CANCELLED -> CommandContext.accepted();
-            case PUBLISHING ->
-                CommandContext.refused(
-                        Refusal.WRONG_STATE, job + " is already publishing its output and cannot be cancelled");
-            case SUBMITTED, PLANNING, RUNNING, STEPPING, FAILING, FAILED, SUCCEEDED ->
+
+            case SUBMITTED, PLANNING, RUNNING, STEPPING, PUBLISHING, FAILING, FAILED, SUCCEEDED ->
                 CommandContext.refused(
                         Refusal.WRONG_STATE, job + " is " + job.state() + ": there is nothing to cancel");
         };
@@ -139,7 +121,7 @@ final class JobDecisions {
         }
         long deadline = job.spec().options().deadlineMillis();
         long took = context.position().timeMillis() - job.submittedMillis();
-        if (!job.state().canBeStopped(context.format())) {
+        if (!job.state().canBeStopped()) {
             return CommandContext.refused(
                     Refusal.WRONG_STATE, job + " is " + job.state() + ", so its deadline no longer applies");
         }

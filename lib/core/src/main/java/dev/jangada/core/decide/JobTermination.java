@@ -1,6 +1,5 @@
 package dev.jangada.core.decide;
 
-import dev.jangada.core.LogFormat;
 import dev.jangada.core.TaskId;
 import dev.jangada.core.TaskKind;
 import dev.jangada.core.command.AttemptResult;
@@ -93,8 +92,7 @@ final class JobTermination {
             finishUnchecked(context, job);
         } else if (task.kind() == TaskKind.CHECK) {
             ResumeDecisions.refuse(context, job, failureCause.message());
-        } else if (job.steps().writesCheckpoint()) {
-            CheckpointDecisions.abandon(context, job, failureCause);
+
         } else {
             stop(context, job, JobState.FAILING, failureCause);
         }
@@ -109,8 +107,8 @@ final class JobTermination {
         Job job = context.state().firstStep(step);
         StepDecisions.stopLive(context, job, to, failureCause);
         stopStep(context, job, to, failureCause);
-        boolean mayHaveLeft =
-                job.counts().started() > 0 && (job.spec().output().isPresent() || context.isRuntimeJob(job));
+        boolean mayHaveLeft = job.counts().started() > 0
+                && (job.spec().output().isPresent() || job.spec().isRuntimeJob());
         if (mayHaveLeft) {
             context.emit(new Event.CleanupQueued(job.id()));
         } else {
@@ -168,7 +166,7 @@ final class JobTermination {
      * warning.
      */
     private static void finishUnchecked(CommandContext context, Job job) {
-        if (context.format() >= LogFormat.V8 && PublicationStatus.wasAttempted(job)) {
+        if (PublicationStatus.wasAttempted(job)) {
             context.emit(new Event.JobStateChanged(
                     job.id(), JobState.FAILED, job.failureCause().map(FailureCause::withUnknownOutcome)));
         } else {

@@ -1,7 +1,6 @@
 package dev.jangada.core.decide;
 
 import dev.jangada.core.Limits;
-import dev.jangada.core.LogFormat;
 import dev.jangada.core.command.Failure;
 import dev.jangada.core.command.PoisonRecord;
 import dev.jangada.core.event.Event;
@@ -50,7 +49,7 @@ final class RecordSkipping {
                 ? " (raise --skip-records)"
                 : " (no job may skip more: filter the bad records in the job)";
         String message = "the job may skip " + allowed + " records and has skipped them all"
-                + (context.format() >= LogFormat.V9 ? remedy : "") + "; the next one is at " + record.where() + ": "
+                + remedy + "; the next one is at " + record.where() + ": "
                 + failure.message();
         return new Failure(
                 Failure.Kind.PERMANENT,

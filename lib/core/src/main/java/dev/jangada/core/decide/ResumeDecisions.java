@@ -74,7 +74,7 @@ final class ResumeDecisions {
             return Optional.of("a job may be resumed at most " + Limits.CHECKS_PER_JOB + " times: run it again");
         }
         int wanted = request.fromStep();
-        if (wanted != 0 && context.isRuntimeJob(job)) {
+        if (wanted != 0 && job.spec().isRuntimeJob()) {
             return Optional.of(job + " is a runtime job and cannot start over: omit --from-step, or run it again");
         }
         int current = context.state().currentStepNumber(job);

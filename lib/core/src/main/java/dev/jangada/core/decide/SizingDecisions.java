@@ -19,19 +19,6 @@ final class SizingDecisions {
 
     private SizingDecisions() {}
 
-    /** Removes what a master before log format 9 would not decode. The step then has one task for each partition. */
-    static AttemptResult withoutSizes(AttemptResult result) {
-        if (result instanceof AttemptResult.Planned planned) {
-            return new AttemptResult.Planned(
-                    planned.plan().adapting(Optional.empty(), false), planned.next(), planned.counters());
-        } else if (result instanceof AttemptResult.Mapped mapped) {
-            return new AttemptResult.Mapped(mapped.counters(), mapped.outputBytes(), mapped.part());
-        } else if (result instanceof AttemptResult.Intermediate kept) {
-            return new AttemptResult.Intermediate(kept.counters(), kept.outputBytes(), kept.consumedVersion());
-        }
-        return result;
-    }
-
     /** Returns the first problem with the sizing of a plan or with the size of an output. */
     static Optional<String> validate(CommandContext context, Job job, AttemptResult result) {
         if (!(result instanceof AttemptResult.Planned planned)) {

@@ -1,7 +1,6 @@
 package dev.jangada.core.decide;
 
 import dev.jangada.core.Limits;
-import dev.jangada.core.LogFormat;
 import dev.jangada.core.command.JobSpec;
 import dev.jangada.core.command.Refusal;
 import dev.jangada.core.command.Reply;
@@ -21,11 +20,8 @@ final class StateQuota {
      * {@code remedy}.
      */
     static Optional<Reply> checkBytes(CommandContext context, JobSpec spec, String who, long bytes, String remedy) {
-        if (context.format() < LogFormat.V3) {
-            return Optional.empty();
-        }
         long own = liveOfSubmitter(context, spec).mapToLong(Job::stateBytes).sum();
-        if (hasSubmitterQuota(context, spec) && own + bytes > Limits.STATE_BYTES_PER_SUBMITTER) {
+        if (hasSubmitterQuota(spec) && own + bytes > Limits.STATE_BYTES_PER_SUBMITTER) {
             return Optional.of(CommandContext.refused(
                     Refusal.LIMIT,
                     who + " needs " + kibibytes(bytes) + " of master memory, but the live jobs of "
@@ -50,7 +46,7 @@ final class StateQuota {
         long live = liveOfSubmitter(context, spec)
                 .filter(job -> !job.steps().isLaterStep())
                 .count();
-        return hasSubmitterQuota(context, spec) && live >= Limits.LIVE_JOBS_PER_SUBMITTER
+        return hasSubmitterQuota(spec) && live >= Limits.LIVE_JOBS_PER_SUBMITTER
                 ? Optional.of(
                         CommandContext.refused(
                                 Refusal.LIMIT,
@@ -59,8 +55,8 @@ final class StateQuota {
                 : Optional.empty();
     }
 
-    private static boolean hasSubmitterQuota(CommandContext context, JobSpec spec) {
-        return context.format() >= LogFormat.V7 && !spec.origin().submitter().isEmpty();
+    private static boolean hasSubmitterQuota(JobSpec spec) {
+        return !spec.origin().submitter().isEmpty();
     }
 
     private static Stream<Job> liveOfSubmitter(CommandContext context, JobSpec spec) {

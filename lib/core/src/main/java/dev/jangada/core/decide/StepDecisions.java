@@ -3,7 +3,6 @@ package dev.jangada.core.decide;
 import dev.jangada.api.internal.JobId;
 import dev.jangada.core.Blob;
 import dev.jangada.core.Limits;
-import dev.jangada.core.LogFormat;
 import dev.jangada.core.TaskKind;
 import dev.jangada.core.command.AttemptResult;
 import dev.jangada.core.command.NextStep;
@@ -57,12 +56,6 @@ final class StepDecisions {
     }
 
     private static Optional<Reply> checkPlan(CommandContext context, Job job, int maps, int reduces, NextStep next) {
-        if (context.format() < LogFormat.V4) {
-            return refused(
-                    Refusal.INVALID,
-                    "the plan of " + job
-                            + " has a next step, which needs a later log format: upgrade all masters first");
-        }
         if (next.from().size() > Limits.STEP_FROM_BYTES) {
             return refused(
                     Refusal.INVALID,
@@ -93,7 +86,7 @@ final class StepDecisions {
                                     : ": raise --split-size, or lower --reducers"));
         }
         Job first = context.state().firstStep(job);
-        return last(first) - first.steps().checkpoints().begun() < Limits.STEPS_PER_JOB
+        return last(first) < Limits.STEPS_PER_JOB
                 ? Optional.empty()
                 : refused(
                         Refusal.LIMIT,
@@ -145,9 +138,8 @@ final class StepDecisions {
      * Ends the step {@code done}, whose tasks are all committed, and starts the next step. If all that it may read is
      * stored, that is a checkpoint.
      */
-    static void advance(CommandContext context, Job done, NextStep next, boolean mayCheckpoint) {
-        boolean isStored = context.format() >= LogFormat.V9
-                && StoredOutputs.awaited(context.state(), done).isEmpty();
+    static void advance(CommandContext context, Job done, NextStep next) {
+        boolean isStored = StoredOutputs.awaited(context.state(), done).isEmpty();
         context.emit(new Event.JobStateChanged(done.id(), JobState.STEPPING, Optional.empty()));
         List<JobId> kept = new ArrayList<>();
         for (JobId earlier : reads(done)) {
@@ -164,18 +156,13 @@ final class StepDecisions {
         if (isStored) {
             CheckpointDecisions.record(context, done, next.from(), results(context, first, stored, kept));
         }
-        if (!isStored && mayCheckpoint && CheckpointDecisions.isDue(context, first)) {
-            CheckpointDecisions.begin(
-                    context, done, new Step(first.id(), last(first) + 1, next.from(), kept, stored, true));
-        } else {
-            begin(context, first, next.from(), kept, stored);
-        }
+        begin(context, first, next.from(), kept, stored);
     }
 
-    /** Starts a regular step. */
+    /** Starts a step. */
     static void begin(CommandContext context, Job first, Blob from, List<JobId> reads, List<JobId> stored) {
         int number = last(first) + 1;
-        context.emit(new Event.StepBegan(new Step(first.id(), number, from, reads, stored, false)));
+        context.emit(new Event.StepBegan(new Step(first.id(), number, from, reads, stored)));
     }
 
     private static int last(Job first) {
@@ -216,7 +203,7 @@ final class StepDecisions {
                 JobState.CANCELLING,
                 FailureCause.cancelled("a result that it may read is lost: " + cause));
         context.emit(new Event.StepsUndone(first.id(), cause));
-        int times = rollbacksCharged(context, first);
+        int times = rollbacksCharged(first);
         if (times >= RetryBudgets.lossBudget(first, TaskKind.PLAN)) {
             FailureCause failureCause = RetryBudgets.failureCause(FailureCause.Kind.RESULTS_LOST, lost, times, cause);
             JobTermination.stop(context, first, JobState.FAILING, failureCause);
@@ -233,9 +220,9 @@ final class StepDecisions {
      * count. All count again if the checkpoint is lost. Otherwise storage that corrupts every checkpoint would keep the
      * job running forever.
      */
-    private static int rollbacksCharged(CommandContext context, Job first) {
+    private static int rollbacksCharged(Job first) {
         Checkpoints checkpoints = first.steps().checkpoints();
-        return context.format() >= LogFormat.V8 && checkpoints.latest().isPresent()
+        return checkpoints.latest().isPresent()
                 ? checkpoints.rollbacks()
                 : first.steps().taken().map(StepsTaken::undone).orElseThrow();
     }

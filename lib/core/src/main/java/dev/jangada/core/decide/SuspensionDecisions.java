@@ -1,7 +1,6 @@
 package dev.jangada.core.decide;
 
 import dev.jangada.api.internal.JobId;
-import dev.jangada.core.LogFormat;
 import dev.jangada.core.command.Command;
 import dev.jangada.core.command.HoldPolicy;
 import dev.jangada.core.command.JobOrigin;
@@ -43,9 +42,6 @@ final class SuspensionDecisions {
 
     /** Applies {@code then} to a submitted job that still has tasks to run. Otherwise returns a refusal. */
     static Reply withOpenJob(CommandContext context, JobId id, String action, Function<Job, Reply> then) {
-        if (context.format() < LogFormat.V9) {
-            return ClusterDecisions.needsNewerFormat("pausing or resuming a job");
-        }
         Job job = context.state().job(id).orElse(null);
         if (job == null) {
             return JobDecisions.unknown(id.value());
@@ -70,9 +66,7 @@ final class SuspensionDecisions {
     static boolean holdsAfterFailure(CommandContext context, Job step) {
         Job job = context.state().firstStep(step);
         HoldPolicy policy = job.spec().options().hold();
-        return context.format() >= LogFormat.V9
-                && step.state().isWorking()
-                && !step.steps().writesCheckpoint()
+        return step.state().isWorking()
                 && StoredOutputs.isPossible(job)
                 && policy.forMillis() > 0
                 && context.position().timeMillis() - job.startedMillis() >= policy.afterMillis();

@@ -1,7 +1,6 @@
 package dev.jangada.core.decide;
 
 import dev.jangada.core.Limits;
-import dev.jangada.core.LogFormat;
 import dev.jangada.core.command.Command;
 import dev.jangada.core.command.Refusal;
 import dev.jangada.core.command.Reply;
@@ -21,9 +20,6 @@ final class UploadDecisions {
     private UploadDecisions() {}
 
     static Reply report(CommandContext context, Command.ReportUpload report) {
-        if (context.format() < LogFormat.V9) {
-            return ClusterDecisions.needsNewerFormat("storing an output");
-        }
         return AttemptDecisions.withOwnedAttempt(context, report.output(), report.worker(), output -> {
             if (output.isStored()) {
                 return CommandContext.accepted();
@@ -78,11 +74,9 @@ final class UploadDecisions {
                 .flatMap(result -> StepResult.parts(result).stream())
                 .filter(part -> !part.isStored())
                 .toList();
-        boolean isPossible = StoredOutputs.isPossible(step)
-                && parts.stream().allMatch(part -> holder(context, part).canStore());
         boolean isWanted = CheckpointDecisions.isDue(context, context.state().firstStep(step))
                 || parts.stream().anyMatch(part -> holder(context, part).isPreemptible());
-        if (parts.isEmpty() || !isPossible || !isWanted) {
+        if (parts.isEmpty() || !StoredOutputs.isPossible(step) || !isWanted) {
             advance(context, step);
             return;
         }
@@ -105,11 +99,11 @@ final class UploadDecisions {
     private static void stopWaiting(CommandContext context, Job step, String reason) {
         context.emit(
                 new Event.CheckpointAbandoned(context.state().firstStep(step).id(), reason));
-        StepDecisions.advance(context, step, step.steps().next().orElseThrow(), false);
+        advance(context, step);
     }
 
     private static void advance(CommandContext context, Job step) {
-        StepDecisions.advance(context, step, step.steps().next().orElseThrow(), true);
+        StepDecisions.advance(context, step, step.steps().next().orElseThrow());
     }
 
     private static WorkerProfile holder(CommandContext context, Attempt part) {

@@ -2,7 +2,6 @@ package dev.jangada.core.decide;
 
 import dev.jangada.core.Generations;
 import dev.jangada.core.Limits;
-import dev.jangada.core.LogFormat;
 import dev.jangada.core.WorkerId;
 import dev.jangada.core.WorkerRef;
 import dev.jangada.core.command.Command;
@@ -44,7 +43,7 @@ final class WorkerDecisions {
         long generation = Generations.of(context.position().term());
         boolean sameGeneration = Generations.of(worker.ref().epoch()) == generation;
         if (sameProcess && sameGeneration && (worker.isTrusted() || worker.isDrained())) {
-            WorkerProfile profile = command.profile().inFormat(context.format());
+            WorkerProfile profile = command.profile();
             if (!worker.profile().equals(profile)) {
                 context.emit(new Event.WorkerProfileChanged(command.worker(), profile));
             }
@@ -66,12 +65,11 @@ final class WorkerDecisions {
     private static Reply registerNew(CommandContext context, Command.RegisterWorker command) {
         ClusterState state = context.state();
         if (state.workers().size() >= Limits.WORKERS) {
-            Optional<Worker> departed = context.format() >= LogFormat.V8 ? firstToForget(state) : Optional.empty();
+            Optional<Worker> departed = firstToForget(state);
             if (departed.isEmpty()) {
-                String advice = context.format() >= LogFormat.V8
-                        ? " workers are already running: stop one before you start another"
-                        : " worker ids are already registered: reuse the id of a stopped worker";
-                return CommandContext.refused(Refusal.LIMIT, Limits.WORKERS + advice);
+                return CommandContext.refused(
+                        Refusal.LIMIT,
+                        Limits.WORKERS + " workers are already running: stop one before you start another");
             }
             context.emit(new Event.WorkerForgotten(departed.get().ref()));
         }
@@ -88,8 +86,7 @@ final class WorkerDecisions {
     }
 
     private static Reply enroll(CommandContext context, WorkerRef ref, Command.RegisterWorker command) {
-        context.emit(new Event.WorkerRegistered(
-                ref, command.incarnation(), command.profile().inFormat(context.format())));
+        context.emit(new Event.WorkerRegistered(ref, command.incarnation(), command.profile()));
         return new Reply.WorkerAccepted(ref);
     }
 
@@ -132,9 +129,6 @@ final class WorkerDecisions {
      * A drained worker can continue in its epoch, which is still valid and holds no outputs. A fenced worker cannot.
      */
     static Reply resume(CommandContext context, Command.ResumeWorker command) {
-        if (context.format() < LogFormat.V7) {
-            return ClusterDecisions.needsNewerFormat("resuming a worker");
-        }
         Optional<Worker> found = context.state().worker(command.worker());
         if (found.isEmpty()) {
             return unknown(command.worker());
@@ -191,9 +185,6 @@ final class WorkerDecisions {
     }
 
     static Reply forget(CommandContext context, Command.ForgetWorker command) {
-        if (context.format() < LogFormat.V8) {
-            return ClusterDecisions.needsNewerFormat("forgetting a worker");
-        }
         WorkerRef ref = command.worker();
         Optional<Worker> found = context.state().worker(ref.worker());
         if (found.isEmpty()) {

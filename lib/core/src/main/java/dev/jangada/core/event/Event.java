@@ -295,7 +295,7 @@ public sealed interface Event {
         }
     }
 
-    /** A later step of a job was created. It has a ready PLAN task, unless it writes a checkpoint. */
+    /** A later step of a job was created. It has a ready PLAN task. */
     record StepBegan(Step step) implements Event {
         @Override
         public void accept(Visitor visitor) {

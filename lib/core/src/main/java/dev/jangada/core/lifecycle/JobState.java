@@ -1,7 +1,5 @@
 package dev.jangada.core.lifecycle;
 
-import dev.jangada.core.LogFormat;
-
 /** The states of a job. {@link Transitions#JOB} defines the transitions. */
 public enum JobState implements DocumentedState {
     SUBMITTED("The job is accepted, and its PLAN task is waiting for a worker."),
@@ -36,9 +34,9 @@ public enum JobState implements DocumentedState {
         return this == SUBMITTED || this == PLANNING || this == RUNNING;
     }
 
-    /** Returns whether a cancellation or the deadline can stop a job in this state, in the given log format. */
-    public boolean canBeStopped(int format) {
-        return isWorking() || this == STEPPING || (this == PUBLISHING && format >= LogFormat.V8);
+    /** Returns whether a cancellation or the deadline can stop a job in this state. */
+    public boolean canBeStopped() {
+        return isWorking() || this == STEPPING || this == PUBLISHING;
     }
 
     /** Returns whether the job is cancelling or failing. */

@@ -17,14 +17,8 @@ public final class Transitions<S extends Enum<S> & DocumentedState> {
     /** The lifecycle of a job. */
     public static final Transitions<JobState> JOB = new Builder<>("Job", JobState.class)
             .startsIn(JobState.SUBMITTED)
-            .edge(
-                    JobState.SUBMITTED,
-                    JobState.PLANNING,
-                    "its PLAN task is assigned, or it is a step that writes a checkpoint")
-            .edge(
-                    JobState.PLANNING,
-                    JobState.RUNNING,
-                    "the plan is committed, or it is a step that writes a checkpoint")
+            .edge(JobState.SUBMITTED, JobState.PLANNING, "its PLAN task is assigned")
+            .edge(JobState.PLANNING, JobState.RUNNING, "the plan is committed")
             .edge(JobState.RUNNING, JobState.PUBLISHING, "every map and reduce task is committed")
             .edge(JobState.RUNNING, JobState.STEPPING, "every map and reduce task is committed, and a step follows")
             .edge(JobState.STEPPING, JobState.PUBLISHING, "its last step is done")

@@ -6,7 +6,6 @@ import dev.jangada.core.WorkerId;
 import dev.jangada.core.WorkerRef;
 import dev.jangada.core.command.Command;
 import dev.jangada.core.command.Failure;
-import dev.jangada.core.command.PlanSummary;
 import dev.jangada.core.lifecycle.AttemptState;
 import dev.jangada.core.lifecycle.TaskState;
 import dev.jangada.core.lifecycle.WorkerState;
@@ -279,20 +278,7 @@ public final class Placement {
 
     private boolean isSuitable(Candidate candidate, TaskId task) {
         WorkerId worker = candidate.worker.worker();
-        return isSupported(state, task, worker) && exclusion.diskSpace().fits(state, task, worker, candidate.free);
-    }
-
-    /**
-     * Returns whether a worker's release can run a task. A worker from before log format 9 would keep using the old
-     * jars of a resumed job, and cannot decode an adaptive plan.
-     */
-    static boolean isSupported(ClusterState state, TaskId task, WorkerId worker) {
-        if (state.worker(worker).orElseThrow().profile().canStore() || task.kind() == TaskKind.ABORT) {
-            return true;
-        }
-        Job step = state.job(task.job()).orElseThrow();
-        return state.firstStep(step).resume().version() == 0
-                && step.plan().flatMap(PlanSummary::sizing).isEmpty();
+        return exclusion.diskSpace().fits(state, task, worker, candidate.free);
     }
 
     /** Returns whether a worker may get a task when no better worker has free capacity. */
@@ -322,7 +308,6 @@ public final class Placement {
                 && state.workers().stream()
                         .anyMatch(other -> other.state() == WorkerState.ACTIVE
                                 && !failedOn(task, other.id())
-                                && isSupported(state, task.id(), other.id())
                                 && exclusion.diskSpace().shortage(job, other).isEmpty()
                                 && exclusion.from(job.id(), other.id()).isEmpty());
     }

@@ -1,7 +1,6 @@
 package dev.jangada.core.policy;
 
 import dev.jangada.core.Limits;
-import dev.jangada.core.LogFormat;
 import dev.jangada.core.WorkerId;
 import dev.jangada.core.command.Command;
 import dev.jangada.core.state.ClusterState;
@@ -66,9 +65,6 @@ public record Retention(int minJobs, long jobsKeptMillis, int maxJobs, long maxB
      */
     public static List<Command.ForgetWorker> departed(
             ClusterState state, Predicate<WorkerId> isAttached, long nowMillis) {
-        if (state.format() < LogFormat.V8) {
-            return List.of();
-        }
         List<Worker> departed = state.workers().stream()
                 .filter(worker -> !worker.isTrusted() && !isAttached.test(worker.id()))
                 .sorted(Comparator.comparingLong(Worker::sinceMillis))

@@ -179,7 +179,6 @@ public final class Speculation {
             boolean isElsewhere = !worker.equals(attempt.worker().worker());
             boolean isGood = isElsewhere
                     && !suspects.contains(worker)
-                    && Placement.isSupported(state, attempt.task().id(), worker)
                     && exclusion.diskSpace().fits(state, attempt.task().id(), worker, candidate.free)
                     && !failedOn(attempt.task(), worker)
                     && exclusion.from(attempt.task().id().job(), worker).isEmpty();

@@ -1,6 +1,5 @@
 package dev.jangada.core.policy;
 
-import dev.jangada.core.LogFormat;
 import dev.jangada.core.TaskKind;
 import dev.jangada.core.command.Command;
 import dev.jangada.core.state.Attempt;
@@ -39,11 +38,9 @@ public final class Timeouts {
     /** Returns the attempt's timeout, or 0 if it has none. */
     private static long timeoutMillis(ClusterState state, Attempt attempt) {
         TaskKind kind = attempt.task().id().kind();
-        return kind.runsUserCode() || state.format() >= LogFormat.V8
-                ? state.job(attempt.task().id().job())
-                        .map(job -> job.spec().options().timeoutMillis(kind))
-                        .orElse(0L)
-                : 0;
+        return state.job(attempt.task().id().job())
+                .map(job -> job.spec().options().timeoutMillis(kind))
+                .orElse(0L);
     }
 
     /** Returns commands that expire overdue jobs. {@code nowMillis} is the leader's wall clock, as in log entries. */
@@ -51,7 +48,7 @@ public final class Timeouts {
         List<Command.ExpireJob> late = new ArrayList<>();
         for (Job job : state.liveJobs()) {
             long deadline = job.spec().options().deadlineMillis();
-            boolean isOpen = job.state().canBeStopped(state.format());
+            boolean isOpen = job.state().canBeStopped();
             boolean mayExpire = isOpen && !job.steps().isLaterStep(); // The deadline covers all steps.
             boolean isHoldOver =
                     job.heldUntilMillis().filter(end -> nowMillis >= end).isPresent();

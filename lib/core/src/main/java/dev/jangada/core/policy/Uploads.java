@@ -24,9 +24,6 @@ public final class Uploads {
 
     /** Returns at most {@code limit} outputs. Parts of results come first, because their loss rolls a job back. */
     public static List<Attempt> due(ClusterState state, Worker worker, int limit) {
-        if (!worker.profile().canStore()) {
-            return List.of();
-        }
         List<Attempt> parts = new ArrayList<>();
         List<Attempt> mapOutputs = new ArrayList<>();
         worker.unstoredOutputs().forEach((id, outputs) -> {

@@ -12,7 +12,6 @@ import dev.jangada.core.command.Failure;
 import dev.jangada.core.command.PartMetadata;
 import dev.jangada.core.event.Event;
 import dev.jangada.core.lifecycle.AttemptState;
-import dev.jangada.core.value.StableHash;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -109,32 +108,6 @@ public final class Attempt {
                 isStored,
                 uploadFailures,
                 holdsCommitRight);
-    }
-
-    void addTo(StableHash hash) {
-        hash.add(number).add(state).add(worker.worker().value()).add(worker.epoch());
-        hash.add(term).add(assignedMillis).add(startedMillis).add(endedMillis);
-        hash.add(reason)
-                .add(isSpeculative)
-                .add(failure == null ? "" : failure.name())
-                .add(endReason);
-        hash.add(outputBytes).add(consumedVersion).add(part != null);
-        if (part != null) {
-            hash.add(part.name()).add(part.records()).add(part.bytes()).add(part.crc32c());
-        }
-        hash.add(counters.length);
-        for (long value : counters) {
-            hash.add(value);
-        }
-        if (isStored || uploadFailures > 0) {
-            hash.add("upload").add(isStored).add(uploadFailures);
-        }
-        if (holdsCommitRight) {
-            hash.add("commit right");
-        }
-        if (!statistics.equals(AttemptStatistics.NONE)) {
-            hash.add(statistics);
-        }
     }
 
     /** Returns the id. Each call allocates a new object. */

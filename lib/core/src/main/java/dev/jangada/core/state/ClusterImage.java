@@ -2,6 +2,7 @@ package dev.jangada.core.state;
 
 import dev.jangada.api.internal.JobId;
 import dev.jangada.core.Blob;
+import dev.jangada.core.StableHash;
 import dev.jangada.core.TaskKind;
 import dev.jangada.core.WorkerRef;
 import dev.jangada.core.command.AttemptStatistics;
@@ -72,6 +73,11 @@ public record ClusterImage(
         journal = List.copyOf(journal);
         usage = List.copyOf(usage);
         revocations = List.copyOf(revocations);
+    }
+
+    /** Returns a hash of the whole state. It is equal on all replicas that have applied the same log. */
+    public long hash() {
+        return StableHash.of(this);
     }
 
     /**

@@ -13,7 +13,6 @@ import dev.jangada.core.lifecycle.TransitionListener;
 import dev.jangada.core.value.ForgottenJob;
 import dev.jangada.core.value.Incarnation;
 import dev.jangada.core.value.Revocation;
-import dev.jangada.core.value.StableHash;
 import dev.jangada.core.value.Step;
 import dev.jangada.core.value.StepsTaken;
 import dev.jangada.core.value.TermRecord;
@@ -37,8 +36,6 @@ public final class ClusterState {
     private final Map<JobId, Job> jobs = new LinkedHashMap<>();
     private final Map<String, ForgottenJob> forgotten = new LinkedHashMap<>();
     private final Map<WorkerId, Worker> workers = new TreeMap<>();
-    /** Increases whenever the computation of {@link #hash} changes. Hashes of different versions cannot be compared. */
-    public static final int HASH_VERSION = 2;
 
     private final ArrayDeque<TermRecord> terms = new ArrayDeque<>();
     private final Journal journal = new Journal();
@@ -116,32 +113,9 @@ public final class ClusterState {
                         .toList());
     }
 
-    /** Returns a hash of the whole state. It is equal on all replicas that have applied the same log. */
+    /** Returns the {@link ClusterImage#hash} of the current state. */
     public long hash() {
-        StableHash hash = new StableHash();
-        hash.add(timeMillis).add(jobsSubmitted).add(terms.size());
-        for (TermRecord term : terms) {
-            hash.add(term.term()).add(term.leader()).add(term.timeMillis()).add(term.outageMillis());
-            hash.add(term.firstAssignedMillis());
-        }
-        hash.add(jobs.size()).add(liveJobs.size());
-        jobs.values().forEach(job -> job.addTo(hash));
-        hash.add(forgotten.size());
-        for (ForgottenJob job : forgotten.values()) {
-            hash.add(job.token()).add(job.job().value()).add(job.specHash());
-        }
-        hash.add(workers.size());
-        workers.values().forEach(worker -> worker.addTo(hash));
-        if (format > LogFormat.FIRST) { // Keeps the hash equal to that of older masters until the format is raised.
-            hash.add(format).add(incarnation.name()).add(incarnation.term());
-        }
-        if (forgottenEpoch > 0) {
-            hash.add("forgotten epoch").add(forgottenEpoch);
-        }
-        journal.addTo(hash);
-        usage.addTo(hash);
-        revoked.forEach((subject, millis) -> hash.add(subject).add(millis));
-        return hash.value();
+        return image().hash();
     }
 
     /** Applies an event to the state. */
@@ -247,10 +221,9 @@ public final class ClusterState {
         return lastStep(first).orElse(first);
     }
 
-    /** Returns the number of a job's current step as users see it, from 1. A copy step has the number of its successor. */
+    /** Returns the number of a job's current step as users see it, from 1.  */
     public int currentStepNumber(Job first) {
-        return first.steps().taken().map(StepsTaken::counted).orElse(1)
-                + (currentStep(first).steps().writesCheckpoint() ? 1 : 0);
+        return first.steps().taken().map(StepsTaken::counted).orElse(1);
     }
 
     /** Returns whether the job to which {@code step} belongs is paused or held. */

@@ -1,7 +1,6 @@
 package dev.jangada.core.state;
 
 import dev.jangada.core.CounterSet;
-import dev.jangada.core.value.StableHash;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -74,13 +73,6 @@ final class CounterTable {
             sums.put(names.get(i), totals[i]);
         }
         return new CounterSet(sums);
-    }
-
-    void addTo(StableHash hash) {
-        hash.add(names.size());
-        for (int i = 0; i < names.size(); i++) {
-            hash.add(names.get(i)).add(totals[i]);
-        }
     }
 
     private int index(String name) {

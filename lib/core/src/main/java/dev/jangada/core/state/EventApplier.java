@@ -103,9 +103,7 @@ final class EventApplier implements Event.Visitor {
         Job job = job(event.job());
         listener.onTransition(Transitions.JOB.edge(job.state(), event.to(), job));
         boolean needed = job.needsMapOutputs();
-        if (now.format() >= LogFormat.V10
-                && job.state().isWorking()
-                && !event.to().isWorking()) {
+        if (job.state().isWorking() && !event.to().isWorking()) {
             StepSummarizer.record(cluster, job, event.to(), now.timeMillis());
         }
         job.transitionTo(event.to(), event.failureCause().orElse(null), now.timeMillis());
@@ -444,15 +442,13 @@ final class EventApplier implements Event.Visitor {
         Step stepInfo = event.step();
         Job first = job(stepInfo.first());
         Job step = Job.of(stepInfo, first, now.timeMillis());
-        step.addStage(TaskKind.PLAN, stepInfo.writesCheckpoint() ? 0 : 1, TaskState.READY);
+        step.addStage(TaskKind.PLAN, 1, TaskState.READY);
         cluster.begin(first, step);
         List<JobId> reads = stepInfo.reads();
         Optional<StepLabel> done = reads.isEmpty()
                 ? Optional.empty()
                 : cluster.job(reads.get(reads.size() - 1)).flatMap(Job::plan).flatMap(PlanSummary::label);
-        if (!stepInfo.writesCheckpoint()) {
-            addHistory(first, new JobHistoryEvent.StepBegan(step.id(), done));
-        }
+        addHistory(first, new JobHistoryEvent.StepBegan(step.id(), done));
         addHistory(step, new JobHistoryEvent.JobStateChanged(JobState.SUBMITTED, ""));
     }
 
@@ -464,7 +460,7 @@ final class EventApplier implements Event.Visitor {
         if (isDone) {
             first.steps().done(step);
         }
-        if (now.format() >= LogFormat.V5 && isLater && (isDone || step.isEnded())) {
+        if (isLater && (isDone || step.isEnded())) {
             first.steps().ended(step);
         }
     }
@@ -476,23 +472,17 @@ final class EventApplier implements Event.Visitor {
                 first,
                 new JobHistoryEvent.StepsUndone(Limits.truncate(event.cause(), Limits.REASON_LENGTH), rollback(first)));
         first.steps().undo();
-        if (now.format() >= LogFormat.V6) {
-            first.steps().updateCheckpoints(checkpoints -> checkpoints.since(now.timeMillis()));
-        }
-        if (now.format() >= LogFormat.V8) {
-            first.steps().updateCheckpoints(checkpoints -> checkpoints.rolledBack(now.timeMillis()));
-        }
+        first.steps().updateCheckpoints(checkpoints -> checkpoints.rolledBack(now.timeMillis()));
     }
 
     private Optional<JobHistoryEvent.Rollback> rollback(Job first) {
         JobSteps steps = first.steps();
         Checkpoints checkpoints = steps.checkpoints();
-        if (checkpoints.isUnused()) {
+        if (checkpoints.written() == 0) {
             return Optional.empty();
         }
         StepsTaken taken = steps.taken().orElseThrow();
-        boolean isCopying = cluster.lastStep(first).orElse(first).steps().writesCheckpoint();
-        int finished = isCopying ? taken.counted() : taken.counted() - 1;
+        int finished = taken.counted() - 1;
         int kept = checkpoints.latest().map(Checkpoint::steps).orElse(0);
         int iteration = checkpoints.latest().map(Checkpoint::iteration).orElse(0);
         return Optional.of(new JobHistoryEvent.Rollback(kept, iteration, finished - kept));
@@ -503,12 +493,10 @@ final class EventApplier implements Event.Visitor {
         Job first = job(event.job());
         Checkpoint written = event.checkpoint();
         Job last = cluster.lastStep(first).orElse(first);
-        long began = last.steps().writesCheckpoint()
-                ? last.submittedMillis()
-                : StepResult.parts(last).stream()
-                        .mapToLong(Attempt::endedMillis)
-                        .max()
-                        .orElse(now.timeMillis());
+        long began = StepResult.parts(last).stream()
+                .mapToLong(Attempt::endedMillis)
+                .max()
+                .orElse(now.timeMillis());
         long took = now.timeMillis() - began;
         first.steps().updateCheckpoints(checkpoints -> checkpoints.with(written).since(now.timeMillis()));
         addHistory(first, new JobHistoryEvent.CheckpointWritten(written.steps(), written.iteration(), took));
@@ -634,7 +622,7 @@ final class EventApplier implements Event.Visitor {
      * early.
      */
     private Job historyOwner(Job step) {
-        return now.format() >= LogFormat.V5 ? cluster.firstStep(step) : step;
+        return cluster.firstStep(step);
     }
 
     private void recordFailure(AttemptId attempt, WorkerRef worker, Failure failure) {
@@ -647,8 +635,7 @@ final class EventApplier implements Event.Visitor {
 
     /** Drops the log tail if the state is full, because a failure cannot be refused. */
     private void recordFailure(Job job, AttemptId attempt, WorkerRef worker, Failure failure) {
-        boolean isFull =
-                now.format() >= LogFormat.V3 && cluster.stateBytes() + StateBytes.of(failure) > Limits.STATE_BYTES;
+        boolean isFull = cluster.stateBytes() + StateBytes.of(failure) > Limits.STATE_BYTES;
         Failure kept = isFull ? new Failure(failure.kind(), failure.message(), "", failure.record()) : failure;
         job.remember(new FailedAttempt(attempt, worker, kept));
     }

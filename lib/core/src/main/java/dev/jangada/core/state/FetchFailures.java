@@ -3,7 +3,6 @@ package dev.jangada.core.state;
 import dev.jangada.core.Limits;
 import dev.jangada.core.WorkerRef;
 import dev.jangada.core.value.FetchFailure;
-import dev.jangada.core.value.StableHash;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.LinkedHashSet;
@@ -39,12 +38,5 @@ final class FetchFailures {
 
     Collection<FetchFailure> all() {
         return Collections.unmodifiableSet(failures);
-    }
-
-    /** Adds nothing when empty, so that states from older versions keep their hash. */
-    void addTo(StableHash hash) {
-        for (FetchFailure failure : failures) {
-            hash.add(failure.reader().toString()).add(failure.holder().toString());
-        }
     }
 }

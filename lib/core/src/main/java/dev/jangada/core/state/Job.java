@@ -9,7 +9,6 @@ import dev.jangada.core.Limits;
 import dev.jangada.core.TaskId;
 import dev.jangada.core.TaskKind;
 import dev.jangada.core.command.JobSpec;
-import dev.jangada.core.command.PlanOutline;
 import dev.jangada.core.command.PlanSummary;
 import dev.jangada.core.command.ShuffleSize;
 import dev.jangada.core.event.HistoryEntry;
@@ -26,8 +25,6 @@ import dev.jangada.core.value.MapOutputChange;
 import dev.jangada.core.value.ReduceLayout;
 import dev.jangada.core.value.ResumeState;
 import dev.jangada.core.value.ShuffleState;
-import dev.jangada.core.value.SpecHash;
-import dev.jangada.core.value.StableHash;
 import dev.jangada.core.value.StateBytes;
 import dev.jangada.core.value.Step;
 import dev.jangada.core.value.StepsTaken;
@@ -179,55 +176,6 @@ public final class Job {
                 resume);
     }
 
-    void addTo(StableHash hash) {
-        hash.add(id.value()).add(token).add(state);
-        SpecHash.addTo(hash, spec);
-        hash.add(submittedMillis).add(startedMillis).add(endedMillis).add(mapOutputsVersion);
-        failureCause().ifPresent(given -> hash.add(given.describe()).add(given.logTail()));
-        plan().ifPresent(found -> addTo(hash, found));
-        hash.add(splits.size());
-        splits.forEach(hash::add);
-        hash.add(stages.size());
-        stages.values().forEach(stage -> stage.addTo(hash));
-        counters.addTo(hash);
-        hash.add(failovers)
-                .add(counts.started())
-                .add(counts.failed())
-                .add(counts.lost())
-                .add(counts.live());
-        for (FailedAttempt failed : failures) {
-            hash.add(failed.attempt().toString()).add(failed.worker().toString());
-            hash.add(failed.failure().kind());
-            hash.add(failed.failure().message()).add(failed.failure().logTail());
-        }
-        history.addTo(hash);
-        fetchFailureLog.addTo(hash);
-        shuffle.addTo(hash);
-        if (!incarnation.isEmpty()) {
-            hash.add(incarnation);
-        }
-        steps.addTo(hash);
-        resume.addTo(hash);
-    }
-
-    private static void addTo(StableHash hash, PlanSummary plan) {
-        hash.add(plan.maps()).add(plan.reduces()).add(plan.deterministic()).add(plan.publishes());
-        hash.add(plan.shared()).add(plan.inputFiles()).add(plan.inputBytes());
-        plan.label().ifPresent(hash::add);
-        plan.sizing().ifPresent(sizing -> {
-            hash.add("sizing").add(sizing.parallelism()).add(sizing.probeOutputs());
-            sizing.merged().forEach(step -> hash.add(step.value()));
-        });
-        if (plan.isTentative()) {
-            hash.add("tentative");
-        }
-        PlanOutline outline = plan.outline();
-        if (!outline.equals(PlanOutline.NONE)) {
-            hash.add("outline").add(outline.entry()).add(outline.step()).add(outline.upcoming());
-            outline.branchMaps().forEach(hash::add);
-        }
-    }
-
     public JobId id() {
         return id;
     }
@@ -366,7 +314,7 @@ public final class Job {
 
     /** Returns the hash of the spec with which the job was submitted. Resuming a job can change its spec. */
     public long submittedHash() {
-        return resume.revision().map(ResumeState.Revision::submittedHash).orElseGet(() -> SpecHash.of(spec));
+        return resume.revision().map(ResumeState.Revision::submittedHash).orElseGet(() -> spec.hash());
     }
 
     void setResume(ResumeState changed) {

@@ -7,8 +7,6 @@ import dev.jangada.core.command.NextStep;
 import dev.jangada.core.summary.StepSummaries;
 import dev.jangada.core.value.Checkpoint;
 import dev.jangada.core.value.Checkpoints;
-import dev.jangada.core.value.JobCounts;
-import dev.jangada.core.value.StableHash;
 import dev.jangada.core.value.Step;
 import dev.jangada.core.value.StepsTaken;
 import java.util.Optional;
@@ -47,34 +45,6 @@ public final class JobSteps {
 
     ClusterImage.StepsImage image() {
         return new ClusterImage.StepsImage(step(), next(), taken(), checkpoints, summaries);
-    }
-
-    /** Adds nothing for a single-step job without summaries, so that it has the same hash as before log format 4. */
-    void addTo(StableHash hash) {
-        if (step != null) {
-            hash.add("step").add(step.first().value()).add(step.number()).add(step.from());
-            hash.add(step.reads().size());
-            step.reads().forEach(id -> hash.add(id.value()));
-            step.stored().forEach(id -> hash.add("stored").add(id.value()));
-            if (step.writesCheckpoint()) {
-                hash.add("writes a checkpoint");
-            }
-        }
-        checkpoints.addTo(hash);
-        summaries.addTo(hash);
-        if (next != null) {
-            hash.add("next").add(next.from()).add(next.keeps().size());
-            next.keeps().forEach(id -> hash.add(id.value()));
-        }
-        if (taken != null) {
-            hash.add("taken").add(taken.since()).add(taken.last()).add(taken.undone());
-            hash.add(taken.skips()).add(taken.counters().values().size());
-            taken.counters().values().forEach((name, sum) -> hash.add(name).add(sum));
-            JobCounts attempts = taken.attempts();
-            if (attempts.started() > 0) { // Since log format 5.
-                hash.add(attempts.started()).add(attempts.failed()).add(attempts.lost());
-            }
-        }
     }
 
     /** Returns the description of this later step, or empty for a job that a client submitted. */
@@ -126,11 +96,6 @@ public final class JobSteps {
         summaryBytes = changed.bytes();
     }
 
-    /** Returns whether this step writes a checkpoint. */
-    public boolean writesCheckpoint() {
-        return step != null && step.writesCheckpoint();
-    }
-
     /** Returns whether the running step may read this step's result. */
     public boolean isResultNeeded() {
         return isResultNeeded;
@@ -165,9 +130,6 @@ public final class JobSteps {
 
     void begun(Step step) {
         taken = (taken == null ? StepsTaken.NONE : taken).begun(step);
-        if (step.writesCheckpoint()) {
-            checkpoints = checkpoints.begunIn(step.number());
-        }
     }
 
     void updateCheckpoints(UnaryOperator<Checkpoints> change) {

@@ -3,7 +3,6 @@ package dev.jangada.core.state;
 import dev.jangada.core.Limits;
 import dev.jangada.core.command.ClusterEvent;
 import dev.jangada.core.command.EventKind;
-import dev.jangada.core.value.StableHash;
 import java.util.Collections;
 import java.util.EnumMap;
 import java.util.Map;
@@ -20,27 +19,13 @@ public final class Journal {
     private final NavigableMap<Long, Entry> entries = new TreeMap<>();
     private final Map<EventKind, NavigableMap<Long, Entry>> byKind = new EnumMap<>(EventKind.class);
 
-    /** The sum of the entries' hashes, so that hashing the state does not have to read them. */
-    private long digest;
-
     /**
      * An event with its sequence number and time.
      *
      * @param sequence starts at 1
      * @param timeMillis the time on the leader's clock; never less than that of the previous entry
      */
-    public record Entry(long sequence, long timeMillis, ClusterEvent event) {
-        private long hash() {
-            return new StableHash()
-                    .add(sequence)
-                    .add(timeMillis)
-                    .add(event.kind())
-                    .add(event.subject())
-                    .add(event.text())
-                    .add(event.isResolved())
-                    .value();
-        }
-    }
+    public record Entry(long sequence, long timeMillis, ClusterEvent event) {}
 
     /** Returns all entries by sequence number. */
     public NavigableMap<Long, Entry> entries() {
@@ -75,23 +60,15 @@ public final class Journal {
     void put(Entry entry) {
         entries.put(entry.sequence(), entry);
         ofKind(entry.event().kind()).put(entry.sequence(), entry);
-        digest += entry.hash();
     }
 
     private void drop(Entry entry) {
         entries.remove(entry.sequence());
         ofKind(entry.event().kind()).remove(entry.sequence());
-        digest -= entry.hash();
     }
 
     private NavigableMap<Long, Entry> ofKind(EventKind kind) {
         return byKind.computeIfAbsent(kind, first -> new TreeMap<>());
-    }
-
-    void addTo(StableHash hash) {
-        if (!entries.isEmpty()) {
-            hash.add(entries.size()).add(digest);
-        }
     }
 
     /** Returns whether the entries are in time order, within the limits and all indexed by kind. */

@@ -1,7 +1,6 @@
 package dev.jangada.core.state;
 
 import dev.jangada.core.EntryPosition;
-import dev.jangada.core.LogFormat;
 import dev.jangada.core.WorkerId;
 import dev.jangada.core.command.ClusterEvent;
 import dev.jangada.core.command.EventKind;
@@ -21,13 +20,13 @@ final class JournalApplier {
 
     /** Called after {@code fact} has been applied to the state. */
     static void apply(ClusterState state, EntryPosition now, Event fact) {
-        ClusterEvent event = now.format() >= LogFormat.V7 ? describe(state, now, fact) : null;
+        ClusterEvent event = describe(state, fact);
         if (event != null) {
             state.journal().add(now.timeMillis(), event);
         }
     }
 
-    private static @Nullable ClusterEvent describe(ClusterState state, EntryPosition now, Event fact) {
+    private static @Nullable ClusterEvent describe(ClusterState state, Event fact) {
         if (fact instanceof Event.TermBegan) {
             return election(List.copyOf(state.terms()));
         } else if (fact instanceof Event.FormatRaised raised) {
@@ -36,7 +35,7 @@ final class JournalApplier {
         } else if (fact instanceof Event.JobSubmitted submitted) {
             return of(state.job(submitted.job()).orElseThrow(), EventKind.JOB_SUBMITTED, "was submitted");
         } else if (fact instanceof Event.JobStateChanged moved) {
-            return end(state.job(moved.job()).orElseThrow(), moved, now);
+            return end(state.job(moved.job()).orElseThrow(), moved);
         } else if (fact instanceof Event.WorkerRegistered joined) {
             return of(
                     joined.worker().worker(),
@@ -74,13 +73,13 @@ final class JournalApplier {
      * A failed or cancelled job is recorded as soon as the cause is known, because its cleanup may wait a long time for
      * a worker. A job that may have published is recorded when it ends, because it can still succeed.
      */
-    private static @Nullable ClusterEvent end(Job job, Event.JobStateChanged moved, EntryPosition now) {
+    private static @Nullable ClusterEvent end(Job job, Event.JobStateChanged moved) {
         if (job.steps().isLaterStep()) {
             return null;
         } else if (moved.to() == JobState.SUCCEEDED) {
             return of(job, EventKind.JOB_SUCCEEDED, "succeeded");
         }
-        boolean waitsForEnd = now.format() >= LogFormat.V8 && PublicationStatus.wasAttempted(job);
+        boolean waitsForEnd = PublicationStatus.wasAttempted(job);
         return (waitsForEnd ? job.failureCause().filter(cause -> job.isEnded()) : moved.failureCause())
                 .map(cause -> cause.kind() == FailureCause.Kind.CANCELLED
                         ? of(job, EventKind.JOB_CANCELLED, "was " + cause.describe())

@@ -3,9 +3,7 @@ package dev.jangada.core.state;
 import dev.jangada.api.internal.JobId;
 import dev.jangada.core.EntryPosition;
 import dev.jangada.core.Limits;
-import dev.jangada.core.LogFormat;
 import dev.jangada.core.command.JobSpec;
-import dev.jangada.core.value.StableHash;
 import dev.jangada.core.value.Step;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -73,9 +71,6 @@ public final class SlotUsage {
     }
 
     void charge(Job job, Attempt ended, EntryPosition now) {
-        if (now.format() < LogFormat.V7) {
-            return;
-        }
         for (Row row : of(job, ended, now.timeMillis())) {
             add(new Row(row.hour(), accountWithinLimit(row), row.slotMillis(), row.lastJob()));
         }
@@ -105,14 +100,6 @@ public final class SlotUsage {
                 (sum, more) ->
                         new Row(sum.hour(), sum.account(), sum.slotMillis() + more.slotMillis(), more.lastJob()));
         size += hour.size() - before;
-    }
-
-    void addTo(StableHash hash) {
-        for (Row row : rows()) {
-            Account account = row.account();
-            hash.add(row.hour()).add(account.submitter()).add(account.name()).add(account.labels());
-            hash.add(row.slotMillis()).add(row.lastJob().value());
-        }
     }
 
     /** Returns whether the limits hold and every row has a positive time in an hour that has begun. */

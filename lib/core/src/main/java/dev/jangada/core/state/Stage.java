@@ -4,7 +4,6 @@ import dev.jangada.api.internal.JobId;
 import dev.jangada.core.TaskId;
 import dev.jangada.core.TaskKind;
 import dev.jangada.core.lifecycle.TaskState;
-import dev.jangada.core.value.StableHash;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.BitSet;
@@ -71,21 +70,6 @@ public final class Stage {
             }
         }
         return new ClusterImage.StageImage(kind, stateImages, taskImages);
-    }
-
-    void addTo(StableHash hash) {
-        hash.add(kind).add(states.length);
-        for (int i = 0; i < states.length; i++) {
-            hash.add(states[i]);
-            Task task = tasks[i];
-            hash.add(task != null);
-            if (task != null) {
-                task.addTo(hash);
-            }
-        }
-        for (int count : counts) {
-            hash.add(count);
-        }
     }
 
     /** Returns the job to which the stage belongs. */

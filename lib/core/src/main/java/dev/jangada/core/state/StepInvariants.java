@@ -69,7 +69,8 @@ final class StepInvariants {
                                     <= steps.checkpoints().sinceMillis(),
                     "its checkpoints record a rollback that did not happen",
                     job);
-            if (steps.checkpoints().isUnused()) { // With checkpoints, the counted steps are not numbered consecutively.
+            if (steps.checkpoints().written()
+                    == 0) { // With checkpoints, the counted steps are not numbered consecutively.
                 steps.taken().ifPresent(taken -> checkCounters(job, taken));
             }
         }

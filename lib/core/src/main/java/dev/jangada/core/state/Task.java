@@ -7,7 +7,6 @@ import dev.jangada.core.TaskKind;
 import dev.jangada.core.lifecycle.AttemptState;
 import dev.jangada.core.lifecycle.TaskState;
 import dev.jangada.core.value.RetryRestrictions;
-import dev.jangada.core.value.StableHash;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -49,13 +48,6 @@ public final class Task {
         List<ClusterImage.AttemptImage> images = new ArrayList<>(attempts.size());
         attempts.forEach(attempt -> images.add(attempt.image()));
         return new ClusterImage.TaskImage(index, started, failures, losses, releases, lastChange, images, restrictions);
-    }
-
-    void addTo(StableHash hash) {
-        hash.add(index).add(started).add(failures).add(losses).add(releases).add(lastChange);
-        hash.add(attempts.size());
-        attempts.forEach(attempt -> attempt.addTo(hash));
-        restrictions.addTo(hash);
     }
 
     /** Returns the id. Each call allocates a new object. */

@@ -3,12 +3,10 @@ package dev.jangada.core.state;
 import dev.jangada.api.internal.JobId;
 import dev.jangada.core.EntryPosition;
 import dev.jangada.core.Limits;
-import dev.jangada.core.LogFormat;
 import dev.jangada.core.WorkerId;
 import dev.jangada.core.WorkerRef;
 import dev.jangada.core.command.WorkerProfile;
 import dev.jangada.core.lifecycle.WorkerState;
-import dev.jangada.core.value.StableHash;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -56,21 +54,6 @@ public final class Worker {
     ClusterImage.WorkerImage image() {
         return new ClusterImage.WorkerImage(
                 ref, incarnation, profile, state, sinceMillis, reason, List.copyOf(superseded), isDrained);
-    }
-
-    void addTo(StableHash hash) {
-        hash.add(ref.worker().value()).add(ref.epoch()).add(incarnation);
-        hash.add(profile.address()).add(profile.hostId()).add(profile.directory());
-        hash.add(profile.slots()).add(profile.version());
-        hash.add(state).add(sinceMillis).add(reason).add(superseded.size());
-        superseded.forEach(hash::add);
-        hash.add(live.size()).add(outputs.size());
-        if (profile.canStore() || profile.isPreemptible()) {
-            hash.add("stores").add(profile.canStore()).add(profile.isPreemptible());
-        }
-        if (isDrained) {
-            hash.add("drained");
-        }
     }
 
     public WorkerId id() {
@@ -179,7 +162,7 @@ public final class Worker {
     }
 
     void transitionTo(WorkerState to, String why, EntryPosition now) {
-        isDrained = state == WorkerState.DRAINING && to == WorkerState.GONE && now.format() >= LogFormat.V7;
+        isDrained = state == WorkerState.DRAINING && to == WorkerState.GONE;
         state = to;
         reason = why;
         sinceMillis = now.timeMillis();

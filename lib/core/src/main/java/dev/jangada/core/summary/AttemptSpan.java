@@ -3,7 +3,6 @@ package dev.jangada.core.summary;
 import dev.jangada.core.TaskKind;
 import dev.jangada.core.command.AttemptStatistics;
 import dev.jangada.core.lifecycle.AttemptState;
-import dev.jangada.core.value.StableHash;
 
 /**
  * A bar on the timeline of a step. It is one attempt, or the sums over several attempts of one stage.
@@ -58,10 +57,5 @@ public record AttemptSpan(
     long bytes() {
         String key = statistics.hotKey();
         return BYTES + worker.length() + (key.isEmpty() ? 0 : StepSummaries.bytesOf(key));
-    }
-
-    void addTo(StableHash hash) {
-        hash.add(kind).add(task).add(attempt).add(count).add(state).add(worker);
-        hash.add(beganMillis).add(endedMillis).add(records).add(statistics);
     }
 }

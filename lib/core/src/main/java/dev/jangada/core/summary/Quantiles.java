@@ -1,6 +1,5 @@
 package dev.jangada.core.summary;
 
-import dev.jangada.core.value.StableHash;
 import java.util.Arrays;
 
 /**
@@ -30,9 +29,5 @@ public record Quantiles(long min, long p25, long median, long p75, long p95, lon
 
     private static long rank(long[] sorted, int percent) {
         return sorted[(int) (((long) sorted.length * percent + 99) / 100) - 1];
-    }
-
-    void addTo(StableHash hash) {
-        hash.add(min).add(p25).add(median).add(p75).add(p95).add(max).add(sum);
     }
 }

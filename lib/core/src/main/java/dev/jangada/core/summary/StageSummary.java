@@ -1,7 +1,6 @@
 package dev.jangada.core.summary;
 
 import dev.jangada.core.TaskKind;
-import dev.jangada.core.value.StableHash;
 import java.util.Collections;
 import java.util.List;
 import java.util.SortedMap;
@@ -62,12 +61,5 @@ public record StageSummary(
             bytes += span.bytes();
         }
         return bytes;
-    }
-
-    void addTo(StableHash hash) {
-        hash.add(kind).add(tasks).add(finished).add(measures.size()).add(slowest.size());
-        measures.forEach((measure, quantiles) -> quantiles.addTo(hash.add(measure)));
-        slowest.forEach(span -> span.addTo(hash));
-        largest.addTo(hash);
     }
 }

@@ -1,6 +1,5 @@
 package dev.jangada.core.summary;
 
-import dev.jangada.core.value.StableHash;
 import java.util.List;
 
 /**
@@ -29,11 +28,5 @@ public record StepDetails(
             bytes += span.bytes();
         }
         return bytes;
-    }
-
-    void addTo(StableHash hash) {
-        hash.add(number).add(activeMillis).add(splitsHotKeys).add(stages.size()).add(timeline.size());
-        stages.forEach(stage -> stage.addTo(hash));
-        timeline.forEach(span -> span.addTo(hash));
     }
 }

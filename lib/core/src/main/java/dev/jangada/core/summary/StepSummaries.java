@@ -1,7 +1,6 @@
 package dev.jangada.core.summary;
 
 import dev.jangada.core.Blob;
-import dev.jangada.core.value.StableHash;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -127,18 +126,5 @@ public record StepSummaries(List<StepSummary> steps, List<StepDetails> details, 
             }
         }
         return text.length();
-    }
-
-    /** Adds nothing if there are no summaries, as before log format 10. */
-    public void addTo(StableHash hash) {
-        if (!equals(NONE)) {
-            hash.add("summaries")
-                    .add(steps.size())
-                    .add(details.size())
-                    .add(upcoming)
-                    .add(dropped);
-            steps.forEach(step -> step.addTo(hash));
-            details.forEach(step -> step.addTo(hash));
-        }
     }
 }

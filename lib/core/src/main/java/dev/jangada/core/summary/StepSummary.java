@@ -2,7 +2,6 @@ package dev.jangada.core.summary;
 
 import dev.jangada.core.Blob;
 import dev.jangada.core.CounterSet;
-import dev.jangada.core.value.StableHash;
 import java.util.List;
 import java.util.TreeMap;
 
@@ -109,21 +108,5 @@ public record StepSummary(
             bytes += BYTES_PER_NUMBER + StepSummaries.encodedBytes(name); // Steps share the objects of equal names.
         }
         return bytes;
-    }
-
-    void addTo(StableHash hash) {
-        hash.add(number).add(lastNumber).add(position).add(entry).add(call).add(node);
-        hash.add(iteration)
-                .add(iterations)
-                .add(outcome)
-                .add(beganMillis)
-                .add(endedMillis)
-                .add(activeMillis);
-        hash.add(attempts)
-                .add(resultRecords)
-                .add(resultBytes)
-                .add(counters.values().size());
-        counters.values().forEach((name, value) -> hash.add(name).add(value));
-        branchRecords.forEach(hash::add);
     }
 }

@@ -41,7 +41,7 @@ public record Checkpoint(
      * A step whose result is in the checkpoint.
      *
      * @param parts the number of parts
-     * @param files the stored output of each part; empty if a copy step wrote the result
+     * @param files the stored output of each part
      * @param size its measured size, if it was written for a shuffle
      */
     public record Result(JobId step, int parts, List<StoredPart> files, ShuffleSize size) {
@@ -66,17 +66,5 @@ public record Checkpoint(
                                 + PART_BYTES * result.files().size()
                                 + result.size().stateBytes())
                         .sum();
-    }
-
-    void addTo(StableHash hash) {
-        hash.add(from).add(skips).add(steps).add(iteration).add(results.size());
-        results.forEach(
-                result -> hash.add(result.step().value()).add(result.parts()).add("size", result.size()));
-        results.forEach(result -> result.files()
-                .forEach(file -> hash.add(file.kind()).add(file.attempt()).add(file.epoch())));
-        for (CounterSet set : List.of(lastCounters, counters)) {
-            hash.add(set.values().size());
-            set.values().forEach((name, sum) -> hash.add(name).add(sum));
-        }
     }
 }

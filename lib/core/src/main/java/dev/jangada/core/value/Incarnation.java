@@ -9,7 +9,7 @@ import java.util.regex.Pattern;
  * <p>Job ids can repeat in the next incarnation, so a job's files outside the masters also carry the incarnation's
  * name.
  *
- * @param name a random name; empty before log format 3
+ * @param name a random name; empty until the first leader has named the cluster
  * @param term the Raft term in which the incarnation began
  */
 public record Incarnation(String name, long term) {

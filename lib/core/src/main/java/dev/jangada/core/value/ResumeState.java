@@ -2,10 +2,11 @@ package dev.jangada.core.value;
 
 import dev.jangada.api.internal.JobId;
 import dev.jangada.core.Blob;
+import dev.jangada.core.command.JobSpec;
 import java.util.Optional;
 
 /**
- * The state of a job that has been paused or held, since log format 9. Only the first step has one.
+ * The state of a job that has been paused or held. Only the first step has one.
  *
  * @param suspension present while the job is paused or held
  * @param version increases whenever workers must reload the job's description and code
@@ -22,7 +23,7 @@ public record ResumeState(
      *
      * @param step the step that was running; its maps may give different output when they run again
      * @param inputs the result of the check
-     * @param submittedHash the {@link SpecHash} of the job as it was submitted, to recognize a repeated submission
+     * @param submittedHash the {@link JobSpec#hash} of the job as it was submitted, to recognize a repeated submission
      */
     public record Revision(JobId step, Blob inputs, long submittedHash) {}
 
@@ -60,17 +61,5 @@ public record ResumeState(
     /** Returns the size that counts against the limit on the state. */
     public long bytes() {
         return revision.map(last -> last.inputs().size()).orElse(0);
-    }
-
-    /** Adds nothing for {@link #NONE}, so that such a job has the same hash as before log format 9. */
-    public void addTo(StableHash hash) {
-        if (!equals(NONE)) {
-            hash.add("resume").add(version);
-            suspension.ifPresent(current -> current.addTo(hash));
-            revision.ifPresent(
-                    last -> hash.add(last.step().value()).add(last.inputs()).add(last.submittedHash()));
-            outcome.ifPresent(
-                    last -> hash.add(last.token()).add(last.isRefused()).add(last.message()));
-        }
     }
 }

@@ -38,14 +38,4 @@ public record RetryRestrictions(
         more.add(record);
         return new RetryRestrictions(runsAlone, more, Optional.empty(), 0);
     }
-
-    /** Adds nothing for {@link #NONE}, so that states from older versions keep their hash. */
-    public void addTo(StableHash hash) {
-        if (equals(NONE)) {
-            return;
-        }
-        hash.add(runsAlone).add(consecutiveFailures).add(skips.size());
-        skips.forEach(record -> hash.add(record.position()).add(record.where()));
-        failedAt.ifPresent(record -> hash.add(record.position()).add(record.where()));
-    }
 }

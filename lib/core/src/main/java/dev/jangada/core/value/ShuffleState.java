@@ -5,7 +5,7 @@ import dev.jangada.core.command.ShuffleSize;
 import java.util.Optional;
 
 /**
- * The measured sizes of a step, and the reduce tasks that follow from them, since log format 9. Each task is counted at
+ * The measured sizes of a step, and the reduce tasks that follow from them. Each task is counted at
  * its first commit, so lost outputs do not change the sizes.
  *
  * @param mapOutputs the size of the map outputs that the step's own reduce tasks read
@@ -31,14 +31,5 @@ public record ShuffleState(ShuffleSize mapOutputs, ShuffleSize result, Optional<
     /** Returns the size that counts against {@link Limits#STATE_BYTES}. */
     public long bytes() {
         return mapOutputs.stateBytes() + result.stateBytes();
-    }
-
-    /** Adds nothing for {@link #NONE}, so that such a job has the same hash as before log format 9. */
-    public void addTo(StableHash hash) {
-        hash.add("map outputs", mapOutputs).add("result", result);
-        layout.ifPresent(chosen -> {
-            hash.add("layout").add(chosen.partitions()).add(chosen.ranges());
-            chosen.splits().forEach((range, pieces) -> hash.add(range).add(pieces));
-        });
     }
 }

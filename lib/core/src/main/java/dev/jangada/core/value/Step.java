@@ -15,10 +15,8 @@ import java.util.regex.Pattern;
  * @param from the position in the job definition at which the step starts; empty for the beginning
  * @param reads the steps whose results it may read from workers, oldest first
  * @param stored the steps whose results it may read from the checkpoint, oldest first; all are older than {@code reads}
- * @param writesCheckpoint whether the step only copies results into a checkpoint
  */
-public record Step(
-        JobId first, int number, Blob from, List<JobId> reads, List<JobId> stored, boolean writesCheckpoint) {
+public record Step(JobId first, int number, Blob from, List<JobId> reads, List<JobId> stored) {
     private static final Pattern LATER = Pattern.compile("(job-[0-9]+)-([0-9]{1,9})");
 
     public Step {

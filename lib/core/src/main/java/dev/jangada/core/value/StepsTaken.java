@@ -6,7 +6,7 @@ import dev.jangada.core.CounterSet;
  * A summary of the steps that a job has run. A job can have thousands of steps, so each is removed once its result is
  * no longer needed.
  *
- * <p>A step is counted unless it was rolled back or wrote a checkpoint.
+ * <p>A step is counted unless it was rolled back .
  *
  * @param since one more than the number of steps that are not counted
  * @param last the number of the most recently started step
@@ -29,15 +29,14 @@ public record StepsTaken(int since, int last, int undone, CounterSet counters, i
         return new StepsTaken(since, last, undone, counters, skips, attempts.plus(stepAttempts));
     }
 
-    /** Returns the number of counted steps, including the current one unless it writes a checkpoint. */
+    /** Returns the number of counted steps, including the current one . */
     public int counted() {
         return last - since + 1;
     }
 
     /** Records the start of a later step. */
     public StepsTaken begun(Step step) {
-        return new StepsTaken(
-                step.writesCheckpoint() ? since + 1 : since, step.number(), undone, counters, skips, attempts);
+        return new StepsTaken(since, step.number(), undone, counters, skips, attempts);
     }
 
     /** Records a rollback to a checkpoint. */

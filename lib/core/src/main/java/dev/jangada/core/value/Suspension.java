@@ -22,18 +22,4 @@ public record Suspension(Optional<FailureCause> failure, long sinceMillis, Optio
     public Suspension with(Optional<Pending> other) {
         return new Suspension(failure, sinceMillis, other);
     }
-
-    void addTo(StableHash hash) {
-        hash.add("suspended").add(sinceMillis);
-        failure.ifPresent(cause -> hash.add(cause.describe()).add(cause.logTail()));
-        pending.ifPresent(waiting -> {
-            ResumeRequest request = waiting.request();
-            hash.add(waiting.step().value()).add(request.token()).add(request.fromStep());
-            hash.add(request.skippableRecords().orElse(-1));
-            request.artifacts().forEach(hash::add);
-            if (request.keepsResults()) {
-                hash.add("keeps results");
-            }
-        });
-    }
 }

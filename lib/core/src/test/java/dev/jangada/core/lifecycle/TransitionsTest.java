@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.jangada.core.InvariantViolation;
-import dev.jangada.core.value.StableHash;
 import org.junit.jupiter.api.Test;
 
 class TransitionsTest {
@@ -20,15 +19,4 @@ class TransitionsTest {
                 .isInstanceOf(InvariantViolation.class)
                 .hasMessage("Job job-1 cannot change from SUCCEEDED to RUNNING");
     }
-
-    @Test
-    void hashIsStable() {
-        assertThat(new StableHash().add(1).add("word").add(true).value())
-                .isEqualTo(new StableHash().add(1).add("word").add(true).value())
-                .isNotEqualTo(new StableHash().add(1).add("wore").add(true).value())
-                .isEqualTo(HASH);
-    }
-
-    /** The expected value is fixed, because a changed hash makes replicas of different versions disagree. */
-    private static final long HASH = 3048815674231993841L;
 }

@@ -3,6 +3,7 @@ package dev.jangada.core.policy;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.jangada.core.EntryPosition;
+import dev.jangada.core.LogFormat;
 import dev.jangada.core.command.Command;
 import dev.jangada.core.decide.Coordinator;
 import dev.jangada.core.policy.FormatUpgrade.SupportedFormats;
@@ -11,7 +12,7 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 
 class FormatUpgradeTest {
-    private static final int OLD = 2;
+    private static final int OLD = LogFormat.FIRST;
 
     private final Coordinator coordinator = new Coordinator(new ClusterState());
 

@@ -3,20 +3,14 @@ package dev.jangada.core.policy;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.jangada.api.internal.JobId;
-import dev.jangada.core.AttemptId;
-import dev.jangada.core.Blob;
 import dev.jangada.core.TaskId;
 import dev.jangada.core.TaskKind;
 import dev.jangada.core.WorkerId;
 import dev.jangada.core.WorkerRef;
-import dev.jangada.core.command.AttemptResult;
 import dev.jangada.core.command.Command;
 import dev.jangada.core.command.Failure;
-import dev.jangada.core.command.ResumeRequest;
-import dev.jangada.core.command.WorkerProfile;
 import dev.jangada.core.policy.Placement.FreeCapacity;
 import java.util.List;
-import java.util.Optional;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 
@@ -58,25 +52,6 @@ class PlacementTest {
         assertThat(assign(onlyW1, Set.of(), 1, 60_000))
                 .as("after all have tried")
                 .hasSize(1);
-    }
-
-    @Test
-    void workerOfAnOlderReleaseGetsNoTaskOfAResumedJob() {
-        WorkerId id = new WorkerId("new");
-        world.apply(new Command.RegisterWorker(
-                id, "new", new WorkerProfile("new:1", "machine", "/tmp", 2, "test", true, false)));
-        WorkerRef upgraded = world.state().worker(id).orElseThrow().ref();
-        JobId job = world.planned(w1, 2, 1);
-        world.commitMap(world.run(new TaskId(job, TaskKind.MAP, 0), w1), w1);
-        world.apply(new Command.PauseJob(job));
-        world.apply(new Command.ResumeJob(job, new ResumeRequest("r1", List.of(), Optional.of(1), 0, false)));
-        FreeCapacity[] both = {new FreeCapacity(w1, 2), new FreeCapacity(upgraded, 1)};
-
-        assertThat(assign(both)).containsExactly("job-1/check/0 new@1");
-
-        AttemptId check = world.run(new TaskId(job, TaskKind.CHECK, 0), upgraded);
-        world.apply(new Command.CommitAttempt(check, upgraded, new AttemptResult.Checked(Blob.EMPTY)));
-        assertThat(assign(both)).containsExactly("job-1/map/1 new@1");
     }
 
     @Test

@@ -82,7 +82,7 @@ class PreemptionSimTest {
 
     private Worker start(String id) {
         cluster.apply(new Command.RegisterWorker(
-                new WorkerId(id), id, new WorkerProfile(id + ":1", id, "/tmp", 1, "test", true, true)));
+                new WorkerId(id), id, new WorkerProfile(id + ":1", id, "/tmp", 1, "test", true)));
         return cluster.state().worker(new WorkerId(id)).orElseThrow();
     }
 

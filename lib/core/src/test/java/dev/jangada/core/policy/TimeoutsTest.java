@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.jangada.api.internal.JobId;
 import dev.jangada.core.AttemptId;
 import dev.jangada.core.Blob;
-import dev.jangada.core.LogFormat;
 import dev.jangada.core.TaskId;
 import dev.jangada.core.TaskKind;
 import dev.jangada.core.WorkerRef;
@@ -93,7 +92,6 @@ class TimeoutsTest {
 
     @Test
     void publishingAndCleanupTimeOutEvenIfTheJobWaitsForEver() {
-        world.apply(new Command.RaiseFormat(LogFormat.LATEST));
         JobId job = world.submit(new JobSpec.Options(0, 0, false, 4, 100, true, 0, 10_000, 0, 0, HoldPolicy.DEFAULT));
         AttemptId plan = world.run(new TaskId(job, TaskKind.PLAN, 0), w1);
         PlanSummary nothing = new PlanSummary(0, 0, true, true, Blob.EMPTY, 0, 0);

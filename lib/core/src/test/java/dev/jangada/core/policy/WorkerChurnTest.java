@@ -8,7 +8,6 @@ import dev.jangada.core.AttemptId;
 import dev.jangada.core.Blob;
 import dev.jangada.core.CounterSet;
 import dev.jangada.core.Limits;
-import dev.jangada.core.LogFormat;
 import dev.jangada.core.TaskId;
 import dev.jangada.core.TaskKind;
 import dev.jangada.core.WorkerId;
@@ -18,9 +17,12 @@ import dev.jangada.core.command.Command;
 import dev.jangada.core.command.JobSpec;
 import dev.jangada.core.command.NextStep;
 import dev.jangada.core.command.PlanSummary;
+import dev.jangada.core.command.UploadResult;
 import dev.jangada.core.lifecycle.JobState;
 import dev.jangada.core.state.Invariants;
 import dev.jangada.core.state.Job;
+import dev.jangada.core.state.StepResult;
+import dev.jangada.core.state.StoredOutputs;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
@@ -34,9 +36,9 @@ class WorkerChurnTest {
     private final TestCluster world = new TestCluster();
     private long now = 1_000;
 
-    /** Each case needs more losses than the loss budget of 100. A copy to the checkpoint takes one second. */
+    /** Each case needs more losses than the loss budget of 100. An upload takes one second. */
     @ParameterizedTest
-    @CsvSource({"30000, 2000, 800", "3600000, 2000, 800", "30000, 18000, 150"})
+    @CsvSource({"30000, 2000, 800", "3600000, 2000, 800", "30000, 18000, 250"})
     void loopFinishesAlthoughAWorkerIsLostEvery20Seconds(long interval, long stepMillis, int steps) {
         Job job = runLoop(interval, stepMillis, steps);
 
@@ -58,8 +60,12 @@ class WorkerChurnTest {
         long nextLoss = now + LOSS_INTERVAL_MILLIS;
         while (job.state().isWorking() || job.state() == JobState.STEPPING) {
             Job step = world.state().lastStep(job).orElse(job);
-            now += step.steps().writesCheckpoint() ? 1_000 : stepMillis;
-            if (now < nextLoss) {
+            now += StoredOutputs.isWaiting(step) ? 1_000 : stepMillis;
+            if (now < nextLoss && StoredOutputs.isWaiting(step)) {
+                world.at(now);
+                world.apply(
+                        new Command.ReportUpload(StepResult.parts(step).get(0).id(), worker, UploadResult.STORED, ""));
+            } else if (now < nextLoss) {
                 run(step, worker, steps);
             } else {
                 now = nextLoss;
@@ -77,7 +83,7 @@ class WorkerChurnTest {
     private void run(Job step, WorkerRef worker, int steps) {
         JobId id = step.id();
         boolean isLast = false;
-        if (!step.steps().writesCheckpoint()) {
+        if (step.plan().isEmpty()) {
             int done = step.steps().step().map(place -> place.from().size()).orElse(0) + 1;
             isLast = done == steps;
             AttemptId plan = world.run(new TaskId(id, TaskKind.PLAN, 0), worker);
@@ -92,9 +98,8 @@ class WorkerChurnTest {
         if (!isLast) {
             AttemptId map = world.run(new TaskId(id, TaskKind.MAP, 0), worker);
             world.at(now);
-            long bytes = step.steps().writesCheckpoint() ? 0 : 1;
             world.apply(new Command.CommitAttempt(
-                    map, worker, new AttemptResult.Mapped(CounterSet.EMPTY, bytes, Optional.empty())));
+                    map, worker, new AttemptResult.Mapped(CounterSet.EMPTY, 1, Optional.empty())));
         }
     }
 
@@ -120,7 +125,6 @@ class WorkerChurnTest {
 
     @Test
     void thirtyThousandWorkersComeAndGoWithinADay() {
-        world.apply(new Command.RaiseFormat(LogFormat.LATEST));
         WorkerRef early = world.worker("early");
         AttemptId map =
                 world.run(new TaskId(world.planned(early, 1, 1, JobSpec.Options.DEFAULT), TaskKind.MAP, 0), early);
@@ -149,10 +153,6 @@ class WorkerChurnTest {
         world.apply(new Command.DrainWorker(drained.worker()));
         world.apply(new Command.RetireWorker(drained.worker()));
         long late = now + Retention.DEPARTED_KEPT_MILLIS + 1;
-        assertThat(Retention.departed(world.state(), id -> false, late))
-                .as("older masters do not know the command")
-                .isEmpty();
-        world.apply(new Command.RaiseFormat(LogFormat.LATEST));
 
         assertThat(Retention.departed(world.state(), id -> false, late - 1)).isEmpty();
         assertThat(Retention.departed(world.state(), id -> true, late)).isEmpty();

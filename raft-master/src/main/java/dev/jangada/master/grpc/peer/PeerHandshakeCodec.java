@@ -1,6 +1,5 @@
 package dev.jangada.master.grpc.peer;
 
-import dev.jangada.core.LogFormat;
 import dev.jangada.master.codec.MalformedMessageException;
 import dev.jangada.master.replication.PeerHandshake;
 import dev.jangada.master.replication.PeerHandshake.KnownPeer;
@@ -70,9 +69,7 @@ public final class PeerHandshakeCodec {
                 message.getGeneration(),
                 message.getIndex(),
                 message.getRunning(),
-                new PeerHandshake.Formats(
-                        Math.max(LogFormat.FIRST, message.getKnownFormat()),
-                        Math.max(LogFormat.FIRST, message.getAgreedFormat())),
+                new PeerHandshake.Formats(message.getKnownFormat(), message.getAgreedFormat()),
                 known);
     }
 

@@ -1,6 +1,5 @@
 package dev.jangada.master.grpc.service;
 
-import dev.jangada.core.LogFormat;
 import dev.jangada.master.grpc.peer.PeerCalls;
 import dev.jangada.master.replication.Leadership;
 import dev.jangada.master.replication.Leadership.MasterAddress;
@@ -107,7 +106,7 @@ public final class MembershipChanges {
                     "the master at " + added.apiAddress() + " is " + self.getId() + ", not " + added.id()
                             + ": check the addresses");
         }
-        if (Math.max(LogFormat.FIRST, self.getKnownFormat()) < format) {
+        if (self.getKnownFormat() < format) {
             throw Errors.exception(
                     ErrorCode.WRONG_STATE,
                     "master " + added.id() + " is too old a version (it does not know log format " + format

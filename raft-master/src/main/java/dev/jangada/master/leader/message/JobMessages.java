@@ -1,7 +1,6 @@
 package dev.jangada.master.leader.message;
 
 import dev.jangada.core.Blob;
-import dev.jangada.core.LogFormat;
 import dev.jangada.core.TaskKind;
 import dev.jangada.core.command.JobSpec;
 import dev.jangada.core.command.PlanOutline;
@@ -74,7 +73,7 @@ public final class JobMessages {
                         .ifPresent(assignment::setSlice);
             }
             case PUBLISH -> addWinners(job, state.lastStep(job), assignment);
-            case PLAN -> assignment.setClusterSlots(slots(state)).setAdaptive(canAdapt(state));
+            case PLAN -> assignment.setClusterSlots(slots(state));
             case CHECK -> assignment.setFinishedWork(finishedWork(job, state));
             case ABORT -> {
                 // An abort task needs only the job description.
@@ -84,14 +83,6 @@ public final class JobMessages {
         assignment.setAlone(restrictions.runsAlone());
         restrictions.skips().forEach(record -> assignment.addSkip(record.position()));
         return assignment.build();
-    }
-
-    /** Stored outputs and adaptive reduce tasks came with the same release. */
-    private static boolean canAdapt(ClusterState state) {
-        return state.format() >= LogFormat.V9
-                && state.workers().stream()
-                        .filter(Worker::isTrusted)
-                        .allMatch(worker -> worker.profile().canStore());
     }
 
     private static int slots(ClusterState state) {

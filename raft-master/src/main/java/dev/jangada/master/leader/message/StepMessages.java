@@ -61,9 +61,7 @@ final class StepMessages {
                     .ifPresent(
                             to -> description.putAllCounters(to.lastCounters().values()));
         }
-        if (step.writesCheckpoint()) {
-            checkpoints.missing(step.reads()).forEach(result -> description.addCopies(result.value()));
-        } else if (followsUploads(step, checkpoints)) {
+        if (followsUploads(step, checkpoints)) {
             description.setPruning(pruning(step, state, checkpoints));
         }
     }

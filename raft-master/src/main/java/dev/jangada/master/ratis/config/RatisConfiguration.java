@@ -64,7 +64,7 @@ public record RatisConfiguration(
                 bindHost,
                 tuning,
                 fatal,
-                LogFormat.LATEST,
+                LogFormat.latest(),
                 Security.NONE,
                 new RefusalCounter());
     }

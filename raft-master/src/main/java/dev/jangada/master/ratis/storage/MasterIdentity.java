@@ -42,7 +42,8 @@ public record MasterIdentity(
         List<MasterAddress> founders) {
     static final String FILE = "identity";
 
-    private static final int FORMAT = 1;
+    /** Format 1 belongs to development versions from before the first release, whose logs had other meanings. */
+    private static final int FORMAT = 2;
 
     public MasterIdentity {
         founders = List.copyOf(founders);
@@ -121,6 +122,12 @@ public record MasterIdentity(
             } else {
                 values.put(keyAndValue[0], keyAndValue[1]);
             }
+        }
+        if (value(file, values, "format").equals("1")) {
+            throw new MasterStartException(
+                    Reason.OLDER_FORMAT,
+                    file + " was written by a development version, whose log this version cannot read: let its jobs"
+                            + " finish with that version, and then create a new cluster in empty directories");
         }
         if (!value(file, values, "format").equals(Integer.toString(FORMAT))) {
             throw new MasterStartException(

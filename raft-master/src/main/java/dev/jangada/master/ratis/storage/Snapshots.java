@@ -47,12 +47,10 @@ import org.slf4j.LoggerFactory;
  */
 public final class Snapshots {
     /** The newest snapshot format that this version supports. */
-    static final int FORMAT = 2;
+    static final int FORMAT = 1;
 
     /** The advice for a snapshot that this version cannot read. */
     private static final String NEWER_VERSION = "start a newer version on this directory";
-
-    private static final int FIRST_FORMAT = 1;
 
     private static final Logger LOG = LoggerFactory.getLogger(Snapshots.class);
 
@@ -180,9 +178,7 @@ public final class Snapshots {
             if (state.format() > knownLogFormat) {
                 throw tooNew(file, "log format", state.format(), knownLogFormat, remedy(state.format(), NEWER_VERSION));
             }
-            // Another version may compute the hash differently. The checksum was verified in any case.
-            boolean sameHash = snapshot.getHashVersion() == ClusterState.HASH_VERSION;
-            if (sameHash && state.hash() != snapshot.getStateHash()) {
+            if (state.hash() != snapshot.getStateHash()) {
                 throw damaged(file, "its state does not match the recorded hash");
             }
             return new Restored(info.getTermIndex(), state);
@@ -218,7 +214,9 @@ public final class Snapshots {
      * version.
      */
     static String remedy(int logFormat, String otherwise) {
-        return logFormat <= LogFormat.LATEST ? "omit --log-format, because the format cannot be downgraded" : otherwise;
+        return logFormat <= LogFormat.latest()
+                ? "omit --log-format, because the format cannot be downgraded"
+                : otherwise;
     }
 
     private static SnapshotDamagedException damaged(Path file, String how) {
@@ -340,12 +338,11 @@ public final class Snapshots {
     private ByteBuffer content(TermIndex place, AppliedCore.StateCopy frozen) throws IOException {
         ByteString body = StateCodec.encode(frozen.image()).toByteString();
         SnapshotFile snapshot = SnapshotFile.newBuilder()
-                .setFormat(frozen.image().format() > LogFormat.FIRST ? FORMAT : FIRST_FORMAT)
+                .setFormat(FORMAT)
                 .setClusterId(clusterId)
                 .setTerm(place.getTerm())
                 .setIndex(place.getIndex())
-                .setStateHash(frozen.hash())
-                .setHashVersion(ClusterState.HASH_VERSION)
+                .setStateHash(frozen.image().hash())
                 .setBodyCrc32C(crc(body))
                 .setBody(body)
                 .build();

@@ -100,9 +100,11 @@ class MasterStartIT {
     void damagedIdentityIsRefused() throws Exception {
         TestGroup group = withData();
         Path identity = group.directory("m1").resolve("identity");
-        Files.writeString(identity, "format: 1\nnonsense\n");
+        Files.writeString(identity, "format: 2\nnonsense\n");
         assertThat(refusal(group.configuration("m1", StartMode.RESTART))).isEqualTo(Reason.STORAGE_DAMAGED);
-        Files.writeString(identity, "format: 2\n");
+        Files.writeString(identity, "format: 1\n");
+        assertThat(refusal(group.configuration("m1", StartMode.RESTART))).isEqualTo(Reason.OLDER_FORMAT);
+        Files.writeString(identity, "format: 3\n");
         assertThat(refusal(group.configuration("m1", StartMode.RESTART))).isEqualTo(Reason.NEWER_FORMAT);
     }
 

@@ -20,7 +20,7 @@ import org.junit.jupiter.api.io.TempDir;
 class StaleDiskCheckTest {
     private static final KnownPeer MEMORY = new KnownPeer("m3", "h:3", "disk", 4, "fourth", 100);
 
-    private static final PeerHandshake.Formats FORMATS = PeerHandshake.Formats.beforeStart(LogFormat.LATEST);
+    private static final PeerHandshake.Formats FORMATS = PeerHandshake.Formats.beforeStart(LogFormat.latest());
 
     @TempDir
     private Path directory;
