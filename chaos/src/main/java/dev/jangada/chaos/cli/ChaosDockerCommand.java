@@ -1,10 +1,12 @@
 package dev.jangada.chaos.cli;
 
-import dev.jangada.chaos.docker.ContainerTarget;
+import dev.jangada.chaos.docker.ContainerCluster;
 import dev.jangada.chaos.docker.ScenarioFile;
+import dev.jangada.chaos.fault.Variant;
 import dev.jangada.chaos.report.ChaosReport;
 import dev.jangada.chaos.run.ChaosRun;
 import dev.jangada.chaos.run.RunResult;
+import dev.jangada.chaos.system.Watchdog;
 import dev.jangada.cli.terminal.ExitCode;
 import dev.jangada.cli.terminal.Terminal;
 import dev.jangada.storage.fs.FileTrees;
@@ -13,6 +15,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Map;
+import java.util.TreeMap;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -63,9 +66,9 @@ final class ChaosDockerCommand implements Callable<Integer> {
         long chosen = seed == null ? System.nanoTime() & 0xffff : seed;
         Path workDirectory = Files.createTempDirectory("jangada-containers-");
         terminal.printMessage("seed " + chosen + ", commit " + BuildVersion.current() + ", in " + workDirectory);
-        ContainerTarget target;
+        ContainerCluster target;
         try {
-            target = ContainerTarget.of(image, workDirectory, chosen);
+            target = ContainerCluster.of(image, workDirectory);
         } catch (IOException e) {
             terminal.printMessage(String.valueOf(e.getMessage()));
             FileTrees.delete(workDirectory);
@@ -75,7 +78,8 @@ final class ChaosDockerCommand implements Callable<Integer> {
             terminal.printMessage("the containers, the network and the files will be kept");
             return run(target, chosen);
         }
-        try (target;
+        try (Watchdog watchdog = target.startWatchdog();
+                target;
                 ShutdownHook end = ShutdownHook.of(target)) {
             return run(target, chosen);
         } finally {
@@ -83,14 +87,14 @@ final class ChaosDockerCommand implements Callable<Integer> {
         }
     }
 
-    private int run(ContainerTarget target, long chosen) throws Exception {
+    private int run(ContainerCluster target, long chosen) throws Exception {
         ChaosRun.Plan plan = new ChaosRun.Plan(
                 chosen,
                 Duration.ofMillis((long) (minutes * 60_000)),
                 target.kinds(),
                 CLIENTS,
                 BOUND,
-                usesEveryWay ? target.round(target.kinds()).size() : 0);
+                usesEveryWay ? target.variants().size() : 0);
         RunResult result;
         try {
             result = new ChaosRun(target, plan, entry -> terminal.printMessage(entry.toString())).run();
@@ -100,7 +104,11 @@ final class ChaosDockerCommand implements Callable<Integer> {
         String replay = "docker/chaos-test --seed " + chosen + " --minutes " + minutes;
         ChaosReport written = new ChaosReport(result, BuildVersion.current(), replay);
         written.write(report);
-        Map<String, Integer> scenarios = target.scenarios();
+        Map<String, Integer> scenarios = new TreeMap<>();
+        result.faults().done().stream()
+                .map(Variant::scenario)
+                .filter(id -> !id.isEmpty())
+                .forEach(id -> scenarios.merge(id, 1, Integer::sum));
         ScenarioFile.write(report, chosen, result.passed(), scenarios);
         terminal.out().println(written.markdown());
         terminal.out().println("scenarios covered: " + scenarios);

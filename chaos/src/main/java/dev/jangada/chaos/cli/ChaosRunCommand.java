@@ -1,15 +1,14 @@
 package dev.jangada.chaos.cli;
 
 import dev.jangada.chaos.cluster.ProcessCluster;
-import dev.jangada.chaos.fault.ChaosTarget;
 import dev.jangada.chaos.fault.FaultKind;
+import dev.jangada.chaos.inject.ChaosTarget;
 import dev.jangada.chaos.process.ProcessTarget;
 import dev.jangada.chaos.report.ChaosReport;
 import dev.jangada.chaos.run.ChaosRun;
 import dev.jangada.chaos.run.RunResult;
 import dev.jangada.chaos.testbed.TestBed;
 import dev.jangada.chaos.testbed.TestBedCluster;
-import dev.jangada.chaos.testbed.TestBedTarget;
 import dev.jangada.cli.cluster.LocalCluster;
 import dev.jangada.cli.terminal.CommandException;
 import dev.jangada.cli.terminal.ExitCode;
@@ -19,6 +18,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Collections;
 import java.util.EnumSet;
 import java.util.Set;
 import java.util.concurrent.Callable;
@@ -115,6 +115,10 @@ final class ChaosRunCommand implements Callable<Integer> {
         RunResult result;
         try (ChaosTarget target = target(workDirectory);
                 ShutdownHook end = ShutdownHook.of(target)) {
+            if (Collections.disjoint(kinds, target.kinds())) {
+                throw CommandException.usage(
+                        "--faults: the test bed supports none of these kinds: run without --hosts");
+            }
             result = new ChaosRun(target, plan, entry -> terminal.printMessage(entry.toString())).run();
             if (!result.passed() && report != null) {
                 target.collectLogs(report.resolve("logs"));
@@ -135,9 +139,8 @@ final class ChaosRunCommand implements Callable<Integer> {
     }
 
     private Set<FaultKind> kinds() {
-        Set<FaultKind> all = usesHosts ? EnumSet.copyOf(TestBedTarget.KINDS) : EnumSet.allOf(FaultKind.class);
         try {
-            return faults == null ? all : FaultKind.parse(faults);
+            return faults == null ? EnumSet.allOf(FaultKind.class) : FaultKind.parse(faults);
         } catch (IllegalArgumentException e) {
             throw CommandException.usage("--faults: " + e.getMessage());
         }
@@ -146,7 +149,7 @@ final class ChaosRunCommand implements Callable<Integer> {
     private ChaosTarget target(Path workDirectory) throws IOException {
         LocalCluster.Size size = new LocalCluster.Size(masters, workers, 2, executor);
         if (usesHosts) {
-            return new TestBedTarget(TestBedCluster.create(workDirectory.resolve("cluster"), size));
+            return TestBedCluster.create(workDirectory.resolve("cluster"), size);
         }
         String sandbox = System.getenv().getOrDefault("JANGADA_SANDBOX", "auto");
         ProcessCluster.Config config =

@@ -1,10 +1,10 @@
 package dev.jangada.chaos.cli;
 
-import dev.jangada.chaos.fault.ChaosTarget;
+import dev.jangada.chaos.inject.ChaosTarget;
 
 /**
- * Closes a target if this JVM is terminated during a run. The target's processes have their own sessions and would
- * otherwise keep running.
+ * Closes a target if this JVM is terminated during a run. A watchdog would only kill its processes, and leave its
+ * disks mounted.
  */
 final class ShutdownHook implements AutoCloseable {
     private final Thread hook;

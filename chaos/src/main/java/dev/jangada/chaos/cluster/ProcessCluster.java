@@ -1,11 +1,13 @@
 package dev.jangada.chaos.cluster;
 
 import dev.jangada.chaos.check.HealthProbe;
-import dev.jangada.chaos.fault.Preemption;
 import dev.jangada.chaos.hook.HookAgentJar;
 import dev.jangada.chaos.hook.HookFile;
 import dev.jangada.chaos.proxy.LinkRule;
 import dev.jangada.chaos.proxy.Proxies;
+import dev.jangada.chaos.system.Poll;
+import dev.jangada.chaos.system.Signals;
+import dev.jangada.chaos.system.Watchdog;
 import dev.jangada.cli.cluster.ClusterLayout.MasterNode;
 import dev.jangada.cli.cluster.LocalCluster;
 import dev.jangada.cli.cluster.NodeOptions;
@@ -24,16 +26,15 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.TimeUnit;
-import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
 
 /**
  * A local cluster whose masters and workers are separate processes, each behind a proxy and prepared for hooks.
  * Operations do not wait for the cluster to recover; use {@link #health} for that. Thread-safe, except that two threads
- * must not start the same node.
+ * must not start the same node. On Linux, the processes end with this JVM, even if it is killed while they are paused.
  *
  * <p>Nodes bind to 127.0.0.2 and advertise 127.0.0.1, where the proxies listen on the same ports. This requires a
  * system on which all of 127.0.0.0/8 is loopback, such as Linux. On other systems, disable the proxies.
@@ -41,9 +42,13 @@ import java.util.function.UnaryOperator;
 public final class ProcessCluster implements AutoCloseable {
     private static final String BIND_HOST = "127.0.0.2";
     private static final Duration START_TIMEOUT = Duration.ofMinutes(3);
-    private static final long POLL_MILLIS = 50;
     private static final String ADVERTISED_HOST = "127.0.0.1";
 
+    /** The environment variable by which the watchdog recognizes the processes of this cluster. */
+    private static final String MARK = "CHAOS_CLUSTER";
+
+    private final String id = UUID.randomUUID().toString();
+    private final Watchdog watchdog;
     private final LocalCluster cluster;
     private final Path hookDirectory;
     private final boolean isProxied;
@@ -83,6 +88,7 @@ public final class ProcessCluster implements AutoCloseable {
             openProxies();
         }
         cluster.launchWith(this::options);
+        this.watchdog = Watchdog.killing(MARK, id);
     }
 
     private void openProxies() {
@@ -116,8 +122,9 @@ public final class ProcessCluster implements AutoCloseable {
         for (String option : HookAgentJar.options(agentJar(), hooks(node))) {
             options = options.withJvm(option);
         }
-        if (isPreemptible(node)) {
-            options = options.withVariable(Preemption.VARIABLE, "true");
+        options = options.withVariable(MARK, id);
+        if (preemptible.contains(node)) {
+            options = options.withVariable("JANGADA_PREEMPTIBLE", "true");
         }
         Integer port = shufflePorts.get(node);
         if (port != null) {
@@ -132,11 +139,6 @@ public final class ProcessCluster implements AutoCloseable {
     /** Makes a worker store each of its outputs. Call it before the worker starts. */
     public void makePreemptible(String worker) {
         preemptible.add(worker);
-    }
-
-    /** Returns whether {@link #makePreemptible} was called for a node. */
-    public boolean isPreemptible(String node) {
-        return preemptible.contains(node);
     }
 
     /** Changes a node's launch options, from its next start on. */
@@ -251,36 +253,14 @@ public final class ProcessCluster implements AutoCloseable {
                 && hooks.isArmed();
     }
 
-    /** Waits until a node has installed its hooks. Returns false on timeout. */
-    public boolean awaitArmed(String node, Duration timeout) {
-        return await(() -> isArmed(node), timeout);
-    }
-
     /** Waits until a node has exited. Returns false on timeout. */
     public boolean awaitEnd(String node, Duration timeout) {
-        return await(() -> pid(node).isEmpty(), timeout);
-    }
-
-    private static boolean await(BooleanSupplier condition, Duration timeout) {
-        long deadline = System.nanoTime() + timeout.toNanos();
-        try {
-            while (!condition.getAsBoolean()) {
-                if (System.nanoTime() > deadline) {
-                    return false;
-                }
-                TimeUnit.MILLISECONDS.sleep(POLL_MILLIS);
-            }
-            return true;
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            return condition.getAsBoolean();
-        }
+        return Poll.until(() -> pid(node).isEmpty(), timeout);
     }
 
     /** Sends SIGTERM to a node without waiting for it to exit. */
     public void terminate(String node) {
-        boolean unused =
-                ProcessHandle.of(running(node)).map(ProcessHandle::destroy).orElse(false);
+        running(node).destroy();
     }
 
     /** Starts a node unless it is running. */
@@ -290,23 +270,29 @@ public final class ProcessCluster implements AutoCloseable {
 
     /** Makes each running master write a thread dump to its log. */
     public void printStacksOfMasters() {
-        for (String master : masters()) {
-            pid(master).ifPresent(Signals::printStacks);
-        }
+        Signals.printStacks(processes(masters()));
     }
 
     /** Pauses a node with SIGSTOP. Its child processes keep running. */
     public void pause(String node) {
-        Signals.stop(running(node));
+        Signals.stop(List.of(running(node)));
     }
 
     /** Resumes a paused node. */
     public void resume(String node) {
-        Signals.resume(running(node));
+        Signals.resume(List.of(running(node)));
     }
 
-    private long running(String node) {
-        return pid(node).orElseThrow(() -> new IllegalStateException(node + " is not running: start it first"));
+    private ProcessHandle running(String node) {
+        return processes(List.of(node)).stream()
+                .findFirst()
+                .orElseThrow(() -> new IllegalStateException(node + " is not running: start it first"));
+    }
+
+    private List<ProcessHandle> processes(List<String> nodes) {
+        return nodes.stream()
+                .flatMap(node -> pid(node).flatMap(ProcessHandle::of).stream())
+                .toList();
     }
 
     /** Cuts a node off from all other nodes, but not from clients. */
@@ -342,7 +328,7 @@ public final class ProcessCluster implements AutoCloseable {
             proxies.heal();
         }
         nodes().forEach(node -> hooks(node).clear());
-        pids().values().forEach(Signals::resume);
+        Signals.resume(processes(nodes()));
         dead().forEach(this::launch);
     }
 
@@ -351,15 +337,15 @@ public final class ProcessCluster implements AutoCloseable {
         if (isProxied) {
             proxies.heal();
         }
-        for (long pid : pids().values()) {
-            Signals.resume(pid);
-        }
+        Signals.resume(processes(nodes()));
         cluster.stop();
     }
 
     @Override
     public void close() {
-        stop();
-        proxies.close();
+        try (watchdog;
+                proxies) {
+            stop();
+        }
     }
 }

@@ -1,232 +1,153 @@
 package dev.jangada.chaos.docker;
 
-import dev.jangada.chaos.check.HealthProbe;
-import dev.jangada.chaos.fault.Preemption;
+import dev.jangada.chaos.fault.Healing;
+import dev.jangada.chaos.inject.MultiHostTarget;
 import dev.jangada.chaos.mix.JobMix;
-import dev.jangada.security.CertificateAuthority;
+import dev.jangada.chaos.proxy.Link;
+import dev.jangada.chaos.system.SystemCommands;
+import dev.jangada.chaos.system.Watchdog;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
+import java.time.Instant;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.stream.Collectors;
-import java.util.stream.IntStream;
+import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 
 /**
- * A cluster whose masters and workers run in containers on one Docker network. They use host names, as in
- * {@code docker/compose.yaml}. Their data is stored in a host directory, where it can be inspected. Used by one thread.
+ * A cluster of three masters and three workers that run in containers on one Docker network. They use host names, as in
+ * {@code docker/compose.yaml}. Their data is stored in a host directory, where it can be inspected. Used by one thread
+ * at a time.
  */
-final class ContainerCluster implements AutoCloseable {
+public final class ContainerCluster extends MultiHostTarget {
+    /** The optional primitives that containers have. */
+    public static final Set<Feature> FEATURES = Set.of(Feature.RESET, Feature.LOSS);
+
     /** The user id in {@code docker/Dockerfile}. */
     private static final int USER = 7100;
 
-    private static final int RAFT_PORT = 7101;
-    private static final int API_PORT = 7102;
-    private static final int HTTP_PORT = 7103;
     private static final int SHUFFLE_PORT = 7200;
-    private static final Duration START_TIMEOUT = Duration.ofMinutes(2);
-    private static final String HOME = "/var/lib/jangada";
-    private static final String CREDENTIALS = "/etc/jangada";
+    private static final int SLOTS = 2;
 
     private final DockerEngine engine;
-    private final Config config;
+    private final String image;
     private final Path directory;
-    private final String network;
-    private final List<String> masters;
-    private final List<String> workers;
+    private final String network = "jangada-chaos-" + ProcessHandle.current().pid();
 
-    /**
-     * The configuration of a container cluster.
-     *
-     * @param image the Docker image
-     * @param masters the number of masters
-     * @param workers the number of workers
-     * @param slots the number of slots per worker
-     */
-    record Config(String image, int masters, int workers, int slots) {}
-
-    /**
-     * Prepares a cluster without creating it.
-     *
-     * @param name a unique name for the network, which is also the prefix of the container names
-     * @param directory the host directory for all data
-     */
-    ContainerCluster(DockerEngine engine, String name, Path directory, Config config) {
+    private ContainerCluster(DockerEngine engine, String image, Path directory) {
+        super(directory, 3, 3, FEATURES);
         this.engine = engine;
-        this.config = config;
+        this.image = image;
         this.directory = directory;
-        this.network = name;
-        this.masters = ids("m", config.masters());
-        this.workers = ids("w", config.workers());
     }
 
-    private static List<String> ids(String letter, int number) {
-        return IntStream.rangeClosed(1, number).mapToObj(n -> letter + n).toList();
+    /**
+     * Prepares a cluster without starting it.
+     *
+     * @param image the image, which must be present in the Docker engine
+     * @param directory a new or empty directory for all data
+     * @throws IOException if Docker is unreachable or does not have the image
+     */
+    public static ContainerCluster of(String image, Path directory) throws IOException {
+        String obstacle = DockerEngine.unavailableReason();
+        if (!obstacle.isEmpty()) {
+            throw new IOException("no Docker engine answers (" + obstacle + "): start dockerd, or set DOCKER_HOST");
+        }
+        DockerEngine engine = new DockerEngine();
+        if (!engine.hasImage(image)) {
+            engine.close();
+            throw new IOException("the engine has no image " + image + ": build it with docker/build.sh");
+        }
+        return new ContainerCluster(engine, image, directory.toAbsolutePath());
     }
 
-    List<String> masters() {
-        return masters;
+    /** Starts a watchdog that removes the containers and the network, even if this JVM is killed. */
+    public Watchdog startWatchdog() {
+        return new Watchdog(
+                "network=$1; shift; docker rm --force --volumes \"$@\"; docker network rm \"$network\"",
+                Stream.concat(Stream.of(network), nodes().stream().map(this::container))
+                        .toList());
     }
 
-    List<String> workers() {
-        return workers;
-    }
-
-    List<String> nodes() {
-        List<String> nodes = new ArrayList<>(masters);
-        nodes.addAll(workers);
-        return nodes;
-    }
-
-    DockerEngine engine() {
-        return engine;
-    }
-
-    String network() {
-        return network;
-    }
-
-    /** Returns the name of a node's container. */
-    String container(String node) {
+    private String container(String node) {
         return network + "-" + node;
     }
 
     /** Returns a node's current IP address, or an empty string if it has none. */
-    String address(String node) {
+    private String address(String node) {
         return engine.address(container(node), network);
     }
 
-    /** Returns the masters' addresses with an operator's certificate. It is valid once the cluster has started. */
-    String masterAddresses() {
-        return authority().place("user", "operator") + "@" + apiAddresses();
+    @Override
+    protected String placement() {
+        return "in containers (engine " + engine.version() + ")";
     }
 
-    private CertificateAuthority authority() {
-        return new CertificateAuthority(directory.resolve("security"));
+    @Override
+    protected String hostName(String node) {
+        return node;
     }
 
-    /** Issues the certificate of a node, and returns its directory. */
-    private Path certify(String node) throws IOException {
-        String kind = masters.contains(node) ? "master" : "worker";
-        Path place = authority()
-                .issue(
-                        kind + "/" + node,
-                        List.of(node),
-                        CertificateAuthority.VALIDITY,
-                        authority().place(kind, node));
-        try (Stream<Path> files = Files.walk(place)) {
-            for (Path file : files.toList()) {
-                changeOwner(file);
-            }
-        }
-        return place;
-    }
-
-    private String apiAddresses() {
-        return masters.stream().map(id -> id + ":" + API_PORT).collect(Collectors.joining(","));
-    }
-
-    /** Returns the directory for inputs and outputs. It has the same path on the host and in the containers. */
-    Path data() {
+    @Override
+    public Path data() {
         return directory.resolve("data");
     }
 
-    /** Returns the host path of a node's data directory. */
-    Path home(String node) {
+    @Override
+    protected Path disk(String node) {
         return directory.resolve("nodes").resolve(node);
     }
 
-    HealthProbe health() {
-        return new HealthProbe(masterAddresses(), masters, workers);
-    }
-
-    /** Starts all containers and waits until all workers are connected to a leader. */
-    void start() throws IOException {
+    /** Creates and starts all containers, and waits until all workers are connected to a leader. */
+    @Override
+    public void start() throws IOException {
         HostsFile unused = HostsFile.ofThisProcess(); // Fails before anything is started.
-        authority()
-                .create(network)
-                .issue(
-                        "user/operator/operate",
-                        List.of(),
-                        CertificateAuthority.VALIDITY,
-                        authority().place("user", "operator"));
+        createAuthority(network);
         engine.createNetwork(network);
+        Files.createDirectories(JobMix.outputs(data()));
         giveToUser(data());
-        giveToUser(JobMix.outputs(data()));
         for (String node : nodes()) {
-            giveToUser(home(node));
-            engine.create(
-                    container(node),
-                    config.image(),
-                    node,
-                    network,
-                    command(node),
-                    environment(node),
-                    List.of(home(node) + ":" + HOME, data() + ":" + data(), certify(node) + ":" + CREDENTIALS + ":ro"));
+            Path credentials = certify(node);
+            giveToUser(credentials);
+            giveToUser(Files.createDirectories(disk(node)));
+            List<String> binds =
+                    List.of(disk(node) + ":" + DISK, data() + ":" + data(), credentials + ":" + CREDENTIALS + ":ro");
+            engine.create(container(node), image, node, network, arguments(node), settings(node), binds);
         }
-        for (String node : nodes()) {
-            engine.start(container(node));
-        }
-        refreshHosts();
-        List<String> missing = health().awaitHealthy(START_TIMEOUT);
-        if (!missing.isEmpty()) {
-            throw new IOException("the cluster is not healthy " + START_TIMEOUT.toSeconds() + " s after its start ("
-                    + String.join("; ", missing) + "): see the logs of its containers");
+        super.start();
+    }
+
+    /** Makes the container user the owner of a directory and its contents. */
+    private static void giveToUser(Path directory) throws IOException {
+        try (Stream<Path> files = Files.walk(directory)) {
+            for (Path file : files.toList()) {
+                Files.setAttribute(file, "unix:uid", USER);
+                Files.setAttribute(file, "unix:gid", USER);
+            }
         }
     }
 
-    /** Creates the directory if necessary, and makes the container user its owner. */
-    private static void giveToUser(Path path) throws IOException {
-        changeOwner(Files.createDirectories(path));
-    }
-
-    private static void changeOwner(Path path) throws IOException {
-        Files.setAttribute(path, "unix:uid", USER);
-        Files.setAttribute(path, "unix:gid", USER);
-    }
-
-    /**
-     * A container keeps its command across restarts. That is safe, because {@code --bootstrap} does nothing on an
-     * existing cluster.
-     */
-    private List<String> command(String node) {
-        String role = masters.contains(node) ? "master" : "worker";
-        List<String> command = new ArrayList<>(List.of(role, "--id", node, "--directory", HOME + "/" + node));
-        if (role.equals("master")) {
-            command.add("--bootstrap");
-        }
-        return command;
-    }
-
-    private Map<String, String> environment(String node) {
-        Map<String, String> environment = new LinkedHashMap<>();
-        environment.put(
-                "JANGADA_GROUP",
-                masters.stream()
-                        .map(id -> id + "=" + id + ":" + RAFT_PORT + "/" + id + ":" + API_PORT + "/" + id + ":"
-                                + HTTP_PORT)
-                        .collect(Collectors.joining(",")));
-        environment.put("JANGADA_SECURITY", CREDENTIALS);
-        if (masters.contains(node)) {
+    private Map<String, String> settings(String node) {
+        Map<String, String> environment = environment(node);
+        if (masters().contains(node)) {
             environment.put("JANGADA_BIND_HOST", "0.0.0.0");
             environment.put("JANGADA_CLUSTER_ID", network);
         } else {
-            environment.put("JANGADA_MASTERS", apiAddresses());
             environment.put("JANGADA_LISTEN_HOST", "0.0.0.0");
             environment.put("JANGADA_LISTEN_PORT", String.valueOf(SHUFFLE_PORT));
             environment.put("JANGADA_ADVERTISED_HOST", node);
-            environment.put(Preemption.VARIABLE, String.valueOf(node.equals(Preemption.WORKER)));
-            environment.put("JANGADA_SLOTS", String.valueOf(config.slots()));
+            environment.put("JANGADA_SLOTS", String.valueOf(SLOTS));
         }
         return environment;
     }
 
     /** Updates this JVM's hosts file with the containers' current addresses. */
-    void refreshHosts() throws IOException {
+    private void refreshHosts() throws IOException {
         Map<String, String> addresses = new LinkedHashMap<>();
         for (String node : nodes()) {
             addresses.put(node, address(node));
@@ -234,43 +155,114 @@ final class ContainerCluster implements AutoCloseable {
         HostsFile.ofThisProcess().write(addresses);
     }
 
-    /** Kills a node with SIGKILL. */
-    void kill(String node) {
-        engine.kill(container(node));
-    }
-
-    /** Sends SIGTERM to a node, and SIGKILL if it does not exit in time. */
-    void stop(String node) {
-        engine.stop(container(node), Preemption.NOTICE);
-    }
-
-    /** Starts the nodes that are not running. */
-    void launch(List<String> nodes) throws IOException {
-        for (String node : nodes) {
-            engine.start(container(node));
-        }
+    @Override
+    public void launch(String node) throws IOException {
+        engine.start(container(node));
         refreshHosts();
     }
 
-    /** Writes each node's log, which covers all of its runs. */
-    void collectLogs(Path into) throws IOException {
-        Files.createDirectories(into);
-        for (String node : nodes()) {
-            try {
-                engine.writeLog(container(node), into.resolve(node + ".log"));
-            } catch (InterruptedException e) {
-                Thread.currentThread().interrupt();
-                throw new IOException("interrupted while the log of " + node + " was read", e);
-            }
+    @Override
+    public boolean isRunning(String node) {
+        return engine.isRunning(container(node));
+    }
+
+    @Override
+    public void kill(String node) {
+        engine.kill(container(node));
+    }
+
+    @Override
+    protected void terminate(String node, Duration grace) {
+        engine.stop(container(node), grace);
+    }
+
+    @Override
+    protected Optional<Healing> pause(String node) {
+        return engine.pause(container(node)) ? Optional.of(() -> engine.unpause(container(node))) : Optional.empty();
+    }
+
+    @Override
+    protected Healing limitCpu(String node, int percent) {
+        engine.limitCpu(container(node), percent / 100.0);
+        return () -> engine.unlimitCpu(container(node));
+    }
+
+    /** Returns the children of a container's process 1, oldest first. It starts only one; the others are orphans. */
+    private Stream<ProcessHandle> childrenOfInit(String node) {
+        long init = engine.pid(container(node));
+        return (init > 0 ? ProcessHandle.of(init).stream() : Stream.<ProcessHandle>empty())
+                .flatMap(ProcessHandle::children)
+                .sorted(Comparator.comparing(
+                        child -> child.info().startInstant().orElse(Instant.MAX)));
+    }
+
+    @Override
+    protected Optional<ProcessHandle> server(String node) {
+        return childrenOfInit(node).findFirst().filter(ContainerCluster::isJvm);
+    }
+
+    @Override
+    protected List<ProcessHandle> orphans(String node) {
+        return childrenOfInit(node).skip(1).toList();
+    }
+
+    /** Filters the packets at their receiver. The links of clients are not affected. */
+    @Override
+    protected Healing disturb(List<Link> links, Effect effect) throws IOException {
+        String action = switch (effect) {
+            case DROP -> "-j DROP";
+            case LOSE -> "-m statistic --mode random --probability 0.3 -j DROP";
+            case RESET -> "-p tcp -j REJECT --reject-with tcp-reset";
+            case DISCARD -> throw new UnsupportedOperationException("iptables cannot acknowledge what it discards");
+        };
+        List<Link> inside = links.stream()
+                .filter(link -> nodes().containsAll(List.of(link.from(), link.to())))
+                .toList();
+        for (Link link : inside) {
+            iptables(link.to(), "-A INPUT -s " + address(link.from()) + " " + action);
         }
+        return () -> {
+            for (String node : inside.stream().map(Link::to).distinct().toList()) {
+                if (isRunning(node)) { // The rules disappear when a container stops.
+                    iptables(node, "-F");
+                }
+            }
+        };
+    }
+
+    /** Enters the container's network namespace from the host, so the container needs neither iptables nor privileges. */
+    private void iptables(String node, String arguments) throws IOException {
+        long pid = engine.pid(container(node));
+        if (pid <= 0) {
+            throw new IOException(container(node) + " is not running, so its links cannot be cut");
+        }
+        SystemCommands.run(("nsenter -t " + pid + " -n iptables -w " + arguments).split(" "));
+    }
+
+    /** Disconnects a container through the Docker API. It may get a new address when it is reconnected. */
+    @Override
+    protected Healing unplug(String node) {
+        engine.disconnect(container(node), network);
+        return () -> {
+            engine.connect(container(node), network, node);
+            refreshHosts();
+        };
+    }
+
+    @Override
+    public Path log(String node) throws IOException {
+        Path file = directory.resolve(node + ".log");
+        engine.writeLog(container(node), file);
+        return file;
     }
 
     /** Removes the containers and the network, but not the files. */
     @Override
-    public void close() {
+    public void close() throws IOException {
         for (String node : nodes()) {
             engine.remove(container(node));
         }
         engine.removeNetwork(network);
+        engine.close();
     }
 }

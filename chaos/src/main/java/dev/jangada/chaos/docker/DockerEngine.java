@@ -21,7 +21,6 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
@@ -52,9 +51,6 @@ final class DockerEngine implements AutoCloseable {
                         .responseTimeout(ANSWER_TIMEOUT)
                         .build());
     }
-
-    /** A process in a container, with its process ids on the host. */
-    record ContainerProcess(long pid, long parent, String command) {}
 
     /** Returns the engine's version. It throws if the engine is unreachable. */
     String version() {
@@ -207,22 +203,8 @@ final class DockerEngine implements AutoCloseable {
         return docker.inspectContainerCmd(name).exec();
     }
 
-    /** Returns the processes in a container. */
-    List<ContainerProcess> processes(String name) {
-        String[][] rows = docker.topContainerCmd(name)
-                .withPsArgs("-eo pid,ppid,args")
-                .exec()
-                .getProcesses();
-        List<ContainerProcess> processes = new ArrayList<>();
-        for (String[] row : rows == null ? new String[0][] : rows) {
-            processes.add(new ContainerProcess(
-                    Long.parseLong(row[0].strip()), Long.parseLong(row[1].strip()), row[2].strip()));
-        }
-        return processes;
-    }
-
     /** Writes a container's output so far to a file. */
-    void writeLog(String name, Path file) throws IOException, InterruptedException {
+    void writeLog(String name, Path file) throws IOException {
         try (OutputStream out = Files.newOutputStream(file)) {
             ResultCallback.Adapter<Frame> writer = new ResultCallback.Adapter<>() {
                 @Override
@@ -239,6 +221,9 @@ final class DockerEngine implements AutoCloseable {
                     .withStdErr(true)
                     .exec(writer)
                     .awaitCompletion(LOG_SECONDS, TimeUnit.SECONDS);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw new IOException("interrupted while the log of " + name + " was read", e);
         }
     }
 

@@ -32,7 +32,7 @@ public enum FaultKind {
     CORRUPT("a bit is flipped on a disk"),
     /** A node is killed and loses all data that it had not synced. */
     POWER_CUT("a machine loses power"),
-    /** A worker's machine is reclaimed, with or without notice. See {@link Preemption}. */
+    /** A worker's machine is reclaimed, with or without notice. */
     PREEMPT("a worker is preempted");
 
     private final String description;

@@ -21,16 +21,35 @@ public record Roles(Optional<String> leader, List<String> followers, List<String
     /** Picks the leader half of the time, and otherwise a follower. */
     public String master(Random random) {
         boolean prefersLeader = random.nextBoolean();
-        int index = random.nextInt(1 << 16);
-        if (leader.isPresent() && (prefersLeader || followers.isEmpty())) {
-            return leader.get();
-        }
-        return followers.get(index % followers.size());
+        return follower(random)
+                .filter(follower -> !prefersLeader || leader.isEmpty())
+                .orElseGet(leader::orElseThrow);
+    }
+
+    /** Returns the leader, or a random master if there is no leader. */
+    public String leaderOrMaster(Random random) {
+        return leader.orElse(master(random));
+    }
+
+    /** Picks a random follower, or returns empty if there is none. */
+    public Optional<String> follower(Random random) {
+        return pick(followers, random);
     }
 
     /** Picks a random worker, or returns empty if there is none. */
     public Optional<String> worker(Random random) {
+        return pick(workers, random);
+    }
+
+    /** Picks a master half of the time, and otherwise a worker. */
+    public String node(Random random) {
+        String master = master(random);
+        return random.nextBoolean() ? master : worker(random).orElse(master);
+    }
+
+    /** Picks a random item, or returns empty if there is none. It draws one number in either case. */
+    public static <T> Optional<T> pick(List<T> items, Random random) {
         int index = random.nextInt(1 << 16);
-        return workers.isEmpty() ? Optional.empty() : Optional.of(workers.get(index % workers.size()));
+        return items.isEmpty() ? Optional.empty() : Optional.of(items.get(index % items.size()));
     }
 }

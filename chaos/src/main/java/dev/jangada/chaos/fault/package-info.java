@@ -1,6 +1,6 @@
 /**
- * The abstractions of fault injection: fault kinds, a seeded schedule, and the interface of a target cluster. The
- * implementations are in {@code process}, {@code docker} and {@code testbed}.
+ * The vocabulary of fault injection: kinds and variants of faults, their impact, and a seeded schedule. The faults
+ * themselves are in {@code inject}.
  */
 @NullMarked
 package dev.jangada.chaos.fault;

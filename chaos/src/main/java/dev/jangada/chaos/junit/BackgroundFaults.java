@@ -1,9 +1,9 @@
 package dev.jangada.chaos.junit;
 
 import dev.jangada.chaos.check.CheckResults;
-import dev.jangada.chaos.fault.ChaosTarget;
 import dev.jangada.chaos.fault.FaultKind;
 import dev.jangada.chaos.fault.FaultSchedule;
+import dev.jangada.chaos.inject.ChaosTarget;
 import dev.jangada.chaos.run.FaultLoop;
 import dev.jangada.chaos.run.Timeline;
 import java.time.Duration;
@@ -30,7 +30,7 @@ final class BackgroundFaults {
                 timeline.add(Timeline.Kind.SKIPPED, kind.option() + ": " + why);
             }
         });
-        loop = new FaultLoop(target, new FaultSchedule(seed, kinds), timeline, findings, BOUND);
+        loop = new FaultLoop(target, new FaultSchedule(seed, target.variants(), kinds), timeline, findings, BOUND);
         work = new FutureTask<>(() -> {
             boolean keepGoing = true;
             while (keepGoing) {

@@ -8,6 +8,7 @@ import dev.jangada.chaos.check.ReplicaHashCheck;
 import dev.jangada.chaos.cluster.ProcessCluster;
 import dev.jangada.chaos.process.NodeDisks;
 import dev.jangada.chaos.process.ProcessTarget;
+import dev.jangada.chaos.system.Poll;
 import dev.jangada.client.Jangada;
 import dev.jangada.client.address.MasterAddresses;
 import dev.jangada.storage.fs.FileTrees;
@@ -185,17 +186,9 @@ final class RunningCluster implements AutoCloseable {
 
     /** Polls {@code source} until it returns a value. */
     <T> T await(String what, Supplier<Optional<T>> source, Duration timeout) {
-        long deadline = System.nanoTime() + timeout.toNanos();
-        Optional<T> found = source.get();
-        while (found.isEmpty()) {
-            if (System.nanoTime() > deadline) {
-                throw new AssertionError(
-                        "timed out after " + timeout.toSeconds() + " s waiting until " + what + ". " + logLocation());
-            }
-            sleep();
-            found = source.get();
-        }
-        return found.get();
+        return Poll.forValue(source, timeout, Duration.ofMillis(POLL_MILLIS))
+                .orElseThrow(() -> new AssertionError(
+                        "timed out after " + timeout.toSeconds() + " s waiting until " + what + ". " + logLocation()));
     }
 
     void awaitThat(String what, BooleanSupplier condition, Duration timeout) {

@@ -12,7 +12,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Random;
 import java.util.concurrent.atomic.AtomicInteger;
-import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
 
 /**
@@ -32,7 +31,6 @@ public final class JobMix {
     private static final String PATTERN = "word7[0-9]* ";
 
     private final Path data;
-    private final UnaryOperator<String> inCluster;
     private final AtomicInteger number = new AtomicInteger();
     private final InputText large;
     private final InputText middle;
@@ -48,11 +46,9 @@ public final class JobMix {
      * Writes the input files.
      *
      * @param data the directory for inputs and outputs
-     * @param inCluster converts a local path to the path that workers use
      */
-    public JobMix(Path data, UnaryOperator<String> inCluster, long seed) throws IOException {
+    public JobMix(Path data, long seed) throws IOException {
         this.data = data;
-        this.inCluster = inCluster;
         Random random = new Random(seed);
         Path inputs = Files.createDirectories(data.resolve("in"));
         Files.createDirectories(outputs());
@@ -130,8 +126,8 @@ public final class JobMix {
         Job complete = job.named(name)
                 .token(name)
                 .holdFor(Duration.ZERO) // Nobody resumes a failed job of the mix, so it must end.
-                .input(inCluster.apply(input.toString()))
-                .output(inCluster.apply(output.toString()));
+                .input(input.toString())
+                .output(output.toString());
         return new MixedJob(complete, output, expectation, Optional.empty(), twice);
     }
 }

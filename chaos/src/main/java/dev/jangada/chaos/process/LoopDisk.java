@@ -1,5 +1,6 @@
 package dev.jangada.chaos.process;
 
+import dev.jangada.chaos.system.SystemCommands;
 import java.io.IOException;
 import java.io.RandomAccessFile;
 import java.nio.ByteBuffer;

@@ -1,84 +1,57 @@
 package dev.jangada.chaos.process;
 
+import dev.jangada.chaos.cluster.FakeClock;
 import dev.jangada.chaos.cluster.ProcessCluster;
-import dev.jangada.chaos.fault.ChaosTarget;
 import dev.jangada.chaos.fault.FaultKind;
-import dev.jangada.chaos.fault.Injection;
-import dev.jangada.chaos.fault.PlannedFault;
-import dev.jangada.chaos.fault.Preemption;
-import dev.jangada.chaos.fault.Roles;
+import dev.jangada.chaos.fault.Healing;
+import dev.jangada.chaos.fault.Variant;
+import dev.jangada.chaos.inject.ChaosTarget;
+import dev.jangada.chaos.proxy.Link;
+import dev.jangada.chaos.proxy.LinkRule;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
-import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
-/** A chaos target that runs as processes on this machine. */
-public final class ProcessTarget implements ChaosTarget {
+/** A chaos target that runs as processes on this machine. Its proxies disturb the links. */
+public final class ProcessTarget extends ChaosTarget {
+    /** The optional primitives that local processes have. */
+    public static final Set<Feature> FEATURES =
+            Set.of(Feature.DISCARD, Feature.RESET, Feature.LATENCY, Feature.BANDWIDTH, Feature.DISKS);
+
+    /** A proxy limits each connection separately, so each gets this fraction of a node's bandwidth. */
+    private static final int CONNECTIONS_PER_NODE = 8;
+
     private final ProcessCluster cluster;
     private final Path data;
     private final NodeDisks disks;
-    private final Map<FaultKind, FaultInjector> injectors = new EnumMap<>(FaultKind.class);
 
     /**
-     * Creates a target, which stops the cluster when it is closed. {@link #start} gives nodes their own disks where
-     * possible.
+     * Creates a target, which stops the cluster when it is closed. {@link #start} gives all masters and one worker their
+     * own disks where possible.
      *
      * @param cluster the cluster, which must have proxies
      * @param data the directory for inputs and outputs
      */
     public ProcessTarget(ProcessCluster cluster, Path data) {
+        super(cluster.masters().size(), cluster.workers().size(), FEATURES);
         this.cluster = cluster;
         this.data = data;
-        this.disks = new NodeDisks(cluster, owners(cluster));
-        injectors.put(FaultKind.KILL, new KillInjector(cluster));
-        injectors.put(FaultKind.PREEMPT, new PreemptInjector(cluster));
-        injectors.put(FaultKind.TRANSFER, new TransferInjector(cluster.masterAddresses()));
-        injectors.put(FaultKind.PAUSE, new PauseInjector(cluster));
-        injectors.put(FaultKind.SLOW, new SlowInjector(cluster));
-        injectors.put(FaultKind.PARTITION, new PartitionInjector(cluster));
-        injectors.put(FaultKind.DELAY, new DelayInjector(cluster));
-        injectors.put(FaultKind.DISK_FULL, new DiskFullInjector(cluster, disks));
-        injectors.put(FaultKind.FSYNC_ERROR, new FsyncInjector(cluster));
-        injectors.put(
-                FaultKind.IO_ERROR,
-                new IoErrorInjector(cluster, cluster.directory().resolve("traces")));
-        injectors.put(FaultKind.CLOCK, new ClockInjector(cluster));
-        injectors.put(FaultKind.CORRUPT, new CorruptInjector(cluster));
-        injectors.put(FaultKind.POWER_CUT, new PowerCutInjector(cluster, disks));
-    }
-
-    /** Returns the nodes that get their own disk: all masters and one worker. */
-    private static List<String> owners(ProcessCluster cluster) {
         List<String> owners = new ArrayList<>(cluster.masters());
         cluster.workers().stream().reduce((before, last) -> last).ifPresent(owners::add);
-        return owners;
+        this.disks = new NodeDisks(cluster, owners);
     }
 
     @Override
-    public String description() {
-        return cluster.masters().size() + " masters and " + cluster.workers().size() + " workers as processes";
-    }
-
-    @Override
-    public void start() throws IOException {
-        Files.createDirectories(data);
-        disks.mount();
-        cluster.makePreemptible(Preemption.WORKER);
-        cluster.start();
-    }
-
-    @Override
-    public List<String> masters() {
-        return cluster.masters();
-    }
-
-    @Override
-    public List<String> workers() {
-        return cluster.workers();
+    protected String placement() {
+        return "as processes";
     }
 
     @Override
@@ -92,23 +65,93 @@ public final class ProcessTarget implements ChaosTarget {
     }
 
     @Override
+    public void start() throws IOException {
+        Files.createDirectories(data);
+        disks.mount();
+        preemptibleWorker().ifPresent(cluster::makePreemptible);
+        cluster.start();
+    }
+
+    @Override
+    public List<Variant> variants() {
+        return Stream.of(
+                        super.variants(),
+                        new LogFaults(cluster).variants(),
+                        new MachineFaults(cluster, disks).variants())
+                .flatMap(List::stream)
+                .toList();
+    }
+
+    @Override
     public Map<FaultKind, String> unavailable() {
-        Map<FaultKind, String> reasons = new EnumMap<>(FaultKind.class);
-        for (FaultKind kind : FaultKind.values()) {
-            FaultInjector injector = injectors.get(kind);
-            Optional<String> obstacle =
-                    injector == null ? Optional.of("not supported for local processes") : injector.unavailableReason();
-            obstacle.ifPresent(why -> reasons.put(kind, why));
-        }
+        Map<FaultKind, String> reasons = super.unavailable();
+        disks.unavailableReason().ifPresent(why -> {
+            reasons.put(FaultKind.DISK_FULL, why);
+            reasons.put(FaultKind.POWER_CUT, why);
+        });
+        LogFaults.cannotTrace().ifPresent(why -> reasons.put(FaultKind.IO_ERROR, why));
+        FakeClock.unavailableReason().ifPresent(why -> reasons.put(FaultKind.CLOCK, why));
         return reasons;
     }
 
     @Override
-    public Optional<Injection> inject(PlannedFault fault, Roles roles) throws Exception {
-        FaultInjector injector = injectors.get(fault.kind());
-        return injector == null || injector.unavailableReason().isPresent()
-                ? Optional.empty()
-                : injector.inject(fault, roles);
+    protected Optional<ProcessHandle> server(String node) {
+        return cluster.pid(node).flatMap(ProcessHandle::of);
+    }
+
+    @Override
+    public void launch(String node) {
+        cluster.launch(node);
+    }
+
+    @Override
+    public void kill(String node) {
+        cluster.kill(node);
+    }
+
+    @Override
+    protected Healing disturb(List<Link> links, Effect effect) {
+        LinkRule rule = switch (effect) {
+            case DROP -> LinkRule.HOLD;
+            case DISCARD -> LinkRule.SWALLOW;
+            case RESET -> LinkRule.RESET;
+            case LOSE -> throw new UnsupportedOperationException("a proxy sees no packets, so it cannot lose any");
+        };
+        cluster.links().set(links.stream().collect(Collectors.toMap(link -> link, link -> rule)));
+        return cluster.links()::heal;
+    }
+
+    @Override
+    protected Healing unplug(String node) {
+        return applyToAllLinks(List.of(node), LinkRule.HOLD);
+    }
+
+    @Override
+    protected Healing addLatency(List<String> nodes, Duration latency) {
+        return applyToAllLinks(nodes, LinkRule.delayed(latency));
+    }
+
+    @Override
+    protected Healing limitBandwidth(List<String> nodes, int kilobitsPerSecond) {
+        return applyToAllLinks(nodes, LinkRule.throttled(kilobitsPerSecond * 1024L / Byte.SIZE / CONNECTIONS_PER_NODE));
+    }
+
+    private Healing applyToAllLinks(List<String> ones, LinkRule rule) {
+        List<String> others = new ArrayList<>(nodes());
+        others.add(Link.CLIENT);
+        cluster.links().between(ones, others, rule);
+        return cluster.links()::heal;
+    }
+
+    @Override
+    protected List<String> nodesWithDisks() {
+        return disks.nodes();
+    }
+
+    @Override
+    protected Healing fillDisk(String node) throws IOException {
+        disks.of(node).fill();
+        return disks.of(node)::free;
     }
 
     @Override
@@ -117,13 +160,8 @@ public final class ProcessTarget implements ChaosTarget {
     }
 
     @Override
-    public void printStacksOfMasters() {
-        cluster.printStacksOfMasters();
-    }
-
-    @Override
-    public void collectLogs(Path directory) throws IOException {
-        ChaosTarget.copyLogs(cluster.nodes().stream().map(cluster::log).toList(), directory);
+    public Path log(String node) {
+        return cluster.log(node);
     }
 
     @Override

@@ -1,6 +1,6 @@
 /**
- * A chaos target that runs as local processes, with one {@link dev.jangada.chaos.process.FaultInjector} for each kind
- * of fault.
+ * A chaos target that runs as local processes, and the faults that only this target supports. They need hooks, loop
+ * devices or the launch options of a node.
  */
 @NullMarked
 package dev.jangada.chaos.process;

@@ -114,7 +114,9 @@ public final class ChaosReport {
         List<List<String>> rows = new ArrayList<>();
         for (FaultKind kind : FaultKind.values()) {
             String skipped = result.faults().skipped().get(kind);
-            int done = result.faults().done().getOrDefault(kind, 0);
+            long done = result.faults().done().stream()
+                    .filter(variant -> variant.kind() == kind)
+                    .count();
             String count = skipped != null ? "SKIPPED: " + skipped : String.valueOf(done);
             rows.add(List.of(
                     kind.option(),

@@ -2,12 +2,11 @@ package dev.jangada.chaos.run;
 
 import dev.jangada.chaos.check.Check;
 import dev.jangada.chaos.check.CheckResults;
-import dev.jangada.chaos.check.HealthProbe;
 import dev.jangada.chaos.check.JobLedger;
 import dev.jangada.chaos.check.ReplicaHashCheck;
-import dev.jangada.chaos.fault.ChaosTarget;
 import dev.jangada.chaos.fault.FaultKind;
 import dev.jangada.chaos.fault.FaultSchedule;
+import dev.jangada.chaos.inject.ChaosTarget;
 import dev.jangada.chaos.mix.JobMix;
 import dev.jangada.chaos.mix.MixedJob;
 import dev.jangada.chaos.run.Timeline.Kind;
@@ -15,7 +14,6 @@ import dev.jangada.client.Jangada;
 import dev.jangada.client.JangadaException;
 import dev.jangada.client.JobHandle;
 import java.io.IOException;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.EnumMap;
@@ -80,17 +78,19 @@ public final class ChaosRun {
     /** Performs the run. The caller must close the target. */
     public RunResult run() throws Exception {
         Map<FaultKind, String> skipped = skipped();
+        // Kinds that this machine lacks stay in the schedule, so that the other faults are the same on every machine.
+        FaultSchedule schedule = new FaultSchedule(plan.seed(), target.variants(), plan.faults());
+        target.makeOneWorkerPreemptible();
         target.start();
         timeline.add(Kind.NOTE, "started: " + target.description());
-        JobMix mix = new JobMix(target.data(), file -> target.inCluster(Path.of(file)), plan.seed());
+        JobMix mix = new JobMix(target.data(), plan.seed());
         // A job may meet several faults in a row.
         Duration jobTimeout = plan.bound().multipliedBy(3);
         try (Workload work = new Workload(mix, ledger, findings, target.masterAddresses(), jobTimeout);
                 FaultChecks checks = new FaultChecks(target, ledger, timeline, findings, plan.bound())) {
             checks.securityWarnings().forEach(warning -> timeline.add(Kind.NOTE, warning));
             ReplicaHashCheck hashes = new ReplicaHashCheck(findings);
-            HealthProbe health = new HealthProbe(target.masterAddresses(), target.masters(), target.workers());
-            Monitor monitor = new Monitor(health, work.client(), ledger, hashes, timeline);
+            Monitor monitor = new Monitor(target.health(), work.client(), ledger, hashes, timeline);
             Thread watching = new Thread(monitor, "chaos-monitor");
             watching.setDaemon(true);
             watching.start();
@@ -98,7 +98,7 @@ public final class ChaosRun {
             for (int client = 0; client < plan.clients(); client++) {
                 work.begin(seeds.nextLong());
             }
-            FaultLoop faults = injectFaults(seeds.nextLong(), mix, work, checks);
+            FaultLoop faults = injectFaults(schedule, mix, work, checks);
             timeline.add(Kind.NOTE, "no more faults; waiting for the running jobs");
             boolean isEnded = work.awaitStopped(jobTimeout.plus(plan.bound()));
             monitor.stop();
@@ -131,9 +131,8 @@ public final class ChaosRun {
         return skipped;
     }
 
-    private FaultLoop injectFaults(long seed, JobMix mix, Workload work, FaultChecks checks) throws Exception {
-        // Unavailable kinds stay in the schedule, so that the other faults are the same on every machine.
-        FaultSchedule schedule = new FaultSchedule(seed, target.round(plan.faults()));
+    private FaultLoop injectFaults(FaultSchedule schedule, JobMix mix, Workload work, FaultChecks checks)
+            throws Exception {
         FaultLoop loop = new FaultLoop(
                 target,
                 schedule,

@@ -3,17 +3,15 @@ package dev.jangada.chaos.run;
 import dev.jangada.chaos.check.Check;
 import dev.jangada.chaos.check.CheckResults;
 import dev.jangada.chaos.check.HealthProbe;
-import dev.jangada.chaos.fault.ChaosTarget;
-import dev.jangada.chaos.fault.FaultKind;
 import dev.jangada.chaos.fault.FaultSchedule;
 import dev.jangada.chaos.fault.Injection;
 import dev.jangada.chaos.fault.PlannedFault;
+import dev.jangada.chaos.fault.Variant;
+import dev.jangada.chaos.inject.ChaosTarget;
 import dev.jangada.chaos.run.Timeline.Kind;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.EnumMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
@@ -31,7 +29,7 @@ public final class FaultLoop {
     private final Duration bound;
     private final Probe probe;
     private final Observer observer;
-    private final Map<FaultKind, Integer> done = new EnumMap<>(FaultKind.class);
+    private final List<Variant> done = new ArrayList<>();
     private final List<Duration> recoveries = new ArrayList<>();
     private final CountDownLatch stopping = new CountDownLatch(1);
 
@@ -78,7 +76,7 @@ public final class FaultLoop {
             Probe probe,
             Observer observer) {
         this.target = target;
-        this.health = new HealthProbe(target.masterAddresses(), target.masters(), target.workers());
+        this.health = target.health();
         this.schedule = schedule;
         this.timeline = timeline;
         this.findings = findings;
@@ -103,20 +101,21 @@ public final class FaultLoop {
             return false;
         }
         observer.beforeFault();
-        Optional<Injection> begun = target.inject(fault, health.roles());
+        Optional<Injection> begun = fault.inject(health.roles());
         if (begun.isEmpty()) {
             String why = target.unavailable()
-                    .getOrDefault(fault.kind(), "no suitable target at this moment, or the system refused");
+                    .getOrDefault(fault.variant().kind(), "no suitable target at this moment, or the system refused");
             timeline.add(Kind.SKIPPED, fault + ": " + why);
             return true;
         }
-        done.merge(fault.kind(), 1, Integer::sum);
+        done.add(fault.variant());
         timeline.add(Kind.FAULT, fault + ": " + begun.get().description());
         observer.began(fault, begun.get());
         try {
             boolean unused = isStoppedWithin(fault.duration());
             begun.get()
-                    .checkReaction()
+                    .reactionCheck()
+                    .get()
                     .ifPresent(what -> findings.violated(Check.JOBS_KEPT, "fault " + fault + ": " + what));
             observer.beforeHealing(fault, begun.get());
         } finally {
@@ -148,9 +147,9 @@ public final class FaultLoop {
         return probe.worksWithin(bound, fault.toString());
     }
 
-    /** Returns the number of injected faults of each kind. */
-    public Map<FaultKind, Integer> done() {
-        return done.isEmpty() ? Map.of() : new EnumMap<>(done);
+    /** Returns the variant of each injected fault. */
+    public List<Variant> done() {
+        return List.copyOf(done);
     }
 
     /** Returns the time from each healing until the cluster was healthy. */

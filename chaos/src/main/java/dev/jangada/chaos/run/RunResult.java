@@ -3,6 +3,7 @@ package dev.jangada.chaos.run;
 import dev.jangada.chaos.check.CheckResults;
 import dev.jangada.chaos.check.FaultCost;
 import dev.jangada.chaos.fault.FaultKind;
+import dev.jangada.chaos.fault.Variant;
 import dev.jangada.client.MastersStatus.Failover;
 import java.time.Duration;
 import java.util.List;
@@ -28,7 +29,7 @@ public record RunResult(
     /**
      * The injected faults and their costs.
      *
-     * @param done the number of faults of each kind
+     * @param done the variant of each injected fault
      * @param skipped the requested kinds that were unavailable, with the reasons
      * @param failovers the leader changes
      * @param recoveries the time from each healing until the cluster was healthy
@@ -36,7 +37,7 @@ public record RunResult(
      * @param costs the fences and the repeated work of each fault
      */
     public record Faults(
-            Map<FaultKind, Integer> done,
+            List<Variant> done,
             Map<FaultKind, String> skipped,
             List<Failover> failovers,
             List<Duration> recoveries,

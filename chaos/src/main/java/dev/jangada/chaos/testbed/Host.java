@@ -1,5 +1,7 @@
 package dev.jangada.chaos.testbed;
 
+import dev.jangada.chaos.system.CommandResult;
+import dev.jangada.chaos.system.Signals;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -141,13 +143,13 @@ public final class Host {
     }
 
     /** Stops all its {@link #processes} with SIGSTOP. The kernel keeps their connections open. */
-    public void stop() throws IOException {
-        signal("STOP");
+    public void stop() {
+        Signals.stop(processes());
     }
 
     /** Lets its processes continue. */
-    public void resume() throws IOException {
-        signal("CONT");
+    public void resume() {
+        Signals.resume(processes());
     }
 
     /** Kills all its {@link #processes} with SIGKILL, and waits for those that {@link #start} has started. */
@@ -163,13 +165,6 @@ public final class Host {
             } while (!CommandResult.awaitEnd(process, Duration.ofMillis(100)));
         }
         processes().forEach(ProcessHandle::destroyForcibly);
-    }
-
-    private void signal(String signal) throws IOException {
-        List<String> command = new ArrayList<>(List.of("sh", "-c", "kill -" + signal + " \"$@\"", "sh"));
-        processes().forEach(process -> command.add(String.valueOf(process.pid())));
-        // The exit code is ignored, because a process may have ended since it was listed.
-        CommandResult unused = CommandResult.of(new ProcessBuilder(command), TIMEOUT);
     }
 
     /** Leaves no free space on {@link #DISK}. As on a real disk, a process that deletes a file frees its space. */

@@ -1,5 +1,6 @@
 package dev.jangada.chaos.testbed;
 
+import dev.jangada.chaos.system.CommandResult;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,67 +1,44 @@
 package dev.jangada.chaos.testbed;
 
-import dev.jangada.chaos.check.HealthProbe;
+import dev.jangada.chaos.fault.Healing;
+import dev.jangada.chaos.inject.MultiHostTarget;
+import dev.jangada.chaos.proxy.Link;
+import dev.jangada.chaos.system.CommandResult;
 import dev.jangada.cli.cluster.LocalCluster;
-import dev.jangada.client.address.MasterAddresses;
-import dev.jangada.security.CertificateAuthority;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.stream.Collectors;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
  * A cluster on a {@link TestBed}, set up as users do: with certificates, and with the sandbox where it works. Each of
- * the nodes m1, m2, ... and w1, w2, ... has a host of its name, and one more host is for clients. Thread-safe, except that
+ * the nodes m1, m2, ... and w1, w2, ... has a host of its name, and one more host is for clients. This JVM can reach every host that is not unplugged. Thread-safe, except that
  * two threads must not launch the same node.
  */
-public final class TestBedCluster implements AutoCloseable {
-    /** The name of the host for clients. */
+public final class TestBedCluster extends MultiHostTarget {
+    /** The name of the host for clients. Its {@link #CREDENTIALS} are an operator's profile. */
     public static final String CLIENT = "client";
 
-    /** The port on which masters call each other. */
-    public static final int RAFT_PORT = 7101;
+    /** The optional primitives that the test bed has. */
+    public static final Set<Feature> FEATURES = Set.of(Feature.BANDWIDTH, Feature.DISKS);
 
-    /** The port on which clients and workers call masters. */
-    public static final int API_PORT = 7102;
-
-    /** The port of a master's console. */
-    public static final int HTTP_PORT = 7103;
-
-    /** The port on which workers call each other. */
-    public static final int DATA_PORT = 7200;
-
-    /** The directory on each host that holds its certificate and key. On the client's host it is an operator's profile. */
-    public static final String CREDENTIALS = "/etc/jangada";
-
-    private static final Duration START_TIMEOUT = Duration.ofMinutes(3);
-
-    private final Path directory;
+    private final Path logs;
     private final LocalCluster.Size size;
-    private final List<String> masters;
-    private final List<String> workers;
     private final TestBed bed;
-    private final CertificateAuthority authority;
     private final Map<String, Process> processes = new ConcurrentHashMap<>();
 
     private TestBedCluster(Path directory, LocalCluster.Size size) throws IOException {
-        this.directory = directory;
+        super(directory, size.masters(), size.workers(), FEATURES);
+        this.logs = directory.resolve("logs");
         this.size = size;
-        this.masters = names("m", size.masters());
-        this.workers = names("w", size.workers());
-        this.authority = new CertificateAuthority(directory.resolve("security"));
         List<String> hosts = Stream.concat(nodes().stream(), Stream.of(CLIENT)).toList();
         this.bed = TestBed.create(directory, directory.resolve("data"), hosts);
-    }
-
-    private static List<String> names(String prefix, int count) {
-        return IntStream.rangeClosed(1, count).mapToObj(n -> prefix + n).toList();
     }
 
     /**
@@ -73,7 +50,7 @@ public final class TestBedCluster implements AutoCloseable {
     public static TestBedCluster create(Path directory, LocalCluster.Size size) throws IOException {
         TestBedCluster cluster = new TestBedCluster(directory.toAbsolutePath(), size);
         try {
-            Files.createDirectories(cluster.logs());
+            Files.createDirectories(cluster.logs);
             cluster.issueCertificates();
             return cluster;
         } catch (IOException | RuntimeException e) {
@@ -83,14 +60,11 @@ public final class TestBedCluster implements AutoCloseable {
     }
 
     private void issueCertificates() throws IOException {
-        authority.create("test-bed");
+        createAuthority("test-bed");
         for (String node : nodes()) {
-            String kind = masters.contains(node) ? "master" : "worker";
-            List<String> names = List.of(node, host(node).domainName());
-            Path files = authority.place(kind, node);
-            install(authority.issue(kind + "/" + node, names, CertificateAuthority.VALIDITY, files), host(node));
+            install(certify(node), host(node));
         }
-        install(profile("operator", "operate"), host(CLIENT));
+        install(Path.of(masterAddresses()), host(CLIENT));
     }
 
     /** Read-only, because a worker reports its sandbox as weak if it can write to its own key. */
@@ -104,108 +78,93 @@ public final class TestBedCluster implements AutoCloseable {
         host.shell("mount -o remount,ro " + CREDENTIALS);
     }
 
-    /**
-     * Issues a certificate to a user. Returns the profile, which clients in this JVM use as the address of the masters.
-     *
-     * @param role {@code view}, {@code submit} or {@code operate}
-     */
-    public Path profile(String user, String role) throws IOException {
-        Path profile = authority.issue(
-                "user/" + user + "/" + role, List.of(), CertificateAuthority.VALIDITY, authority.place("user", user));
-        Files.writeString(profile.resolve(MasterAddresses.FILE), apiAddresses() + "\n");
-        return profile;
+    @Override
+    protected String placement() {
+        return "on hosts of the test bed";
     }
 
-    /**
-     * Launches the nodes that do not run, and waits until a leader has all workers.
-     *
-     * @throws IOException if a node ends, or the cluster is not healthy within three minutes
-     */
-    public void start() throws IOException {
-        for (String node : nodes()) {
-            launch(node);
-        }
-        long deadline = System.nanoTime() + START_TIMEOUT.toNanos();
-        for (List<String> missing = health().problems();
-                !missing.isEmpty();
-                missing = health().awaitHealthy(Duration.ofSeconds(2))) {
-            for (String node : nodes()) {
-                if (!isRunning(node)) {
-                    throw new IOException(node + " has ended; its log says: " + Files.readString(log(node)));
-                }
-            }
-            if (System.nanoTime() > deadline) {
-                throw new IOException("the cluster did not start: " + missing + "; see the logs in " + logs());
-            }
-        }
+    @Override
+    protected String hostName(String node) {
+        return host(node).domainName();
     }
 
-    /**
-     * Starts a node unless it is running, and does not wait for it.
-     *
-     * @param options further options of its {@code jangada} command
-     */
-    public void launch(String node, String... options) throws IOException {
+    @Override
+    public void launch(String node) throws IOException {
         if (isRunning(node)) {
             return;
         }
         List<String> command = new ArrayList<>(List.of("env"));
-        command.addAll(masters.contains(node) ? masterCommand() : workerCommand());
-        command.addAll(List.of("--id", node, "--directory", home(node), "--security", CREDENTIALS));
-        command.addAll(List.of(options));
+        environment(node).forEach((name, value) -> command.add(name + "=" + value));
+        if (masters().contains(node)) {
+            command.add("JANGADA_WAREHOUSE=" + data().resolve("home"));
+        } else {
+            command.add("JANGADA_EXECUTOR=" + size.executor());
+            if (size.slots() > 0) {
+                command.add("JANGADA_SLOTS=" + size.slots());
+            }
+        }
+        command.add("jangada");
+        command.addAll(arguments(node));
         processes.put(node, host(node).start(log(node), command));
     }
 
-    /** Settings are variables, so that options can override them. On an existing cluster, bootstrap does nothing. */
-    private List<String> masterCommand() {
-        String group = masters.stream()
-                .map(id ->
-                        "%s=%s:%d/%2$s:%d/%2$s:%d".formatted(id, host(id).domainName(), RAFT_PORT, API_PORT, HTTP_PORT))
-                .collect(Collectors.joining(","));
-        return List.of(
-                "JANGADA_GROUP=" + group, "JANGADA_HOME=" + data().resolve("home"), "jangada", "master", "--bootstrap");
-    }
-
-    private List<String> workerCommand() {
-        List<String> command = new ArrayList<>();
-        command.add("JANGADA_MASTERS=" + apiAddresses());
-        command.add("JANGADA_EXECUTOR=" + size.executor());
-        if (size.slots() > 0) {
-            command.add("JANGADA_SLOTS=" + size.slots());
-        }
-        command.addAll(List.of("jangada", "worker"));
-        return command;
-    }
-
-    private String apiAddresses() {
-        return masters.stream()
-                .map(id -> host(id).domainName() + ":" + API_PORT)
-                .collect(Collectors.joining(","));
-    }
-
-    /** Whether a node was launched and has not ended. */
+    @Override
     public boolean isRunning(String node) {
         Process process = processes.get(node);
         return process != null && process.isAlive();
+    }
+
+    @Override
+    protected Optional<ProcessHandle> server(String node) {
+        return host(node).processes().stream().filter(TestBedCluster::isJvm).findFirst();
+    }
+
+    @Override
+    protected List<ProcessHandle> orphans(String node) {
+        return host(node).orphans();
+    }
+
+    /** Kills all processes on the node's host. */
+    @Override
+    public void kill(String node) throws IOException {
+        host(node).kill();
+    }
+
+    @Override
+    protected Healing disturb(List<Link> links, Effect effect) throws IOException {
+        if (effect != Effect.DROP) {
+            throw new UnsupportedOperationException("the test bed can only drop packets");
+        }
+        for (Link link : links) {
+            bed.cutOneWay(link.from(), link.to());
+        }
+        return bed::heal;
+    }
+
+    @Override
+    protected Healing unplug(String node) throws IOException {
+        bed.unplug(node);
+        return bed::heal;
+    }
+
+    @Override
+    protected Healing limitBandwidth(List<String> nodes, int kilobitsPerSecond) throws IOException {
+        for (String node : nodes) {
+            bed.slowLink(node, kilobitsPerSecond);
+        }
+        return bed::heal;
+    }
+
+    @Override
+    protected Healing fillDisk(String node) throws IOException {
+        host(node).fillDisk();
+        return host(node)::freeDisk;
     }
 
     /** Runs the {@code jangada} command as an operator on the client's host, in its private {@code /tmp}. */
     public CommandResult jangada(String... arguments) throws IOException {
         Stream<String> command = Stream.of("env", "--chdir=/tmp", "JANGADA_MASTERS=" + CREDENTIALS, "jangada");
         return host(CLIENT).run(Stream.concat(command, Stream.of(arguments)).toArray(String[]::new));
-    }
-
-    /**
-     * Returns the operator's profile, for {@code Jangada.connect} in this JVM. This JVM can reach every host that is
-     * not unplugged.
-     */
-    public String masterAddresses() {
-        return authority.place("user", "operator").toString();
-    }
-
-    /** The health of the cluster as this JVM sees it. */
-    public HealthProbe health() {
-        return new HealthProbe(masterAddresses(), masters, workers);
     }
 
     /** The test bed, for faults of the network. */
@@ -218,39 +177,21 @@ public final class TestBedCluster implements AutoCloseable {
         return bed.host(name);
     }
 
-    /** The ids of the masters. */
-    public List<String> masters() {
-        return masters;
-    }
-
-    /** The ids of the workers. */
-    public List<String> workers() {
-        return workers;
-    }
-
-    /** The ids of the masters and the workers. */
-    public List<String> nodes() {
-        return Stream.concat(masters.stream(), workers.stream()).toList();
-    }
-
     /** The shared directory, for inputs and outputs. */
+    @Override
     public Path data() {
         return bed.shared();
     }
 
-    /** The directory of a node, as a path on its host. */
-    public String home(String node) {
-        return Host.DISK + "/" + node;
+    @Override
+    protected Path disk(String node) {
+        return host(node).file(DISK);
     }
 
-    /** The directory of the logs, which outlives the cluster. */
-    public Path logs() {
-        return directory.resolve("logs");
-    }
-
-    /** The log of all runs of a node. */
+    /** The log of all runs of a node. It outlives the cluster. */
+    @Override
     public Path log(String node) {
-        return logs().resolve(node + ".log");
+        return logs.resolve(node + ".log");
     }
 
     /** Kills all nodes and discards their files. */

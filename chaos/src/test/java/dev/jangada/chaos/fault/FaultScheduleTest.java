@@ -6,12 +6,20 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Random;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 class FaultScheduleTest {
+    /** The nth kind has n variants. */
+    private static final List<Variant> VARIANTS = Stream.of(FaultKind.values())
+            .flatMap(kind -> IntStream.rangeClosed(0, kind.ordinal())
+                    .mapToObj(n -> new Variant(kind, "v" + n, (random, roles) -> Optional.empty())))
+            .toList();
+
     private static List<PlannedFault> first(int number, long seed) {
-        FaultSchedule schedule = new FaultSchedule(seed, EnumSet.allOf(FaultKind.class));
+        FaultSchedule schedule = new FaultSchedule(seed, VARIANTS, EnumSet.allOf(FaultKind.class));
         return Stream.generate(schedule::next).limit(number).toList();
     }
 
@@ -21,23 +29,35 @@ class FaultScheduleTest {
     }
 
     @Test
-    void eachKindComesBeforeAnyComesAgain() {
-        int kinds = FaultKind.values().length;
-        List<PlannedFault> faults = first(3 * kinds, 1);
-        for (int round = 0; round < 3; round++) {
-            assertThat(faults.subList(round * kinds, (round + 1) * kinds))
-                    .extracting(PlannedFault::kind)
+    void aRoundStartsWithEveryKindAndHasEveryVariantOnce() {
+        int size = VARIANTS.size();
+        List<Variant> faults =
+                first(3 * size, 1).stream().map(PlannedFault::variant).toList();
+        for (int start = 0; start < faults.size(); start += size) {
+            List<Variant> round = faults.subList(start, start + size);
+            assertThat(round).containsExactlyInAnyOrderElementsOf(VARIANTS);
+            assertThat(round.subList(0, FaultKind.values().length))
+                    .extracting(Variant::kind)
                     .containsExactlyInAnyOrder(FaultKind.values());
         }
+    }
+
+    @Test
+    void onlyTheRequestedKindsAreScheduled() {
+        FaultSchedule schedule = new FaultSchedule(1, VARIANTS, EnumSet.of(FaultKind.PAUSE));
+        assertThat(Stream.generate(schedule::next).limit(20))
+                .allMatch(fault -> fault.variant().kind() == FaultKind.PAUSE);
+        assertThatThrownBy(() -> new FaultSchedule(1, List.of(), EnumSet.of(FaultKind.PAUSE)))
+                .hasMessageContaining("at least one kind");
     }
 
     @Test
     void theSameChoiceHitsTheSameNodes() {
         Roles roles = new Roles(Optional.of("m2"), List.of("m1", "m3"), List.of("w1", "w2"));
         PlannedFault fault = first(1, 9).get(0);
-        assertThat(roles.master(fault.random())).isEqualTo(roles.master(fault.random()));
-        assertThat(roles.worker(fault.random())).isEqualTo(roles.worker(fault.random()));
-        assertThat(first(50, 3).stream().map(each -> roles.master(each.random())))
+        assertThat(roles.master(new Random(fault.seed()))).isEqualTo(roles.master(new Random(fault.seed())));
+        assertThat(roles.worker(new Random(fault.seed()))).isEqualTo(roles.worker(new Random(fault.seed())));
+        assertThat(first(50, 3).stream().map(each -> roles.master(new Random(each.seed()))))
                 .contains("m1", "m2", "m3");
     }
 

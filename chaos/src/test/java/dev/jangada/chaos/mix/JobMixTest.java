@@ -18,7 +18,7 @@ class JobMixTest {
     private Path directory = Path.of("");
 
     private List<String> kinds(long seed) throws IOException {
-        JobMix mix = new JobMix(directory, file -> file, 1);
+        JobMix mix = new JobMix(directory, 1);
         Random random = new Random(seed);
         return Stream.generate(() -> mix.draw(random))
                 .limit(60)

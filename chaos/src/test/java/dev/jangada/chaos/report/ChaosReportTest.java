@@ -7,6 +7,7 @@ import dev.jangada.chaos.check.CheckResults;
 import dev.jangada.chaos.check.FaultCost;
 import dev.jangada.chaos.check.Loss;
 import dev.jangada.chaos.fault.FaultKind;
+import dev.jangada.chaos.fault.Variant;
 import dev.jangada.chaos.run.ChaosRun;
 import dev.jangada.chaos.run.RunResult;
 import dev.jangada.chaos.run.Timeline;
@@ -15,8 +16,10 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -39,7 +42,8 @@ class ChaosReportTest {
                 findings,
                 Map.of("SUCCEEDED", 7, "FAILED", 2),
                 new RunResult.Faults(
-                        Map.of(FaultKind.KILL, 5),
+                        Collections.nCopies(
+                                5, new Variant(FaultKind.KILL, "worker", (random, roles) -> Optional.empty())),
                         Map.of(FaultKind.CLOCK, "libfaketime is not installed"),
                         List.of(),
                         Stream.iterate(1, number -> number + 1)

@@ -5,15 +5,18 @@ import static org.junit.jupiter.api.Assumptions.abort;
 import static org.junit.jupiter.api.Named.named;
 
 import dev.jangada.chaos.check.Loss;
-import dev.jangada.chaos.fault.ActiveFault;
 import dev.jangada.chaos.fault.Impact;
+import dev.jangada.chaos.fault.Injection;
 import dev.jangada.chaos.fault.Roles;
+import dev.jangada.chaos.inject.NetworkFaults.Direction;
+import dev.jangada.chaos.inject.NodeFaults;
 import dev.jangada.chaos.testbed.PageRankTrial.Fault;
 import dev.jangada.chaos.testbed.PageRankTrial.Outcome;
 import dev.jangada.cli.cluster.LocalCluster;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -44,7 +47,8 @@ class PageRankOnHostsIT {
         cluster = TestBedCluster.create(directory, new LocalCluster.Size(MASTERS.size(), 2, 2, "process"));
         trial = new PageRankTrial(cluster, 20_000, 6);
         cluster.start();
-        undisturbed = trial.run((faults, roles) -> new ActiveFault("nothing happens", Impact.NONE, () -> {}));
+        undisturbed =
+                trial.run((faults, roles) -> Optional.of(new Injection("nothing happens", Impact.NONE, () -> {})));
         System.out.println("| fault | recovery, s | job, s | fences | single tasks run again | rollbacks"
                 + " | extra attempts |\n|---|---|---|---|---|---|---|");
         print("none", undisturbed);
@@ -66,15 +70,15 @@ class PageRankOnHostsIT {
 
     static Stream<Named<Fault>> faults() {
         return Stream.of(
-                named("leader stopped", (on, now) -> on.stop(leader(now))),
+                named("leader stopped", (on, now) -> new NodeFaults(cluster).pause(leader(now))),
                 named("leader unplugged", (on, now) -> on.unplug(leader(now))),
                 named("leader cut from the other masters", (on, now) -> on.cut(leader(now), now.followers())),
                 named(
                         "leader cannot send to the other masters",
-                        (on, now) -> on.dropOutgoing(leader(now), now.followers())),
+                        (on, now) -> on.cut(leader(now), now.followers(), Direction.OUTGOING)),
                 named(
                         "leader cannot hear the other masters",
-                        (on, now) -> on.dropIncoming(leader(now), now.followers())),
+                        (on, now) -> on.cut(leader(now), now.followers(), Direction.INCOMING)),
                 named(
                         "leader cut from one follower",
                         (on, now) -> on.cut(leader(now), now.followers().subList(0, 1))),
@@ -82,13 +86,13 @@ class PageRankOnHostsIT {
                 named(
                         "follower cut from all workers",
                         (on, now) -> on.cut(now.followers().get(0), now.workers())),
-                named("worker cannot send to the masters", (on, now) -> on.dropOutgoing("w1", MASTERS)),
-                named("worker cannot hear the masters", (on, now) -> on.dropIncoming("w1", MASTERS)),
+                named("worker cannot send to the masters", (on, now) -> on.cut("w1", MASTERS, Direction.OUTGOING)),
+                named("worker cannot hear the masters", (on, now) -> on.cut("w1", MASTERS, Direction.INCOMING)),
                 named("worker cut from the other worker", (on, now) -> on.cut("w1", List.of("w2"))),
-                named("slow link of the leader, 1 Mbit/s", (on, now) -> on.slowLink(leader(now), 1_000)),
-                named("slow link of a worker, 2 Mbit/s", (on, now) -> on.slowLink("w1", 2_000)),
-                named("full disk of the leader", (on, now) -> on.fillDisk(leader(now))),
-                named("full disk of a worker", (on, now) -> on.fillDisk("w1")));
+                named("slow link of the leader, 1 Mbit/s", (on, now) -> on.limit(List.of(leader(now)), 1_000)),
+                named("slow link of a worker, 2 Mbit/s", (on, now) -> on.limit(List.of("w1"), 2_000)),
+                named("full disk of the leader", (on, now) -> new NodeFaults(cluster).fillDisk(leader(now))),
+                named("full disk of a worker", (on, now) -> new NodeFaults(cluster).fillDisk("w1")));
     }
 
     @ParameterizedTest(name = "{0}")
@@ -110,7 +114,7 @@ class PageRankOnHostsIT {
             for (String master : MASTERS) {
                 cluster.bed().cut(master, now.workers());
             }
-            return new ActiveFault("no master reaches a worker", Impact.on(MASTERS), cluster.bed()::heal);
+            return Optional.of(new Injection("no master reaches a worker", Impact.on(MASTERS), cluster.bed()::heal));
         });
         check("all masters cut from all workers for 20 s", outcome);
     }

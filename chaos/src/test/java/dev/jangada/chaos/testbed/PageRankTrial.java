@@ -9,6 +9,7 @@ import dev.jangada.chaos.check.CostMeter;
 import dev.jangada.chaos.check.FaultCost;
 import dev.jangada.chaos.fault.Injection;
 import dev.jangada.chaos.fault.Roles;
+import dev.jangada.chaos.inject.NetworkFaults;
 import dev.jangada.chaos.mix.LinkGraph;
 import dev.jangada.client.Jangada;
 import dev.jangada.client.JangadaException;
@@ -24,6 +25,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
 import java.util.TreeMap;
@@ -52,7 +54,7 @@ final class PageRankTrial implements AutoCloseable {
     /** Injects a fault. */
     @FunctionalInterface
     interface Fault {
-        Injection begin(TestBedFaults faults, Roles roles) throws IOException;
+        Optional<Injection> begin(NetworkFaults network, Roles roles) throws IOException;
     }
 
     /**
@@ -90,7 +92,7 @@ final class PageRankTrial implements AutoCloseable {
                 LinkGraph.pageRank(rounds, 4).withoutSpeculation().input(input).output(output));
         poll("the second round begins", () -> isPastFirstRound(job.status()));
 
-        Injection injection = fault.begin(new TestBedFaults(cluster), roles);
+        Injection injection = fault.begin(new NetworkFaults(cluster), roles).orElseThrow();
         Set<String> touched = injection.impact().touched();
         ledger.began(
                 injection.description(),

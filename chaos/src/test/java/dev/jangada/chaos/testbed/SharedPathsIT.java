@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assumptions.abort;
 
+import dev.jangada.chaos.system.CommandResult;
 import dev.jangada.cli.cluster.LocalCluster;
 import dev.jangada.client.Jangada;
 import dev.jangada.testsupport.Timeouts;

@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.abort;
 
 import dev.jangada.chaos.fault.Injection;
+import dev.jangada.chaos.inject.NetworkFaults;
+import dev.jangada.chaos.inject.NodeFaults;
 import dev.jangada.chaos.report.Percentiles;
 import dev.jangada.cli.cluster.LocalCluster;
 import dev.jangada.client.Jangada;
@@ -82,9 +84,11 @@ class SilentLeaderIT {
         PageRankTrial.poll(
                 "tasks finish", () -> job.status().stages().stream().anyMatch(stage -> stage.committed() > 8));
         String leader = PageRankTrial.awaitLeader(cluster).leader().orElseThrow();
-        TestBedFaults faults = new TestBedFaults(cluster);
         Instant failed = Instant.now();
-        Injection fault = number % 2 == 0 ? faults.stop(leader) : faults.unplug(leader);
+        Injection fault = (number % 2 == 0
+                        ? new NodeFaults(cluster).pause(leader)
+                        : new NetworkFaults(cluster).unplug(leader))
+                .orElseThrow();
         Instant assigned = PageRankTrial.polling("a new leader assigns a task")
                 .until(() -> nextAssignment(client, leader, failed), Optional::isPresent)
                 .orElseThrow();

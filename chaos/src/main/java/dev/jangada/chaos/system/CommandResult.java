@@ -1,4 +1,4 @@
-package dev.jangada.chaos.testbed;
+package dev.jangada.chaos.system;
 
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -15,8 +15,8 @@ import java.util.concurrent.TimeUnit;
  */
 public record CommandResult(int exitCode, String output) {
     /** Runs a command with empty input. A command that exceeds the timeout is killed with its descendants. */
-    static CommandResult of(ProcessBuilder command, Duration timeout) throws IOException {
-        Path file = Files.createTempFile("jangada-bed-", ".out");
+    public static CommandResult of(ProcessBuilder command, Duration timeout) throws IOException {
+        Path file = Files.createTempFile("jangada-command-", ".out");
         try {
             Process process = command.redirectErrorStream(true)
                     .redirectOutput(file.toFile())
@@ -37,7 +37,7 @@ public record CommandResult(int exitCode, String output) {
     }
 
     /** Returns false if the process still runs after the timeout, or if the thread is interrupted. */
-    static boolean awaitEnd(Process process, Duration timeout) {
+    public static boolean awaitEnd(Process process, Duration timeout) {
         try {
             return process.waitFor(timeout.toMillis(), TimeUnit.MILLISECONDS);
         } catch (InterruptedException e) {
@@ -47,7 +47,7 @@ public record CommandResult(int exitCode, String output) {
     }
 
     /** Returns the output, or throws if the command failed. */
-    String orThrow(String what) throws IOException {
+    public String orThrow(String what) throws IOException {
         if (exitCode != 0) {
             throw new IOException(what + " failed with exit code " + exitCode + ": " + output.strip());
         }

@@ -1,0 +1,96 @@
+package dev.jangada.chaos.process;
+
+import static dev.jangada.chaos.fault.FaultKind.CLOCK;
+import static dev.jangada.chaos.fault.FaultKind.CORRUPT;
+import static dev.jangada.chaos.fault.FaultKind.POWER_CUT;
+
+import dev.jangada.chaos.cluster.FakeClock;
+import dev.jangada.chaos.cluster.ProcessCluster;
+import dev.jangada.chaos.fault.Healing;
+import dev.jangada.chaos.fault.Impact;
+import dev.jangada.chaos.fault.Injection;
+import dev.jangada.chaos.fault.Roles;
+import dev.jangada.chaos.fault.Variant;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.Random;
+
+/** The faults of a node's clock, power and disk. */
+final class MachineFaults {
+    private static final Duration HOUR = Duration.ofHours(1);
+
+    private final ProcessCluster cluster;
+    private final NodeDisks disks;
+
+    MachineFaults(ProcessCluster cluster, NodeDisks disks) {
+        this.cluster = cluster;
+        this.disks = disks;
+    }
+
+    List<Variant> variants() {
+        return List.of(
+                new Variant(CLOCK, "ahead", (random, roles) -> shiftClock(roles.node(random), HOUR)),
+                new Variant(CLOCK, "behind", (random, roles) -> shiftClock(roles.node(random), HOUR.negated())),
+                new Variant(CORRUPT, "map-output", this::corruptMapOutput),
+                new Variant(POWER_CUT, "all-masters", (random, roles) -> cutPower(cluster.masters())),
+                new Variant(
+                        POWER_CUT,
+                        "one-node",
+                        (random, roles) -> cutPower(
+                                Roles.pick(disks.nodes(), random).stream().toList())));
+    }
+
+    /** Restarts a node with a wrong wall clock. Healing restarts it with the correct time, so its clock jumps twice. */
+    private Optional<Injection> shiftClock(String node, Duration offset) {
+        return FakeClock.in(cluster.directory().resolve(node + ".clock")).map(clock -> {
+            clock.set(offset);
+            cluster.overrideOptions(node, clock::on);
+            restart(node);
+            String description = node + " is restarted with a clock offset of " + offset.toSeconds() + " s";
+            return new Injection(description, Impact.on(node), () -> {
+                cluster.resetOptions(node);
+                restart(node);
+            });
+        });
+    }
+
+    private void restart(String node) {
+        cluster.kill(node);
+        cluster.launch(node);
+    }
+
+    /** Flips a bit in a map output, which must then be recomputed. */
+    private Optional<Injection> corruptMapOutput(Random random, Roles roles) throws IOException {
+        Optional<String> worker = roles.worker(random);
+        Optional<Path> run = worker.isEmpty()
+                ? Optional.empty()
+                : Roles.pick(NodeFiles.find(cluster.home(worker.get()), ".run"), random);
+        if (run.isEmpty() || !NodeFiles.flipBit(run.get(), Long.MAX_VALUE, random)) {
+            return Optional.empty();
+        }
+        return Optional.of(new Injection(
+                "a bit of " + cluster.directory().relativize(run.get()) + " is flipped",
+                Impact.NONE.alsoTouching(worker.stream().toList()),
+                Healing.NONE));
+    }
+
+    /** Kills the nodes and discards the data that they have not synced. */
+    private Optional<Injection> cutPower(List<String> victims) throws IOException {
+        if (disks.nodes().isEmpty()) {
+            return Optional.empty();
+        }
+        for (String node : victims) {
+            disks.of(node).cutPower();
+        }
+        victims.forEach(cluster::kill);
+        return Optional.of(new Injection("power cut on " + String.join(", ", victims), Impact.on(victims), () -> {
+            for (String node : victims) {
+                disks.of(node).remount();
+                cluster.launch(node);
+            }
+        }));
+    }
+}

@@ -1,0 +1,4 @@
+@NullMarked
+package dev.jangada.chaos.inject;
+
+import org.jspecify.annotations.NullMarked;
