@@ -183,4 +183,12 @@ export function LatestEvents({ title, limit = 10, ...filters }) {
 }
 
 /** A Hadoop job is planned by its driver, and runs in JVMs that the worker does not sample. */
-export const isRuntimeJob = (job) => job.definition.startsWith('runtime:');
+export const isRuntimeJob = (job) => 'runtime' in job.program;
+
+const dataSetText = ({ name, warehouse }) => `data:${name} in ${warehouse}`;
+
+export const inputText = (input) => (input.dataSet ? dataSetText(input.dataSet) : input.path);
+
+export const outputText = (output) => output && (output.dataSet ? dataSetText(output.dataSet.target) : (output.files ?? output.result).path);
+
+export const programText = ({ className, builtIn, runtime }) => className ?? (builtIn ? `${builtIn} (built-in)` : runtime ? `${runtime} (plugin)` : 'removal');

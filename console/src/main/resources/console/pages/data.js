@@ -3,7 +3,7 @@ import { html } from '../preact.js';
 import { to } from '../address.js';
 import { live, useGet } from '../api.js';
 import { bytes, count, number, time } from '../format.js';
-import { Card, Facts, Pending, Table, Summary, Waiting } from '../parts.js';
+import { Card, Facts, Pending, Table, Summary, Waiting, outputText } from '../parts.js';
 
 const isNumeric = (table, column) => table.rows.every((row) => /^(-?\d[\d.E-]*|null|)$/.test(row.cells[column]));
 
@@ -33,7 +33,7 @@ function Preview({ title, path, facts, job, version = 0 }) {
 export function Output({ job }) {
   const total = (measure) => job.parts.reduce((sum, part) => sum + part[measure], 0);
   const written = job.parts.length && `${count(total('records'), 'record')}, ${bytes(total('bytes'))}, in ${count(job.parts.length, 'part')}`;
-  return html`<${Preview} title="First records of the output" path="jobs/${job.id}/output" job=${job.id} version=${job.finishedAtMillis} facts=${[['path', job.output], ['written', written]]} />`;
+  return html`<${Preview} title="First records of the output" path="jobs/${job.id}/output" job=${job.id} version=${job.finishedAtMillis} facts=${[['path', outputText(job.output)], ['written', written]]} />`;
 }
 
 export function Data({ filters: { id } }) {

@@ -4,7 +4,7 @@ import { to } from '../address.js';
 import { download, may, post, report, useGet } from '../api.js';
 import { MetricCharts } from '../charts.js';
 import { bytes, count, duration, number, share, time, words, zone } from '../format.js';
-import { Action, Card, Counters, Facts, Linked, Pending, State, Table, Summary, isRuntimeJob, whileLive } from '../parts.js';
+import { Action, Card, Counters, Facts, Linked, Pending, State, Table, Summary, inputText, isRuntimeJob, outputText, programText, whileLive } from '../parts.js';
 import { Attempts } from './attempts.js';
 import { Output } from './data.js';
 import { Labels, Progress, position, remaining, took } from './jobs.js';
@@ -30,12 +30,12 @@ const Stages = ({ job }) => html`
 const Definition = ({ job }) => html`
   <${Card} title="Definition">
     <${Facts} of=${[
-      ['program', job.definition],
+      ['program', programText(job.program)],
       ['arguments', lines(job.arguments.map(({ key, value }) => `${key} = ${value}`))],
-      ['input', lines(job.inputs.slice(0, INPUTS_SHOWN).map((input) => input.path))],
+      ['input', lines(job.inputs.slice(0, INPUTS_SHOWN).map(inputText))],
       ['more inputs', Math.max(0, job.inputs.length - INPUTS_SHOWN)],
       ['read', job.inputFiles && `${bytes(job.inputBytes)} in ${count(job.inputFiles, 'file')}`],
-      ['output', job.output],
+      ['output', outputText(job.output)],
       ['written', job.parts.length && `${bytes(job.parts.reduce((sum, part) => sum + part.bytes, 0))} in ${count(job.parts.length, 'part')}`],
       ['submitter', job.submitter],
       ['labels', Object.keys(job.labels).length && html`<${Labels} of=${job.labels} />`],
@@ -56,9 +56,9 @@ const newToken = () => crypto.getRandomValues(new Uint32Array(4)).join('-');
 
 function Actions({ job }) {
   const { id, state, output } = job;
-  const appends = /^data:\/\/[^?]+\?append&/.test(output ?? '');
+  const appends = output?.dataSet?.mode === 'APPEND';
   const overwrite = state === 'SUCCEEDED' && Boolean(output);
-  const effect = appends ? ' It adds its records to the data set again.' : overwrite ? ` It will replace ${output}.` : '';
+  const effect = appends ? ' It adds its records to the data set again.' : overwrite ? ` It will replace ${outputText(output)}.` : '';
   const rerun = async () => location.assign(to(`jobs/${(await post(`jobs/${id}/rerun`, { token: newToken(), overwrite })).job}`));
   return html`
     <span class="row actions">
@@ -68,7 +68,7 @@ function Actions({ job }) {
         <${Action} label="Resume" question="Resume ${id} with the same code?" act=${() => post(`jobs/${id}/resume`, { 'changes.token': newToken() })} />`}
       ${[...WORKING, ...SUSPENDED, 'RESUMING'].includes(state) && may('CancelJob', job) && html`
         <${Action} label="Cancel" question="Cancel ${id} (${job.name})? Its work will be lost." act=${() => post(`jobs/${id}/cancel`, { reason: 'in the console' })} />`}
-      ${job.finishedAtMillis > 0 && !output?.includes('/_results/') && !isRuntimeJob(job) && may('RerunJob', job) && html`<${Action} label="Run again" question="Run ${id} (${job.name}) again?${effect}" act=${rerun} />`}
+      ${job.finishedAtMillis > 0 && !output?.result && !job.program.removal && !isRuntimeJob(job) && may('RerunJob', job) && html`<${Action} label="Run again" question="Run ${id} (${job.name}) again?${effect}" act=${rerun} />`}
       ${!report && html`<${Action} label="Save report" act=${() => download(`jobs/${id}/report.html`, `${id}.html`)} />`}
     </span>`;
 }
@@ -78,7 +78,7 @@ function Views({ job, view }) {
     ['', 'Overview', true],
     ['profile', 'Flame graph', !isRuntimeJob(job) && (report || may('GetProfile', job))],
     ['threads', 'Threads', job.attemptsLive + (view === 'threads') + (job.state === 'RUNNING') > 0 && !isRuntimeJob(job) && may('GetThreadDump', job)],
-    ['output', 'Output', job.state === 'SUCCEEDED' && job.output && !job.output.includes('/_results/') && (report || may('PreviewOutput', job))],
+    ['output', 'Output', job.state === 'SUCCEEDED' && job.output && !job.output.result && (report || may('PreviewOutput', job))],
     ['logs', 'All logs', report || may('GetJobLogs', job)],
   ];
   return html`

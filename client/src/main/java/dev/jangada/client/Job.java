@@ -2,16 +2,13 @@ package dev.jangada.client;
 
 import dev.jangada.api.JobDefinition;
 import dev.jangada.api.format.Codec;
-import dev.jangada.api.internal.JobLabels;
 import dev.jangada.data.Warehouse;
 import dev.jangada.pipe.ShippedFiles;
-import dev.jangada.planner.graph.OutputOptions;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
@@ -30,12 +27,11 @@ import org.jspecify.annotations.Nullable;
  * <p>A {@code Job} is immutable and thread-safe. Methods that set an option return a modified copy. Relative paths are
  * resolved against the client's working directory when the job is submitted.
  */
-public final class Job {
-    private static final String BUILT_IN = "builtin:";
-
+public final class Job implements Cloneable {
     private @Nullable Class<?> type;
     private @Nullable Path jar;
-    private String definition;
+    private final String definition;
+    private boolean isBuiltIn;
     private String name;
     private List<Path> libraries = List.of();
     private Map<String, Path> files = Map.of();
@@ -60,40 +56,13 @@ public final class Job {
     private Duration deadline = Duration.ZERO;
     private int skippableRecords;
     private @Nullable String token;
+    private @Nullable Codec compression;
+    private boolean reusesExecutors;
+    private boolean profiles;
 
     private Job(String definition, String name) {
         this.definition = definition;
         this.name = name;
-    }
-
-    private Job(Job from) {
-        type = from.type;
-        jar = from.jar;
-        definition = from.definition;
-        name = from.name;
-        libraries = from.libraries;
-        files = from.files;
-        inputs = from.inputs;
-        inputNames = from.inputNames;
-        output = from.output;
-        arguments = from.arguments;
-        labels = from.labels;
-        reducers = from.reducers;
-        splitSize = from.splitSize;
-        overwrite = from.overwrite;
-        append = from.append;
-        uploadsInputs = from.uploadsInputs;
-        hasRemotePaths = from.hasRemotePaths;
-        warehouse = from.warehouse;
-        attempts = from.attempts;
-        speculates = from.speculates;
-        attemptTimeout = from.attemptTimeout;
-        checkpointEvery = from.checkpointEvery;
-        holdAfter = from.holdAfter;
-        holdFor = from.holdFor;
-        deadline = from.deadline;
-        skippableRecords = from.skippableRecords;
-        token = from.token;
     }
 
     /**
@@ -141,7 +110,7 @@ public final class Job {
      * @return a job without inputs or output
      */
     public static Job builtIn(String name) {
-        return new Job(BUILT_IN + name, name);
+        return new Job(name, name).with(job -> job.isBuiltIn = true);
     }
 
     private static String simpleName(String className) {
@@ -149,9 +118,13 @@ public final class Job {
     }
 
     private Job with(Consumer<Job> change) {
-        Job copy = new Job(this);
-        change.accept(copy);
-        return copy;
+        try {
+            Job copy = (Job) clone(); // The copies share their collections, which are never modified afterwards.
+            change.accept(copy);
+            return copy;
+        } catch (CloneNotSupportedException e) {
+            throw new AssertionError(e);
+        }
     }
 
     /**
@@ -273,7 +246,7 @@ public final class Job {
      * @return the changed job
      */
     public Job compress(Codec codec) {
-        return arg(OutputOptions.COMPRESS, codec.name().toLowerCase(Locale.ROOT));
+        return with(job -> job.compression = codec);
     }
 
     /**
@@ -361,13 +334,13 @@ public final class Job {
      * Their JIT compilers have already compiled the engine, so short jobs run faster.
      *
      * <p>The job's classes are still loaded again, so its static fields start empty. State that an earlier job left in
-     * the JDK remains, such as a loaded native library or a registered JDBC driver. The request is the label {@code
-     * jangada/reuse-executors}. It has no effect on an embedded cluster, which has only one JVM.
+     * the JDK remains, such as a loaded native library or a registered JDBC driver. This option has no effect on an
+     * embedded cluster, which has only one JVM.
      *
      * @return the changed job
      */
     public Job reuseExecutors() {
-        return label(JobLabels.REUSE_EXECUTORS, "true");
+        return with(job -> job.reusesExecutors = true);
     }
 
     /**
@@ -378,7 +351,7 @@ public final class Job {
      * @return the changed job
      */
     public Job profile() {
-        return label(JobLabels.PROFILE, "true");
+        return with(job -> job.profiles = true);
     }
 
     /**
@@ -575,7 +548,7 @@ public final class Job {
     /**
      * Returns the name of the job's definition.
      *
-     * @return the class name, or {@code builtin:NAME}
+     * @return the class name, or the name of the built-in job
      */
     public String definition() {
         return definition;
@@ -587,9 +560,7 @@ public final class Job {
      * @return the name, or empty if this is not a built-in job
      */
     public Optional<String> builtInName() {
-        return definition.startsWith(BUILT_IN)
-                ? Optional.of(definition.substring(BUILT_IN.length()))
-                : Optional.empty();
+        return isBuiltIn ? Optional.of(definition) : Optional.empty();
     }
 
     /**
@@ -779,6 +750,33 @@ public final class Job {
      */
     public int skippableRecords() {
         return skippableRecords;
+    }
+
+    /**
+     * Returns the compression of the output.
+     *
+     * @return the codec, or empty if the output format decides
+     */
+    public Optional<Codec> compression() {
+        return Optional.ofNullable(compression);
+    }
+
+    /**
+     * Tells whether the job shares executors with other jobs.
+     *
+     * @return true if {@link #reuseExecutors} was called
+     */
+    public boolean reusesExecutors() {
+        return reusesExecutors;
+    }
+
+    /**
+     * Tells whether Java Flight Recorder starts with the job's first task.
+     *
+     * @return true if {@link #profile} was called
+     */
+    public boolean profiles() {
+        return profiles;
     }
 
     /**

@@ -14,7 +14,7 @@ import java.util.TreeMap;
  *
  * @param id the job's id, such as {@code job-17}
  * @param name the display name
- * @param definition the class that defines the job, or {@code builtin:NAME}
+ * @param program what the job runs
  * @param state the state of the job
  * @param reason why the job failed or was cancelled; otherwise empty
  * @param progress the progress of the whole job from 0 to 1; an estimate if it has several steps
@@ -37,7 +37,7 @@ import java.util.TreeMap;
 public record JobStatus(
         String id,
         String name,
-        String definition,
+        Program program,
         JobState state,
         String reason,
         double progress,
@@ -64,6 +64,26 @@ public record JobStatus(
         parts = List.copyOf(parts);
         inputs = List.copyOf(inputs);
         arguments = Map.copyOf(arguments);
+    }
+
+    /**
+     * What a job runs.
+     *
+     * @param kind the kind of program
+     * @param name the name of the class, built-in job or plugin; empty for a removal
+     */
+    public record Program(Kind kind, String name) {
+        /** The kinds of program. */
+        public enum Kind {
+            /** A class that defines the job. */
+            CLASS,
+            /** A built-in job, such as {@code wordcount}. */
+            BUILT_IN,
+            /** The job removes an output or a data set. */
+            REMOVAL,
+            /** A plugin, such as {@code hadoop}, runs the job's tasks. */
+            RUNTIME
+        }
     }
 
     /**

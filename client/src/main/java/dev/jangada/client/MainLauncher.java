@@ -1,9 +1,9 @@
 package dev.jangada.client;
 
 import dev.jangada.api.JobDefinition;
+import dev.jangada.api.format.Codec;
 import dev.jangada.api.internal.text.ByteSizes;
 import dev.jangada.data.Warehouse;
-import dev.jangada.planner.graph.OutputOptions;
 import java.nio.file.Path;
 import java.util.Iterator;
 import java.util.List;
@@ -74,7 +74,7 @@ final class MainLauncher {
             case "--reducers" -> job = job.reducers(number(value));
             case "--split-size" -> job = job.splitSize(ByteSizes.parse(name, value));
             case "--warehouse", "--home" -> job = job.warehouse(Warehouse.at(value));
-            case "--compress" -> job = job.arg(OutputOptions.COMPRESS, value);
+            case "--compress" -> job = job.compress(codec(value));
             case "--library" -> job = job.library(Path.of(value));
             case "--masters" -> masters = value;
             case "--arg" -> {
@@ -86,6 +86,15 @@ final class MainLauncher {
             }
             default -> throw new IllegalArgumentException("there is no option " + name + " here: " + USAGE);
         }
+    }
+
+    private static Codec codec(String value) {
+        for (Codec codec : Codec.values()) {
+            if (codec.name().equalsIgnoreCase(value)) {
+                return codec;
+            }
+        }
+        throw new IllegalArgumentException("--compress takes gzip or zstd, not '" + value + "'");
     }
 
     private static int number(String value) {

@@ -14,6 +14,7 @@ import dev.jangada.master.grpc.service.PeerService;
 import dev.jangada.master.replication.FatalErrorHandler;
 import dev.jangada.master.replication.Leadership.MasterAddress;
 import dev.jangada.protocol.Errors;
+import dev.jangada.protocol.JobRequests;
 import dev.jangada.protocol.v1.ClientGrpc;
 import dev.jangada.protocol.v1.ErrorCode;
 import dev.jangada.protocol.v1.GetJobRequest;
@@ -86,8 +87,8 @@ class ConsoleExtensionIT {
                 .setToken(token)
                 .setJob(JobRequest.newBuilder()
                         .setName("no-op")
-                        .setDefinition("builtin:no-op")
-                        .setOutput("/out/" + token))
+                        .setProgram(JobRequests.builtIn("no-op"))
+                        .setOutput(JobRequests.files("/out/" + token, false)))
                 .build();
     }
 

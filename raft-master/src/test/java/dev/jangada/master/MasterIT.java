@@ -10,6 +10,7 @@ import dev.jangada.master.ratis.config.StartMode;
 import dev.jangada.master.replication.FatalErrorHandler;
 import dev.jangada.master.replication.Leadership.MasterAddress;
 import dev.jangada.master.replication.MasterStartException;
+import dev.jangada.protocol.JobRequests;
 import dev.jangada.protocol.v1.ClientGrpc;
 import dev.jangada.protocol.v1.GetJobRequest;
 import dev.jangada.protocol.v1.JobPhase;
@@ -67,8 +68,8 @@ class MasterIT {
                 .setToken(token)
                 .setJob(JobRequest.newBuilder()
                         .setName("no-op")
-                        .setDefinition("builtin:no-op")
-                        .setOutput("/out/" + token))
+                        .setProgram(JobRequests.builtIn("no-op"))
+                        .setOutput(JobRequests.files("/out/" + token, false)))
                 .build();
     }
 

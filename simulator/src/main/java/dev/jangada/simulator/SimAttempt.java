@@ -446,7 +446,7 @@ final class SimAttempt {
                         winner.getAttemptNumber(),
                         winner.getStep().isEmpty() ? attempt.getJob() : winner.getStep()))
                 .toList();
-        String output = job.description().getRequest().getOutput();
+        String output = job.description().getRequest().getOutput().getFiles().getPath();
         boolean isBroken = occurs(RandomFault.BREAK_PUBLISH);
         Optional<String> wrong = sim.storage().publish(attempt.getJob(), output, winners, isBroken);
         if (wrong.isPresent()) {

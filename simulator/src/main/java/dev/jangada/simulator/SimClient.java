@@ -103,15 +103,8 @@ final class SimClient {
         JobSpec spec = plan.spec();
         return fault(SimFault.Kind.BUG_IN_JOB).isEmpty()
                 ? spec
-                : new JobSpec(
-                        spec.name(),
-                        spec.definition(),
-                        ResumeChecker.BUGGY_JAR,
-                        spec.arguments(),
-                        spec.inputs(),
-                        spec.output(),
-                        spec.options().with(ALWAYS_HOLD),
-                        spec.origin());
+                : spec.withArtifacts(ResumeChecker.BUGGY_JAR)
+                        .with(spec.options().with(ALWAYS_HOLD));
     }
 
     private void pause() {
@@ -170,11 +163,11 @@ final class SimClient {
             JobSpec own = plan.spec();
             JobSpec other = new JobSpec(
                     own.name(),
-                    own.definition(),
+                    own.program(),
                     own.artifacts(),
                     own.arguments(),
                     own.inputs(),
-                    Optional.of("/stolen"),
+                    Optional.of(JobSpec.Output.files("/stolen")),
                     own.options());
             call(at -> at.submit(new Command.SubmitJob(plan.token(), other)), (decided, error) -> {
                 if (decided != null) {

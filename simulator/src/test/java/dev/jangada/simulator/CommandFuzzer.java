@@ -227,17 +227,17 @@ final class CommandFuzzer {
 
     private Command submit(int job, boolean isStolen) {
         int losses = hasSteps && job == 1 ? 1 : 3;
-        JobSpec.Options options = new JobSpec.Options(
-                2, 0, false, 2, losses, true, 1_000, job == 0 ? 0 : 20_000, 0, 0, new HoldPolicy(0, 0));
+        JobSpec.Options options =
+                new JobSpec.Options(2, losses, true, 1_000, job == 0 ? 0 : 20_000, 0, 0, new HoldPolicy(0, 0));
         return new Command.SubmitJob(
                 "token-" + job,
                 new JobSpec(
                         "job" + job,
-                        "d",
+                        JobSpec.Program.builtIn("d"),
                         List.of(),
                         List.of(),
                         List.of(new JobSpec.Input("/in", "in")),
-                        Optional.of(isStolen ? "/stolen" : "/out/" + job),
+                        Optional.of(JobSpec.Output.files(isStolen ? "/stolen" : "/out/" + job)),
                         options));
     }
 

@@ -143,12 +143,12 @@ final class ModelState {
                         "t",
                         new JobSpec(
                                 "job",
-                                "d",
+                                JobSpec.Program.builtIn("d"),
                                 List.of(),
                                 List.of(),
                                 List.of(new JobSpec.Input("/in", "in")),
-                                Optional.of("/out"),
-                                new JobSpec.Options(1, false, 2, 100))));
+                                Optional.of(JobSpec.Output.files("/out")),
+                                new JobSpec.Options(2, 100))));
         commands.forEach(command -> core.apply(new EntryPosition(1, 1, 1), command));
         AttemptId plan = new TaskId(JOB, TaskKind.PLAN, 0).attempt(0);
         WorkerRef first = new WorkerRef(new WorkerId("w0"), 1);

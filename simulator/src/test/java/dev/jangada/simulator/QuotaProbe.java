@@ -1,5 +1,6 @@
 package dev.jangada.simulator;
 
+import dev.jangada.core.Blob;
 import dev.jangada.core.EntryPosition;
 import dev.jangada.core.command.Command;
 import dev.jangada.core.command.HoldPolicy;
@@ -44,12 +45,13 @@ final class QuotaProbe {
     private boolean submit(String person) {
         JobSpec spec = new JobSpec(
                 "job",
-                "d",
+                JobSpec.Program.builtIn("d"),
                 List.of(),
                 Collections.nCopies(arguments, LARGE),
                 List.of(),
                 Optional.empty(),
-                new JobSpec.Options(2, 0, false, 2, 3, true, 1_000, 0, 0, 0, HoldPolicy.DEFAULT),
+                new JobSpec.Options(2, 3, true, 1_000, 0, 0, 0, HoldPolicy.DEFAULT),
+                Blob.EMPTY,
                 new JobOrigin(person, new TreeMap<>()));
         index++;
         return core.apply(new EntryPosition(1, index, 1_000), new Command.SubmitJob("token-" + index, spec))

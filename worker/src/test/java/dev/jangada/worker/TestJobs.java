@@ -5,6 +5,7 @@ import dev.jangada.api.JobBuilder;
 import dev.jangada.api.JobDefinition;
 import dev.jangada.api.type.Type;
 import dev.jangada.engine.input.Split;
+import dev.jangada.protocol.JobRequests;
 import dev.jangada.protocol.v1.Argument;
 import dev.jangada.protocol.v1.Assignment;
 import dev.jangada.protocol.v1.AttemptRef;
@@ -191,7 +192,8 @@ public final class TestJobs {
     }
 
     public static JobRequest.Builder request(Class<?> definition, Map<String, String> arguments) {
-        JobRequest.Builder request = JobRequest.newBuilder().setName("test").setDefinition(definition.getName());
+        JobRequest.Builder request =
+                JobRequest.newBuilder().setName("test").setProgram(JobRequests.ofClass(definition.getName()));
         arguments.forEach((key, value) ->
                 request.addArguments(Argument.newBuilder().setKey(key).setValue(value)));
         return request;

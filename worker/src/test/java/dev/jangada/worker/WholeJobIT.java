@@ -6,19 +6,20 @@ import static org.awaitility.Awaitility.await;
 
 import com.google.protobuf.ByteString;
 import dev.jangada.protocol.HeldOutputsCodec;
+import dev.jangada.protocol.JobRequests;
 import dev.jangada.protocol.v1.Assignment;
 import dev.jangada.protocol.v1.AttemptOutcome;
 import dev.jangada.protocol.v1.AttemptRef;
 import dev.jangada.protocol.v1.Directive;
 import dev.jangada.protocol.v1.Hello;
 import dev.jangada.protocol.v1.JobDescription;
-import dev.jangada.protocol.v1.JobOptions;
 import dev.jangada.protocol.v1.JobRequest;
 import dev.jangada.protocol.v1.MapOutputs;
 import dev.jangada.protocol.v1.Outcome;
 import dev.jangada.protocol.v1.TaskStage;
 import dev.jangada.protocol.v1.WinningPart;
 import dev.jangada.protocol.v1.WorkerLocation;
+import dev.jangada.protocol.v1.WorkerOptions;
 import dev.jangada.protocol.v1.WorkerToken;
 import dev.jangada.testsupport.Timeouts;
 import dev.jangada.worker.attempt.AttemptNames;
@@ -111,8 +112,9 @@ class WholeJobIT {
 
     private void runJob(boolean inMemory) throws Exception {
         JobRequest.Builder request = TestJobs.request(TestJobs.Digits.class, Map.of("tasks", "4"))
-                .setOutput(root.resolve("out").toString())
-                .setOptions(JobOptions.newBuilder().setReducers(2));
+                .setOutput(JobRequests.files(root.resolve("out").toString(), false))
+                .setWorkerOptions(
+                        WorkerOptions.newBuilder().setReducers(2).build().toByteString());
         JobDescription unplanned = JobDescription.newBuilder()
                 .setJob(JOB)
                 .setClusterId("c1")

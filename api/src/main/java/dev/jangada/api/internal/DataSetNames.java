@@ -12,6 +12,10 @@ public final class DataSetNames {
     /** The prefix of an input or output path that refers to a named data set. */
     public static final String PREFIX = "data:";
 
+    /** Tells a user how to choose a valid name. */
+    public static final String RULE =
+            "use 1 to 100 of A-Z, a-z, 0-9, '.', '-' and '_', and start with a letter or a digit";
+
     private static final Pattern NAME = Pattern.compile("[A-Za-z0-9][A-Za-z0-9._-]{0,99}");
 
     private DataSetNames() {}
@@ -28,9 +32,7 @@ public final class DataSetNames {
      */
     public static String check(String name) {
         if (!isName(name)) {
-            throw new JobDefinitionException(PrintableText.quoted(name)
-                    + " is not a valid data set name: use 1 to 100 of A-Z, a-z, 0-9, '.', '-' and '_',"
-                    + " and start with a letter or a digit");
+            throw new JobDefinitionException(PrintableText.quoted(name) + " is not a valid data set name: " + RULE);
         }
         return name;
     }

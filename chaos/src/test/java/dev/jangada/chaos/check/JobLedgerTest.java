@@ -23,7 +23,7 @@ class JobLedgerTest {
         return new JobStatus(
                 id,
                 token,
-                "builtin:wordcount",
+                new JobStatus.Program(JobStatus.Program.Kind.BUILT_IN, "wordcount"),
                 state,
                 "",
                 1,
@@ -93,7 +93,7 @@ class JobLedgerTest {
         return new JobStatus(
                 job.id(),
                 job.name(),
-                job.definition(),
+                job.program(),
                 job.state(),
                 job.reason(),
                 job.progress(),

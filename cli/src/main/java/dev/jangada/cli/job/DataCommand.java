@@ -12,12 +12,14 @@ import dev.jangada.cli.terminal.ExitCode;
 import dev.jangada.cli.terminal.Terminal;
 import dev.jangada.client.Job;
 import dev.jangada.client.address.MasterAddresses;
-import dev.jangada.data.DataSetAddress;
 import dev.jangada.data.Maintenance;
 import dev.jangada.data.Snapshot;
 import dev.jangada.data.Version;
 import dev.jangada.data.VersionLog;
 import dev.jangada.data.Warehouse;
+import dev.jangada.protocol.JobRequests;
+import dev.jangada.protocol.v1.OutputTarget;
+import dev.jangada.protocol.v1.WriteMode;
 import dev.jangada.storage.StorageException;
 import java.time.Duration;
 import java.util.List;
@@ -179,9 +181,9 @@ public final class DataCommand {
         String name = "the data set '" + target.name() + "'";
         Optional<MasterAddresses> masters = target.cluster.masters(terminal);
         if (masters.isPresent()) {
-            DataSetAddress address =
-                    new DataSetAddress(target.warehouse.find(terminal, masters).location(), target.name(), false);
-            return RemovalJob.run(terminal, masters.get(), target.cluster.verbose(), address.toString(), name);
+            OutputTarget dataSet = JobRequests.dataSet(
+                    target.warehouse.find(terminal, masters).location(), target.name(), WriteMode.REPLACE);
+            return RemovalJob.run(terminal, masters.get(), target.cluster.verbose(), dataSet, name);
         }
         new Maintenance(open(target)).remove();
         terminal.printMessage("removed " + name);

@@ -8,6 +8,7 @@ import dev.jangada.cli.options.OutputOption;
 import dev.jangada.cli.terminal.CommandException;
 import dev.jangada.cli.terminal.ExitCode;
 import dev.jangada.cli.terminal.Terminal;
+import dev.jangada.protocol.JobRequests;
 import dev.jangada.storage.AbsolutePaths;
 import dev.jangada.storage.OutputVerification;
 import dev.jangada.storage.StorageException;
@@ -85,7 +86,7 @@ public final class OutputCommand {
                 terminal,
                 cluster.required(terminal),
                 cluster.verbose(),
-                AbsolutePaths.of(directory),
+                JobRequests.files(AbsolutePaths.of(directory), false),
                 "the output " + directory);
     }
 

@@ -14,7 +14,6 @@ import dev.jangada.console.graph.GraphSvg;
 import dev.jangada.console.view.GraphView;
 import dev.jangada.engine.task.TaskException;
 import dev.jangada.planner.loader.ClassLoaderHandoff;
-import dev.jangada.protocol.v1.InputPath;
 import dev.jangada.protocol.v1.JobGraphResponse;
 import dev.jangada.worker.task.PlanPreview;
 import java.io.IOException;
@@ -97,9 +96,7 @@ public final class PlanCommand implements Callable<Integer> {
                         report.forecast().steps().stream()
                                 .map(PlanPreview.Step::node)
                                 .toList(),
-                        preview.request().getInputsList().stream()
-                                .map(InputPath::getDisplayName)
-                                .toList());
+                        preview.request().getInputsList());
                 terminal.out().print(graph == GraphFormat.SVG ? GraphSvg.file(steps) : GraphMermaid.of(steps));
             } else if (form.json()) {
                 terminal.out().println(report.json());

@@ -267,14 +267,15 @@ public final class RunCommand implements Callable<Integer> {
         }
         JobSubmission submission;
         try {
-            submission = JobSubmission.of(job, masters.isEmpty(), storage);
+            submission =
+                    shown == null ? JobSubmission.of(job, masters.isEmpty(), storage) : shown.submission(job, storage);
         } catch (InvalidJobException e) {
             if (!JobSubmission.lacksOutputPath(e) || detach || form.json() || overwrite || append || compress != null) {
                 throw e;
             }
-            try (ReturnedOutput returned = ReturnedOutput.create(masters.isEmpty(), storage)) {
+            try (ReturnedOutput returned = ReturnedOutput.create(masters.isEmpty(), storage, SHOWN_RECORDS)) {
                 shown = returned;
-                return run(returned.redirect(job, SHOWN_RECORDS));
+                return run(returned.redirect(job));
             }
         }
         return masters.isPresent() ? runOnCluster(masters.get(), job, submission) : runEmbedded(submission);
@@ -286,9 +287,9 @@ public final class RunCommand implements Callable<Integer> {
                     + " --detach, --overwrite, --append, --compress and --state-dir");
         }
         JobInspection.checkWritable(file);
-        try (ReturnedOutput returned = ReturnedOutput.create(isEmbedded, storage)) {
+        try (ReturnedOutput returned = ReturnedOutput.create(isEmbedded, storage, Long.MAX_VALUE)) {
             shown = returned;
-            return run(returned.redirect(job, Long.MAX_VALUE));
+            return run(returned.redirect(job));
         }
     }
 

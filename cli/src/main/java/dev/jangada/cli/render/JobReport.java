@@ -6,7 +6,6 @@ import dev.jangada.client.JobStatus;
 import dev.jangada.client.Stage;
 import dev.jangada.client.StageProgress;
 import dev.jangada.planner.graph.CounterNames;
-import dev.jangada.protocol.RemovalJob;
 import java.io.PrintStream;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
@@ -102,7 +101,7 @@ public final class JobReport {
     /** Prints the counters of a script. As in Hadoop, they are how a script reports to its user. */
     public static void counters(JobStatus job, PrintStream to) {
         new TreeMap<>(job.counters()).forEach((name, count) -> {
-            if (job.definition().startsWith(SCRIPT_JOBS)
+            if (job.program().name().startsWith(SCRIPT_JOBS)
                     && CounterNames.rejectionReason(name, 0).isEmpty()) {
                 to.println("  counter " + PrintableText.ofLine(name) + " = " + count);
             }
@@ -176,7 +175,7 @@ public final class JobReport {
                 .append(asSentence(job.reason()));
         // A removal job has no output, and a job that was stopped while publishing may have one.
         job.output()
-                .filter(output -> !job.definition().equals(RemovalJob.DEFINITION))
+                .filter(output -> job.program().kind() != JobStatus.Program.Kind.REMOVAL)
                 .filter(output -> !job.reason().contains("may have been published"))
                 .ifPresent(output ->
                         text.append(" Nothing was published at ").append(output).append('.'));

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.jangada.cli.TestTerminal;
 import dev.jangada.client.JobStatus;
 import dev.jangada.client.internal.rpc.StatusDecoder;
+import dev.jangada.protocol.JobRequests;
 import dev.jangada.protocol.v1.JobInfo;
 import dev.jangada.protocol.v1.JobPhase;
 import dev.jangada.protocol.v1.Part;
@@ -105,7 +106,7 @@ class ProgressTest {
                         .setInputBytes(12_345_678)
                         .putCounters("map.input.records", 1234)
                         .putCounters("jangada.records.skipped", 2)
-                        .setOutput("/tmp/out")
+                        .setOutput(JobRequests.files("/tmp/out", false))
                         .addParts(Part.newBuilder().setRecords(20).setBytes(300))
                         .addParts(Part.newBuilder().setRecords(22).setBytes(400))),
                 console.console().out());
@@ -147,7 +148,7 @@ class ProgressTest {
         JobStatus failed = status(running(3, 0.1)
                 .setState(JobPhase.FAILED)
                 .setReason("map task 3, attempt 1 on w2: no number in a.txt at offset 17")
-                .setOutput("/tmp/out")
+                .setOutput(JobRequests.files("/tmp/out", false))
                 .setFailureLogTail("reading a.txt\njava.lang.X: no\n\tat a.B.c(B.java:1)\n"
                         + "\tat job//My.f(My.java:7)\n".repeat(4) + "\t... 3 more\n"));
         TestTerminal console = new TestTerminal();

@@ -15,9 +15,10 @@ import dev.jangada.client.internal.shipping.JobSubmission;
 import dev.jangada.client.internal.shipping.ReturnedOutput;
 import dev.jangada.client.internal.shipping.SharedPathCheck;
 import dev.jangada.client.spi.EmbeddedClusterProvider.RunningCluster;
-import dev.jangada.data.DataSetAddress;
 import dev.jangada.data.Warehouse;
-import dev.jangada.protocol.RemovalJob;
+import dev.jangada.protocol.JobRequests;
+import dev.jangada.protocol.v1.OutputTarget;
+import dev.jangada.protocol.v1.WriteMode;
 import dev.jangada.storage.AbsolutePaths;
 import java.time.Duration;
 import java.util.List;
@@ -57,10 +58,10 @@ final class ClusterClient implements Jangada {
                     "collect returns the records and writes no files: remove the job's output path",
                     null);
         }
-        try (ReturnedOutput output =
-                ReturnedOutput.create(embedded != null, () -> job.warehouse().orElseGet(this::warehouse))) {
-            Job redirected = output.redirect(job, Long.MAX_VALUE);
-            JobSubmission submission = JobSubmission.of(redirected, embedded != null, this::warehouse);
+        try (ReturnedOutput output = ReturnedOutput.create(
+                embedded != null, () -> job.warehouse().orElseGet(this::warehouse), Long.MAX_VALUE)) {
+            Job redirected = output.redirect(job);
+            JobSubmission submission = output.submission(redirected, this::warehouse);
             var decoder = ReturnedOutput.decoder(submission.resultTypes().orElseThrow(), result);
             return decoder.apply(
                     output.fetch(masters, submit(redirected, submission).await(), Long.MAX_VALUE));
@@ -97,12 +98,14 @@ final class ClusterClient implements Jangada {
 
     @Override
     public void remove(String output) {
-        String location = output.startsWith(DataSetNames.PREFIX)
-                ? new DataSetAddress(warehouse().location(), output.substring(DataSetNames.PREFIX.length()), false)
-                        .toString()
-                : AbsolutePaths.of(output);
+        OutputTarget location = output.startsWith(DataSetNames.PREFIX)
+                ? JobRequests.dataSet(
+                        warehouse().location(),
+                        DataSetNames.check(output.substring(DataSetNames.PREFIX.length())),
+                        WriteMode.REPLACE)
+                : JobRequests.files(AbsolutePaths.of(output), false);
         SharedPathCheck.checkRemoval(masters, location);
-        job(masters.submit(UUID.randomUUID().toString(), RemovalJob.of(location), Map.of()))
+        job(masters.submit(UUID.randomUUID().toString(), JobRequests.removal(location), Map.of()))
                 .await();
     }
 

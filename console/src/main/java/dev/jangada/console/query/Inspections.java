@@ -14,6 +14,7 @@ import dev.jangada.core.state.Job;
 import dev.jangada.core.value.Step;
 import dev.jangada.master.codec.IdCodec;
 import dev.jangada.master.codec.MalformedMessageException;
+import dev.jangada.master.codec.SpecCodec;
 import dev.jangada.master.codec.SummaryCodec;
 import dev.jangada.master.grpc.Authorization;
 import dev.jangada.master.grpc.RequestGuard;
@@ -22,7 +23,9 @@ import dev.jangada.master.grpc.service.WorkerQueries;
 import dev.jangada.master.leader.LeaderSession;
 import dev.jangada.protocol.CallTree;
 import dev.jangada.protocol.Errors;
+import dev.jangada.protocol.JobRequests;
 import dev.jangada.protocol.v1.DataQuery;
+import dev.jangada.protocol.v1.DataSetRef;
 import dev.jangada.protocol.v1.ErrorCode;
 import dev.jangada.protocol.v1.GetJobRequest;
 import dev.jangada.protocol.v1.GetProfileRequest;
@@ -31,6 +34,7 @@ import dev.jangada.protocol.v1.Inspection;
 import dev.jangada.protocol.v1.InspectionAnswer;
 import dev.jangada.protocol.v1.ListDataSetsRequest;
 import dev.jangada.protocol.v1.ListDataSetsResponse;
+import dev.jangada.protocol.v1.OutputTarget;
 import dev.jangada.protocol.v1.PreviewDataSetRequest;
 import dev.jangada.protocol.v1.PreviewResponse;
 import dev.jangada.protocol.v1.ProfileQuery;
@@ -188,16 +192,19 @@ final class Inspections {
         JobId id = Step.first(IdCodec.job(request.getJob()));
         LeaderSession leader = guard.leader(request.getHeader());
         Optional<Identity> caller = Authorization.caller();
-        String path = queries.readApplied(leader, at -> outputOf(at.ownJob(id, caller)));
+        OutputTarget output = queries.readApplied(leader, at -> outputOf(at.ownJob(id, caller)));
         List<String> types =
                 queries.readApplied(leader, at -> outputTypes(at.state().currentStep(at.job(id))));
-        return ask(leader, DataQuery.newBuilder().setPath(path)).thenApply(answer -> {
+        DataQuery.Builder query = output.hasDataSet()
+                ? DataQuery.newBuilder().setDataSet(output.getDataSet().getTarget())
+                : DataQuery.newBuilder().setPath(JobRequests.location(output));
+        return ask(leader, query).thenApply(answer -> {
             PreviewResponse.Builder preview = answer.getPreview().toBuilder().setHeader(guard.header());
             return (preview.getJob().equals(id.value()) ? preview.addAllTypes(types) : preview).build();
         });
     }
 
-    private static String outputOf(Job job) {
+    private static OutputTarget outputOf(Job job) {
         if (job.state() != JobState.SUCCEEDED || job.spec().output().isEmpty()) {
             throw Errors.exception(
                     ErrorCode.WRONG_STATE,
@@ -206,7 +213,7 @@ final class Inspections {
                                     ? " has no output"
                                     : " has no output, because it has not succeeded"));
         }
-        return job.spec().output().get();
+        return SpecCodec.encode(job.spec().output().get());
     }
 
     private static List<String> outputTypes(Job lastStep) {
@@ -241,7 +248,9 @@ final class Inspections {
             throw Errors.exception(
                     ErrorCode.WRONG_STATE, "the cluster has no warehouse: start the masters with --warehouse");
         }
-        return ask(leader, DataQuery.newBuilder().setPath("data://" + request.getName() + "?home=" + warehouse.get()))
+        DataSetRef.Builder dataSet =
+                DataSetRef.newBuilder().setWarehouse(warehouse.get()).setName(request.getName());
+        return ask(leader, DataQuery.newBuilder().setDataSet(dataSet))
                 .thenApply(answer -> answer.getPreview().toBuilder()
                         .setHeader(guard.header())
                         .build());

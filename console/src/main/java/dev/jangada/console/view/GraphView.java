@@ -1,16 +1,21 @@
 package dev.jangada.console.view;
 
+import dev.jangada.api.internal.DataSetNames;
+import dev.jangada.core.command.JobSpec;
 import dev.jangada.core.lifecycle.JobState;
 import dev.jangada.core.state.ClusterState;
 import dev.jangada.core.state.Job;
 import dev.jangada.core.summary.StepSummary;
+import dev.jangada.master.codec.SpecCodec;
 import dev.jangada.master.leader.SoftState;
 import dev.jangada.master.view.JobView;
 import dev.jangada.master.view.JobWithSteps;
 import dev.jangada.master.view.StepGraph;
+import dev.jangada.protocol.JobRequests;
 import dev.jangada.protocol.v1.EdgeKind;
 import dev.jangada.protocol.v1.GraphEdge;
 import dev.jangada.protocol.v1.GraphNode;
+import dev.jangada.protocol.v1.InputPath;
 import dev.jangada.protocol.v1.JobGraphResponse;
 import dev.jangada.protocol.v1.StepLoop;
 import dev.jangada.protocol.v1.StepNode;
@@ -35,13 +40,13 @@ public final class GraphView {
     private static final String OUTPUT = "output";
 
     private final StepGraph graph;
-    private final List<String> inputs;
+    private final List<InputPath> inputs;
     private final JobGraphResponse.Builder response = JobGraphResponse.newBuilder();
     private final Map<String, GraphNode.Builder> nodes = new LinkedHashMap<>();
     private final Map<List<String>, GraphEdge.Builder> edges = new LinkedHashMap<>();
     private Optional<StepSummary> current = Optional.empty();
 
-    private GraphView(StepGraph graph, List<String> inputs) {
+    private GraphView(StepGraph graph, List<InputPath> inputs) {
         this.graph = graph;
         this.inputs = inputs;
     }
@@ -49,9 +54,9 @@ public final class GraphView {
     /**
      * Returns the graph of a job that has not run.
      *
-     * @param inputs the inputs as the user wrote them
+     * @param inputs the inputs of its request
      */
-    public static JobGraphResponse ofPlan(List<StepNode> steps, List<String> inputs) {
+    public static JobGraphResponse ofPlan(List<StepNode> steps, List<InputPath> inputs) {
         GraphView view = new GraphView(StepGraph.ofPlan(steps), inputs);
         view.addSteps(0, "");
         view.nodes
@@ -65,11 +70,11 @@ public final class GraphView {
         JobWithSteps whole = JobWithSteps.of(job, state);
         GraphView view = new GraphView(
                 StepGraph.of(whole),
-                job.spec().inputs().stream()
-                        .map(input -> input.displayName().isEmpty() ? input.path() : input.displayName())
-                        .toList());
+                job.spec().inputs().stream().map(SpecCodec::encode).toList());
         view.current = whole.currentSummary(nowMillis);
-        view.addSteps(JobView.stepProgress(whole, soft), job.spec().output().orElse(""));
+        view.addSteps(
+                JobView.stepProgress(whole, soft),
+                job.spec().output().map(GraphView::shortName).orElse(""));
         if (view.graph.runsInOneTask()) {
             view.nodes.values().forEach(GraphNode.Builder::clearState);
             view.response.addNotes(
@@ -95,7 +100,7 @@ public final class GraphView {
             if (step.step().getLast()) {
                 nodes.put(
                         OUTPUT,
-                        GraphNode.newBuilder().setId(OUTPUT).setTitle(OUTPUT).setSubtitle(lastName(output)));
+                        GraphNode.newBuilder().setId(OUTPUT).setTitle(OUTPUT).setSubtitle(output));
                 addResult(step, edge(id, OUTPUT, EdgeKind.OUTPUT));
             } else if (i + 1 < steps.size()
                     && edges.keySet().stream().noneMatch(ends -> ends.get(0).equals(id))) {
@@ -111,11 +116,15 @@ public final class GraphView {
         return "step/" + step.step().getEntry();
     }
 
-    /** Returns the name of a directory or data set. */
+    private static String shortName(JobSpec.Output output) {
+        if (output instanceof JobSpec.Output.DataSet dataSet) {
+            return DataSetNames.PREFIX + dataSet.target().name();
+        }
+        return output instanceof JobSpec.Output.Result ? "returned to the client" : lastName(output.location());
+    }
+
     private static String lastName(String path) {
-        return path.startsWith("data://")
-                ? "data:" + path.substring("data://".length()).replaceFirst("(?s)\\?.*", "")
-                : path.contains("/_results/") ? "returned to the client" : path.replaceFirst("(?s).*/(?=[^/])", "");
+        return path.replaceFirst("(?s).*/(?=[^/])", "");
     }
 
     private Optional<StepSummary> latest(StepGraph.Node step) {
@@ -192,8 +201,8 @@ public final class GraphView {
 
     private String paths(String name) {
         List<String> paths = inputs.stream()
-                .filter(input -> name.isEmpty() || input.startsWith(name + "="))
-                .map(input -> name.isEmpty() ? input : input.substring(name.length() + 1))
+                .filter(input -> name.isEmpty() || input.getName().equals(name))
+                .map(input -> input.getDisplayName().isEmpty() ? JobRequests.location(input) : input.getDisplayName())
                 .toList();
         return paths.isEmpty()
                 ? ""

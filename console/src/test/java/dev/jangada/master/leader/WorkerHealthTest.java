@@ -188,8 +188,15 @@ class WorkerHealthTest {
 
     private Job submit(int failureBudget) {
         outputs.clear();
-        JobSpec.Options options = new JobSpec.Options(0, false, failureBudget, 100);
-        JobSpec spec = new JobSpec("job", "job", List.of(), List.of(), List.of(), Optional.of("/" + ++jobs), options);
+        JobSpec.Options options = new JobSpec.Options(failureBudget, 100);
+        JobSpec spec = new JobSpec(
+                "job",
+                JobSpec.Program.builtIn("job"),
+                List.of(),
+                List.of(),
+                List.of(),
+                Optional.of(JobSpec.Output.files("/" + ++jobs)),
+                options);
         var id = core.read(state -> state.nextJobId());
         take(new LeaderEvent.CommandSubmitted(new Command.SubmitJob("t" + jobs, spec), new CompletableFuture<>()));
         return core.read(state -> state.job(id).orElseThrow());

@@ -147,11 +147,10 @@ final class RandomCommands {
 
     private Command submit() {
         String token = random.nextInt(5) == 0 ? "t" + random.nextInt(tokens + 1) : "t" + tokens++;
-        Optional<String> output = random.nextInt(4) == 0 ? Optional.empty() : Optional.of("/out/" + random.nextInt(20));
+        Optional<JobSpec.Output> output = random.nextInt(4) == 0
+                ? Optional.empty()
+                : Optional.of(JobSpec.Output.files("/out/" + random.nextInt(20)));
         JobSpec.Options options = new JobSpec.Options(
-                random.nextInt(3),
-                0,
-                false,
                 1 + random.nextInt(3),
                 1 + random.nextInt(30),
                 random.nextInt(4) > 0,
@@ -161,7 +160,17 @@ final class RandomCommands {
                 random.nextInt(3) * 100L,
                 new HoldPolicy(random.nextInt(2) * 500L, random.nextInt(3) * 1_000L));
         return new Command.SubmitJob(
-                token, new JobSpec(token, "builtin:drawn", List.of(), List.of(), List.of(), output, options, origin()));
+                token,
+                new JobSpec(
+                        token,
+                        JobSpec.Program.builtIn("drawn"),
+                        List.of(),
+                        List.of(),
+                        List.of(),
+                        output,
+                        options,
+                        Blob.EMPTY,
+                        origin()));
     }
 
     /** Returns the report of a successful upload, if one is due. */

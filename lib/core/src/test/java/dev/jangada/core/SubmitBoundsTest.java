@@ -29,8 +29,14 @@ class SubmitBoundsTest {
     private static final long YEAR_MILLIS = 365L * 24 * 3_600_000;
 
     /** A minimal submission with the token "t". */
-    private static final JobSpec SMALL =
-            new JobSpec("n", "builtin:n", List.of(), List.of(), List.of(), Optional.empty(), JobSpec.Options.DEFAULT);
+    private static final JobSpec SMALL = new JobSpec(
+            "n",
+            JobSpec.Program.builtIn("n"),
+            List.of(),
+            List.of(),
+            List.of(),
+            Optional.empty(),
+            JobSpec.Options.DEFAULT);
 
     private static Reply submit(String token, JobSpec spec) {
         return new Coordinator(new ClusterState())
@@ -60,8 +66,8 @@ class SubmitBoundsTest {
     static Stream<Bound> bounds() {
         return Stream.of(
                 new Bound("the token", 1, 200, size -> new Command.SubmitJob("t".repeat(size), SMALL)),
-                bound("the job's name", 0, 200, size -> named("n".repeat(size), "builtin:n")),
-                bound("the job's definition", 1, 500, size -> named("n", "d".repeat(size))),
+                bound("the job's name", 0, 200, size -> named("n".repeat(size), "n")),
+                bound("the name of the job's program", 1, 500, size -> named("n", "d".repeat(size))),
                 bound("the output", 1, 4_096, size -> holding(List.of(), List.of(), Optional.of("o".repeat(size)))),
                 bound("at most 100 jars", 0, 100, size -> jars(Collections.nCopies(size, DIGEST))),
                 bound("at most 1000 arguments", 0, 1_000, size -> arguments(size, "k", "v")),
@@ -70,21 +76,81 @@ class SubmitBoundsTest {
                 bound("at most 10000 inputs", 0, 10_000, size -> inputs(size, "p", "d")),
                 bound("an input", 1, 4_096, size -> inputs(1, "p".repeat(size), "d")),
                 bound("an input", 0, 4_096, size -> inputs(1, "p", "d".repeat(size))),
+                bound("the name of an input", 0, 4_096, size -> input("n".repeat(size), new JobSpec.PathPattern("p"))),
+                bound("the warehouse", 1, 4_096, size -> input("", new JobSpec.DataSetRef("w".repeat(size), "n"))),
+                bound(
+                        "the name of a data set",
+                        1,
+                        100,
+                        size -> input("", new JobSpec.DataSetRef("w", "n".repeat(size)))),
+                bound("the warehouse", 1, 4_096, size -> writing(appended("w".repeat(size), "n"), Blob.EMPTY)),
+                bound("the name of a data set", 1, 100, size -> writing(appended("w", "n".repeat(size)), Blob.EMPTY)),
+                bound(
+                        "the output",
+                        1,
+                        4_096,
+                        size -> writing(new JobSpec.Output.Result("o".repeat(size), 1), Blob.EMPTY)),
+                bound(
+                        "the options for workers",
+                        0,
+                        65_536,
+                        size -> writing(JobSpec.Output.files("o"), Blob.copyOf(new byte[size]))),
                 bound("the job's arguments and paths", 0, 1 << 20, SubmitBoundsTest::ofTexts));
     }
 
     private static JobSpec named(String name, String definition) {
         return new JobSpec(
-                name, definition, List.of(), List.of(), List.of(), Optional.empty(), JobSpec.Options.DEFAULT);
+                name,
+                JobSpec.Program.builtIn(definition),
+                List.of(),
+                List.of(),
+                List.of(),
+                Optional.empty(),
+                JobSpec.Options.DEFAULT);
     }
 
     private static JobSpec holding(
             List<JobSpec.Argument> arguments, List<JobSpec.Input> inputs, Optional<String> output) {
-        return new JobSpec("n", "builtin:n", List.of(), arguments, inputs, output, JobSpec.Options.DEFAULT);
+        return new JobSpec(
+                "n",
+                JobSpec.Program.builtIn("n"),
+                List.of(),
+                arguments,
+                inputs,
+                output.map(JobSpec.Output::files),
+                JobSpec.Options.DEFAULT);
+    }
+
+    private static JobSpec input(String name, JobSpec.Source source) {
+        return holding(List.of(), List.of(new JobSpec.Input(name, source, "d")), Optional.empty());
+    }
+
+    private static JobSpec.Output appended(String warehouse, String name) {
+        return new JobSpec.Output.DataSet(new JobSpec.DataSetRef(warehouse, name), JobSpec.Output.Mode.APPEND);
+    }
+
+    private static JobSpec writing(JobSpec.Output output, Blob workerOptions) {
+        return new JobSpec(
+                "n",
+                SMALL.program(),
+                List.of(),
+                List.of(),
+                List.of(),
+                Optional.of(output),
+                SMALL.options(),
+                workerOptions,
+                SMALL.origin());
     }
 
     private static JobSpec jars(List<String> digests) {
-        return new JobSpec("n", "builtin:n", digests, List.of(), List.of(), Optional.empty(), JobSpec.Options.DEFAULT);
+        return new JobSpec(
+                "n",
+                JobSpec.Program.builtIn("n"),
+                digests,
+                List.of(),
+                List.of(),
+                Optional.empty(),
+                JobSpec.Options.DEFAULT);
     }
 
     private static JobSpec arguments(int count, String key, String value) {
@@ -97,7 +163,7 @@ class SubmitBoundsTest {
 
     /** Returns a spec whose strings, including the token, have {@code length} characters in total. */
     private static JobSpec ofTexts(int length) {
-        int others = "t".length() + "n".length() + "builtin:n".length() + DIGEST.length() + "pdo".length();
+        int others = "t".length() + "n".length() + "n".length() + DIGEST.length() + "pdo".length();
         int left = Math.max(0, length - others);
         int arguments = left / 65_537;
         String rest = "v".repeat(Math.max(0, left % 65_537 - 1));
@@ -106,11 +172,11 @@ class SubmitBoundsTest {
         all.add(new JobSpec.Argument("k", rest));
         return new JobSpec(
                 "n",
-                "builtin:n",
+                JobSpec.Program.builtIn("n"),
                 List.of(DIGEST),
                 all,
                 List.of(new JobSpec.Input("p", "d")),
-                Optional.of("o"),
+                Optional.of(JobSpec.Output.files("o")),
                 JobSpec.Options.DEFAULT);
     }
 
@@ -152,26 +218,14 @@ class SubmitBoundsTest {
 
     static Stream<Option> options() {
         return Stream.of(
-                new Option("the number of reducers", 0, 100_000, n -> options(n, 4, 100, 0, 0)),
-                new Option("the failure budget", 1, 1_000, n -> options(0, n, 100, 0, 0)),
-                new Option("the loss budget", 1, 1_000, n -> options(0, 4, n, 0, 0)),
-                new Option("the attempt timeout", 1_000, YEAR_MILLIS, n -> options(0, 4, 100, n, 0)),
-                new Option("the deadline", 0, YEAR_MILLIS, n -> options(0, 4, 100, 0, n)));
+                new Option("the failure budget", 1, 1_000, n -> options(n, 100, 0, 0)),
+                new Option("the loss budget", 1, 1_000, n -> options(4, n, 0, 0)),
+                new Option("the attempt timeout", 1_000, YEAR_MILLIS, n -> options(4, 100, n, 0)),
+                new Option("the deadline", 0, YEAR_MILLIS, n -> options(4, 100, 0, n)));
     }
 
-    private static JobSpec.Options options(long reducers, long failures, long losses, long timeout, long deadline) {
-        return new JobSpec.Options(
-                (int) reducers,
-                0,
-                false,
-                (int) failures,
-                (int) losses,
-                true,
-                timeout,
-                deadline,
-                0,
-                0,
-                HoldPolicy.DEFAULT);
+    private static JobSpec.Options options(long failures, long losses, long timeout, long deadline) {
+        return new JobSpec.Options((int) failures, (int) losses, true, timeout, deadline, 0, 0, HoldPolicy.DEFAULT);
     }
 
     @ParameterizedTest
@@ -186,7 +240,7 @@ class SubmitBoundsTest {
     private static JobSpec with(Option option, long value) {
         return new JobSpec(
                 "n",
-                "builtin:n",
+                JobSpec.Program.builtIn("n"),
                 List.of(),
                 List.of(),
                 List.of(),

@@ -154,9 +154,6 @@ final class TranscriptCommands {
         String token = words.get(0);
         String output = value(words, "output", "/out/" + token);
         JobSpec.Options options = new JobSpec.Options(
-                number(words, "reducers", 0),
-                number(words, "split-size", 0),
-                false,
                 number(words, "failures", 4),
                 number(words, "losses", 100),
                 !words.contains("no-speculation"),
@@ -167,12 +164,12 @@ final class TranscriptCommands {
                 new HoldPolicy(number(words, "hold-after", 60_000), number(words, "hold-for", 86_400_000)));
         JobSpec spec = new JobSpec(
                 value(words, "name", "count"),
-                words.contains("runtime") ? "runtime:hadoop" : "builtin:wordcount",
+                words.contains("runtime") ? new JobSpec.Program.Plugin("hadoop") : JobSpec.Program.builtIn("wordcount"),
                 List.of(),
                 Collections.nCopies(
                         number(words, "long-arguments", 0), new JobSpec.Argument("text", "x".repeat(65_000))),
                 List.of(new JobSpec.Input("/in", "in")),
-                output.equals("-") ? Optional.empty() : Optional.of(output),
+                output.equals("-") ? Optional.empty() : Optional.of(JobSpec.Output.files(output)),
                 options);
         TreeMap<String, String> labels = new TreeMap<>();
         words.stream()

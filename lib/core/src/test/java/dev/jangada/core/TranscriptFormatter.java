@@ -80,7 +80,8 @@ final class TranscriptFormatter {
                     + event.text();
         }
         if (value instanceof JobSpec spec) {
-            return "'" + spec.name() + "' to " + spec.output().orElse("nowhere")
+            return "'" + spec.name() + "' to "
+                    + spec.output().map(JobSpec.Output::describe).orElse("nowhere")
                     + (spec.origin().equals(JobOrigin.NONE)
                             ? ""
                             : " of " + spec.origin().submitter() + " "

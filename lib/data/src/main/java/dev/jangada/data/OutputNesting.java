@@ -5,7 +5,6 @@ import dev.jangada.storage.Principal;
 import dev.jangada.storage.Storage;
 import dev.jangada.storage.StorageException;
 import java.util.List;
-import java.util.Optional;
 
 /**
  * Prevents a user from writing inside another user's output. Readers treat every file below an output as a part of it,
@@ -19,23 +18,38 @@ public final class OutputNesting {
     private OutputNesting() {}
 
     /**
-     * Checks the location of a job's output. Only a {@link Principal#isRestricted restricted} user is checked.
+     * Checks the location of a job's output directory. Only a {@link Principal#isRestricted restricted} user is checked.
      *
-     * @param output a directory or the {@link DataSetAddress address of a data set}
      * @throws StorageException if the location is, or is inside, an output that the user may not change; if it is among
      *     the files of a data set or a running job; or if the storage fails
      */
     public static void check(String output, Principal user, Storage storage) throws StorageException {
+        if (user.isRestricted()) {
+            checkAncestors("The output " + output, output, false, user, storage);
+        }
+    }
+
+    /** Checks the location of a data set that a job writes, like that of an output directory. */
+    public static void check(DataSetAddress output, Principal user, Storage storage) throws StorageException {
         if (!user.isRestricted()) {
             return;
         }
-        String subject = "The output " + DataSetAddress.displayName(output);
-        Optional<DataSetAddress> dataSet = DataSetAddress.parse(output);
-        String directory = dataSet.isPresent() ? dataSet.get().open(storage).directory() : output;
+        String subject = "The output " + output;
+        String directory = output.open(storage).directory();
+        checkAncestors(subject, directory, true, user, storage);
+        for (String name : VersionLog.DIRECTORIES) {
+            Ancestor own = storage.ancestors(directory + "/" + name).get(0);
+            checkOwner(inside(subject, own), own, user);
+        }
+    }
+
+    private static void checkAncestors(
+            String subject, String directory, boolean isDataSet, Principal user, Storage storage)
+            throws StorageException {
         List<Ancestor> ancestors = storage.ancestors(directory);
         for (int i = 0; i < ancestors.size(); i++) {
             Ancestor at = ancestors.get(i);
-            checkOwner(i == 0 && dataSet.isEmpty() ? subject : inside(subject, at), at, user);
+            checkOwner(i == 0 && !isDataSet ? subject : inside(subject, at), at, user);
             if (at.isStaging()) {
                 throw StorageException.permanent(subject + " is inside " + at.path()
                         + ", a name that is reserved for the files of running jobs; choose another location.");
@@ -46,10 +60,6 @@ public final class OutputNesting {
                 throw StorageException.permanent(subject + " is among the files of the data set at "
                         + ancestors.get(i + 1).path() + "; choose another location.");
             }
-        }
-        for (String name : dataSet.isPresent() ? VersionLog.DIRECTORIES : List.<String>of()) {
-            Ancestor own = storage.ancestors(directory + "/" + name).get(0);
-            checkOwner(inside(subject, own), own, user);
         }
     }
 

@@ -138,15 +138,16 @@ public abstract class OwnershipContract {
     void nothingIsWrittenInsideOrAboveAnotherUsersOutput() throws IOException {
         String parent = freshPlace();
         publish(parent + "/runs", ANA);
-        DataSetAddress around = new DataSetAddress(freshPlace(), "x", false);
+        DataSetAddress around = new DataSetAddress(freshPlace(), "x");
         publish(around.warehouse() + "/x/versions", ANA);
 
-        for (String inside : List.of(
-                parent + "/runs/a",
-                parent + "/runs/a/b/",
-                new DataSetAddress(parent, "runs", false).toString(),
-                new DataSetAddress(parent + "/runs", "x", false).toString(),
-                around.toString())) {
+        for (String inside : List.of(parent + "/runs/a", parent + "/runs/a/b/")) {
+            assertThatThrownBy(() -> OutputNesting.check(inside, BOB, STORAGE))
+                    .hasMessageContaining("belongs to ana@blue");
+            OutputNesting.check(inside, ANA, STORAGE);
+        }
+        for (DataSetAddress inside :
+                List.of(new DataSetAddress(parent, "runs"), new DataSetAddress(parent + "/runs", "x"), around)) {
             assertThatThrownBy(() -> OutputNesting.check(inside, BOB, STORAGE))
                     .hasMessageContaining("belongs to ana@blue");
             OutputNesting.check(inside, ANA, STORAGE);

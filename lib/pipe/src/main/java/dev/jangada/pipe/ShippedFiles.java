@@ -33,9 +33,6 @@ import java.util.zip.ZipOutputStream;
  * sorted entries and fixed times, so unchanged files keep their digest and are not uploaded again. Thread-safe.
  */
 public final class ShippedFiles {
-    /** The reserved job argument that holds the digest of the archive. The archive follows the job's jars. */
-    public static final String ARGUMENT = "jangada.files";
-
     /**
      * Linux refuses to run a file that is open for writing, and a process that is starting briefly holds all open files
      * of its parent. Starting a command therefore takes the read lock, and unpacking a file the write lock.

@@ -12,8 +12,7 @@ import java.util.Set;
 final class DefinitionRunner {
     private DefinitionRunner() {}
 
-    static JobGraph run(JobDefinition definition, Arguments given) {
-        Arguments arguments = OutputOptions.remove(given);
+    static JobGraph run(JobDefinition definition, Arguments arguments, OutputOptions output) {
         GraphBuilder builder = new GraphBuilder(arguments);
         try {
             definition.define(builder);
@@ -26,26 +25,26 @@ final class DefinitionRunner {
         if (!EngineAccess.unknownArguments(arguments).isEmpty()) {
             throw new JobDefinitionException(unknownArgument(arguments));
         }
-        return builder.graph(OutputOptions.of(given.asMap()));
+        return builder.graph(output);
     }
 
-    static JobGraph run(Class<?> definitionClass, Arguments arguments) {
+    static JobGraph run(Class<?> definitionClass, Arguments arguments, OutputOptions output) {
         Thread thread = Thread.currentThread();
         ClassLoader before = thread.getContextClassLoader();
         thread.setContextClassLoader(definitionClass.getClassLoader());
         try {
-            return runInstance(definitionClass, arguments);
+            return runInstance(definitionClass, arguments, output);
         } finally {
             thread.setContextClassLoader(before);
         }
     }
 
-    private static JobGraph runInstance(Class<?> definitionClass, Arguments arguments) {
+    private static JobGraph runInstance(Class<?> definitionClass, Arguments arguments, OutputOptions output) {
         String name = definitionClass.getName();
         if (!JobDefinition.class.isAssignableFrom(definitionClass)) {
             throw new JobDefinitionException("class " + name + " is not a job: it does not implement JobDefinition");
         }
-        return run(instantiate(definitionClass), arguments);
+        return run(instantiate(definitionClass), arguments, output);
     }
 
     private static JobDefinition instantiate(Class<?> definitionClass) {

@@ -11,6 +11,7 @@ import dev.jangada.planner.graph.InputNames;
 import dev.jangada.planner.graph.JobTraits;
 import dev.jangada.planner.graph.Node;
 import dev.jangada.planner.graph.NodeTable;
+import dev.jangada.planner.graph.OutputOptions;
 import dev.jangada.planner.graph.OutputSpec;
 import dev.jangada.planner.graph.SinkNode;
 import dev.jangada.planner.graph.SourceKind;
@@ -99,7 +100,7 @@ public final class JobGraph {
      *     throws
      */
     public static JobGraph of(JobDefinition definition, Arguments arguments) {
-        return DefinitionRunner.run(definition, arguments);
+        return DefinitionRunner.run(definition, arguments, OutputOptions.NONE);
     }
 
     /**
@@ -109,7 +110,12 @@ public final class JobGraph {
      * @throws JobDefinitionException if the class cannot be instantiated or the definition is invalid
      */
     public static JobGraph of(Class<?> definitionClass, Arguments arguments) {
-        return DefinitionRunner.run(definitionClass, arguments);
+        return of(definitionClass, arguments, OutputOptions.NONE);
+    }
+
+    /** Builds the graph of a definition class, with the submitter's changes to its output. */
+    public static JobGraph of(Class<?> definitionClass, Arguments arguments, OutputOptions output) {
+        return DefinitionRunner.run(definitionClass, arguments, output);
     }
 
     /** Compiles every step once, so that an error in a late step is reported before the job starts. */

@@ -4,10 +4,17 @@ import dev.jangada.core.Limits;
 import dev.jangada.core.command.HoldPolicy;
 import dev.jangada.core.command.JobOrigin;
 import dev.jangada.core.command.JobSpec;
+import dev.jangada.protocol.JobRequests;
 import dev.jangada.protocol.v1.Argument;
+import dev.jangada.protocol.v1.DataSetRef;
 import dev.jangada.protocol.v1.InputPath;
 import dev.jangada.protocol.v1.JobOptions;
+import dev.jangada.protocol.v1.JobProgram;
 import dev.jangada.protocol.v1.JobRequest;
+import dev.jangada.protocol.v1.Nothing;
+import dev.jangada.protocol.v1.OutputTarget;
+import dev.jangada.protocol.v1.ResultOutput;
+import dev.jangada.protocol.v1.WriteMode;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -20,9 +27,10 @@ public final class SpecCodec {
     public static JobRequest encode(JobSpec spec) {
         JobRequest.Builder request = JobRequest.newBuilder()
                 .setName(spec.name())
-                .setDefinition(spec.definition())
+                .setProgram(encode(spec.program()))
                 .addAllArtifacts(spec.artifacts())
                 .setOptions(encode(spec.options()))
+                .setWorkerOptions(BlobCodec.encode(spec.workerOptions()))
                 .setSubmitter(spec.origin().submitter())
                 .setPrincipal(spec.origin().principal())
                 .setOperator(spec.origin().isOperator())
@@ -31,9 +39,9 @@ public final class SpecCodec {
             request.addArguments(Argument.newBuilder().setKey(argument.key()).setValue(argument.value()));
         }
         for (JobSpec.Input input : spec.inputs()) {
-            request.addInputs(InputPath.newBuilder().setPath(input.path()).setDisplayName(input.displayName()));
+            request.addInputs(encode(input));
         }
-        spec.output().ifPresent(request::setOutput);
+        spec.output().map(SpecCodec::encode).ifPresent(request::setOutput);
         return request.build();
     }
 
@@ -44,19 +52,23 @@ public final class SpecCodec {
         }
         List<JobSpec.Input> inputs = new ArrayList<>(request.getInputsCount());
         for (InputPath input : request.getInputsList()) {
-            inputs.add(new JobSpec.Input(input.getPath(), input.getDisplayName()));
+            inputs.add(decode(input));
         }
+        JobSpec.Program program = decode(request.getProgram());
+        Optional<JobSpec.Output> output =
+                request.hasOutput() ? Optional.of(decode(request.getOutput())) : Optional.empty();
         JobSpec.Options options = decode(request.getOptions());
         return MalformedMessageException.checked(
                 "job",
                 () -> new JobSpec(
                         request.getName(),
-                        request.getDefinition(),
+                        program,
                         request.getArtifactsList(),
                         arguments,
                         inputs,
-                        request.hasOutput() ? Optional.of(request.getOutput()) : Optional.empty(),
+                        output,
                         options,
+                        BlobCodec.decode(request.getWorkerOptions()),
                         new JobOrigin(
                                 request.getSubmitter(),
                                 new TreeMap<>(request.getLabelsMap()),
@@ -64,11 +76,101 @@ public final class SpecCodec {
                                 request.getOperator())));
     }
 
+    public static JobProgram encode(JobSpec.Program program) {
+        JobProgram.Builder encoded = JobProgram.newBuilder();
+        if (program instanceof JobSpec.Program.UserClass) {
+            encoded.setClassName(program.name());
+        } else if (program instanceof JobSpec.Program.BuiltIn) {
+            encoded.setBuiltIn(program.name());
+        } else if (program instanceof JobSpec.Program.Plugin) {
+            encoded.setRuntime(program.name());
+        } else {
+            encoded.setRemoval(Nothing.getDefaultInstance());
+        }
+        return encoded.build();
+    }
+
+    private static JobSpec.Program decode(JobProgram program) throws MalformedMessageException {
+        return switch (program.getProgramCase()) {
+            case CLASS_NAME -> new JobSpec.Program.UserClass(program.getClassName());
+            case BUILT_IN -> JobSpec.Program.builtIn(program.getBuiltIn());
+            case REMOVAL -> new JobSpec.Program.Removal();
+            case RUNTIME -> new JobSpec.Program.Plugin(program.getRuntime());
+            case PROGRAM_NOT_SET ->
+                throw new MalformedMessageException("the job has no program: name a class or a built-in job");
+        };
+    }
+
+    public static InputPath encode(JobSpec.Input input) {
+        InputPath.Builder encoded = InputPath.newBuilder().setName(input.name()).setDisplayName(input.displayName());
+        if (input.source() instanceof JobSpec.DataSetRef dataSet) {
+            return encoded.setDataSet(encode(dataSet)).build();
+        }
+        return encoded.setPath(input.source().location()).build();
+    }
+
+    private static JobSpec.Input decode(InputPath input) {
+        JobSpec.Source source =
+                input.hasDataSet() ? decode(input.getDataSet()) : new JobSpec.PathPattern(input.getPath());
+        return new JobSpec.Input(input.getName(), source, input.getDisplayName());
+    }
+
+    private static DataSetRef encode(JobSpec.DataSetRef dataSet) {
+        return DataSetRef.newBuilder()
+                .setWarehouse(dataSet.warehouse())
+                .setName(dataSet.name())
+                .build();
+    }
+
+    private static JobSpec.DataSetRef decode(DataSetRef dataSet) {
+        return new JobSpec.DataSetRef(dataSet.getWarehouse(), dataSet.getName());
+    }
+
+    public static OutputTarget encode(JobSpec.Output output) {
+        if (output instanceof JobSpec.Output.Files files) {
+            return JobRequests.files(files.path(), files.overwrite());
+        } else if (output instanceof JobSpec.Output.DataSet dataSet) {
+            JobSpec.DataSetRef target = dataSet.target();
+            return JobRequests.dataSet(
+                    target.warehouse(),
+                    target.name(),
+                    WriteMode.valueOf(dataSet.mode().name()));
+        }
+        JobSpec.Output.Result result = (JobSpec.Output.Result) output;
+        return OutputTarget.newBuilder()
+                .setResult(ResultOutput.newBuilder().setPath(result.path()).setLimit(result.limit()))
+                .build();
+    }
+
+    private static JobSpec.Output decode(OutputTarget output) throws MalformedMessageException {
+        return switch (output.getOutputCase()) {
+            case FILES ->
+                new JobSpec.Output.Files(
+                        output.getFiles().getPath(), output.getFiles().getOverwrite());
+            case DATA_SET ->
+                new JobSpec.Output.DataSet(
+                        decode(output.getDataSet().getTarget()),
+                        decode(output.getDataSet().getMode()));
+            case RESULT ->
+                new JobSpec.Output.Result(
+                        output.getResult().getPath(), output.getResult().getLimit());
+            case OUTPUT_NOT_SET ->
+                throw new MalformedMessageException("the job's output is of no known kind: name files or a data set");
+        };
+    }
+
+    private static JobSpec.Output.Mode decode(WriteMode mode) throws MalformedMessageException {
+        return switch (mode) {
+            case CREATE -> JobSpec.Output.Mode.CREATE;
+            case REPLACE -> JobSpec.Output.Mode.REPLACE;
+            case APPEND -> JobSpec.Output.Mode.APPEND;
+            case WRITE_MODE_UNSPECIFIED, UNRECOGNIZED ->
+                throw new MalformedMessageException("the job's data set has no mode: set CREATE, REPLACE or APPEND");
+        };
+    }
+
     public static JobOptions encode(JobSpec.Options options) {
         JobOptions.Builder encoded = JobOptions.newBuilder()
-                .setReducers(options.reducers())
-                .setSplitBytes(options.splitBytes())
-                .setOverwrite(options.overwrite())
                 .setFailureBudget(options.failureBudget())
                 .setLossBudget(options.lossBudget())
                 .setSpeculation(options.speculation())
@@ -105,7 +207,7 @@ public final class SpecCodec {
     /** Decodes job options. An absent field or a budget of 0 selects the default. */
     public static JobSpec.Options decode(JobOptions options) throws MalformedMessageException {
         JobSpec.Options fallback = JobSpec.Options.DEFAULT;
-        number("the number of reducers", options.getReducers(), Limits.REDUCES_PER_JOB);
+
         number("the failure budget", options.getFailureBudget(), Limits.BUDGET_PER_TASK);
         number("the loss budget", options.getLossBudget(), Limits.BUDGET_PER_TASK);
         number("the number of skippable records", options.getSkippableRecords(), Integer.MAX_VALUE);
@@ -114,9 +216,6 @@ public final class SpecCodec {
         return MalformedMessageException.checked(
                 "job options",
                 () -> new JobSpec.Options(
-                        options.getReducers(),
-                        options.getSplitBytes(),
-                        options.getOverwrite(),
                         options.getFailureBudget() == 0 ? fallback.failureBudget() : options.getFailureBudget(),
                         options.getLossBudget() == 0 ? fallback.lossBudget() : options.getLossBudget(),
                         options.hasSpeculation() ? options.getSpeculation() : fallback.speculation(),

@@ -170,7 +170,7 @@ public final class Authorization implements ServerInterceptor {
     private static JobInfo redacted(JobInfo job) {
         JobInfo.Builder shown = job.toBuilder().clearArguments().clearFailureLogTail();
         if (job.hasSuspension()) {
-            shown.getSuspensionBuilder().clearArtifacts();
+            shown.getSuspensionBuilder().clearArtifacts().clearJars();
         }
         return shown.build();
     }

@@ -87,6 +87,7 @@ final class CommandSize {
 
     private static int of(JobSpec spec) {
         int bytes = 100 * spec.artifacts().size()
+                + spec.workerOptions().size()
                 + of(spec.origin().submitter())
                 + of(spec.origin().principal())
                 + of(spec.origin().labelText());
@@ -94,7 +95,7 @@ final class CommandSize {
             bytes += of(argument.key()) + of(argument.value());
         }
         for (JobSpec.Input input : spec.inputs()) {
-            bytes += of(input.path()) + of(input.displayName());
+            bytes += of(input.name()) + of(input.source().location()) + of(input.displayName());
         }
         return bytes;
     }

@@ -1,5 +1,6 @@
 package dev.jangada.master.view;
 
+import com.google.protobuf.ByteString;
 import dev.jangada.core.TaskKind;
 import dev.jangada.core.command.JobOrigin;
 import dev.jangada.core.command.JobSpec;
@@ -16,10 +17,11 @@ import dev.jangada.core.value.Step;
 import dev.jangada.master.codec.AttemptCodec;
 import dev.jangada.master.codec.IdCodec;
 import dev.jangada.master.codec.ResumeCodec;
+import dev.jangada.master.codec.SpecCodec;
 import dev.jangada.master.leader.SoftState;
+import dev.jangada.protocol.JobRequests;
 import dev.jangada.protocol.TraceIds;
 import dev.jangada.protocol.v1.Argument;
-import dev.jangada.protocol.v1.InputPath;
 import dev.jangada.protocol.v1.JobInfo;
 import dev.jangada.protocol.v1.JobPhase;
 import dev.jangada.protocol.v1.ListJobsRequest;
@@ -132,7 +134,8 @@ public final class JobView {
                         .setHeldUntilMillis(job.heldUntilMillis().orElse(0L))
                         .setFinishedWork(ResumePoint.describeKept(state, job))
                         .setUnstoredOutputs(StoredOutputs.unstored(state, job))
-                        .addAllArtifacts(job.spec().artifacts())));
+                        .addAllArtifacts(job.spec().artifacts())
+                        .setJars(jarCount(job.spec()))));
         job.failureCause()
                 .or(job.resume()::heldFailure)
                 .ifPresent(failureCause ->
@@ -154,14 +157,19 @@ public final class JobView {
         return state == JobState.STEPPING ? JobPhase.RUNNING : JobPhase.valueOf(state.name());
     }
 
+    private static int jarCount(JobSpec spec) {
+        ByteString options = ByteString.copyFrom(spec.workerOptions().toByteArray());
+        return JobRequests.jarCount(spec.artifacts().size(), JobRequests.workerOptions(options));
+    }
+
     private static void addSpec(JobSpec spec, JobInfo.Builder info) {
         info.setName(spec.name())
-                .setDefinition(spec.definition())
+                .setProgram(SpecCodec.encode(spec.program()))
                 .setSubmitter(spec.origin().submitter())
                 .putAllLabels(spec.origin().labels());
-        spec.output().ifPresent(info::setOutput);
+        spec.output().map(SpecCodec::encode).ifPresent(info::setOutput);
         for (JobSpec.Input input : spec.inputs()) {
-            info.addInputs(InputPath.newBuilder().setPath(input.path()).setDisplayName(input.displayName()));
+            info.addInputs(SpecCodec.encode(input));
         }
         for (JobSpec.Argument argument : spec.arguments()) {
             info.addArguments(Argument.newBuilder().setKey(argument.key()).setValue(argument.value()));

@@ -53,12 +53,12 @@ public final class SampleCommands {
     public static JobSpec spec(String name) {
         return new JobSpec(
                 name,
-                "com.example.WordCount",
+                JobSpec.Program.builtIn("com.example.WordCount"),
                 List.of("ab".repeat(32), "cd".repeat(32)),
                 List.of(new JobSpec.Argument("k", "v"), new JobSpec.Argument("k", "")),
                 List.of(new JobSpec.Input("/data/in*", "in*")),
-                Optional.of("/data/out"),
-                new JobSpec.Options(3, 0, true, 5, 50, false, 60_000, 3_600_000, 7, 90_000, HoldPolicy.DEFAULT));
+                Optional.of(JobSpec.Output.files("/data/out")),
+                new JobSpec.Options(5, 50, false, 60_000, 3_600_000, 7, 90_000, HoldPolicy.DEFAULT));
     }
 
     /** Returns a sample worker profile. */

@@ -101,11 +101,11 @@ public final class SampleSteps {
                 "token of " + job,
                 new JobSpec(
                         spec.name(),
-                        spec.definition(),
+                        spec.program(),
                         spec.artifacts(),
                         spec.arguments(),
                         spec.inputs(),
-                        Optional.of("/data/" + job),
+                        Optional.of(JobSpec.Output.files("/data/" + job)),
                         spec.options().withCheckpointMillis(checkpointMillis))));
     }
 

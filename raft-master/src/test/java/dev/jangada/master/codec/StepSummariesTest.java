@@ -59,7 +59,7 @@ class StepSummariesTest {
                 "t" + index,
                 new JobSpec(
                         "loop",
-                        "Loop",
+                        JobSpec.Program.builtIn("Loop"),
                         List.of(),
                         List.of(),
                         List.of(),

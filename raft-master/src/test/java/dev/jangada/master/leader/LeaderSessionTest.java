@@ -68,11 +68,11 @@ class LeaderSessionTest {
     private static JobSpec spec(String name) {
         return new JobSpec(
                 name,
-                "builtin:" + name,
+                JobSpec.Program.builtIn(name),
                 List.of(),
                 List.of(),
                 List.of(new JobSpec.Input("/in", "in")),
-                Optional.of("/out/" + name),
+                Optional.of(JobSpec.Output.files("/out/" + name)),
                 JobSpec.Options.DEFAULT);
     }
 
@@ -442,7 +442,7 @@ class LeaderSessionTest {
         JobSpec small = spec("job");
         JobSpec large = new JobSpec(
                 small.name(),
-                small.definition(),
+                small.program(),
                 List.of(),
                 List.of(new JobSpec.Argument("key", "x".repeat(3_000_000))),
                 small.inputs(),

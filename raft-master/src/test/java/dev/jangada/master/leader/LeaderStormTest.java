@@ -47,8 +47,15 @@ class LeaderStormTest {
     }
 
     private static JobSpec spec(int number) {
-        Optional<String> output = Optional.of("/out/" + number);
-        return new JobSpec("job", "builtin:job", List.of(), List.of(), List.of(), output, JobSpec.Options.DEFAULT);
+        Optional<JobSpec.Output> output = Optional.of(JobSpec.Output.files("/out/" + number));
+        return new JobSpec(
+                "job",
+                JobSpec.Program.builtIn("job"),
+                List.of(),
+                List.of(),
+                List.of(),
+                output,
+                JobSpec.Options.DEFAULT);
     }
 
     private int commands() {

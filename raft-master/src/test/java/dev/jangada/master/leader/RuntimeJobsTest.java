@@ -48,9 +48,15 @@ class RuntimeJobsTest {
         assertThat(fatal).isEmpty();
     }
 
-    private static CompletableFuture<Reply> submit(LeaderSession leader, String definition) {
+    private static CompletableFuture<Reply> submit(LeaderSession leader, JobSpec.Program program) {
         JobSpec spec = new JobSpec(
-                "job", definition, List.of(), List.of(), List.of(), Optional.of("/out"), JobSpec.Options.DEFAULT);
+                "job",
+                program,
+                List.of(),
+                List.of(),
+                List.of(),
+                Optional.of(JobSpec.Output.files("/out")),
+                JobSpec.Options.DEFAULT);
         return leader.submit(new Command.SubmitJob("token", spec)).thenApply(CommandResult::reply);
     }
 
@@ -59,8 +65,9 @@ class RuntimeJobsTest {
     }
 
     /** Submits and plans a job, and returns the attempt of its only map. */
-    private static AttemptRef runMap(LeaderSession leader, FakeWorker worker, String definition) throws Exception {
-        assertThat(submit(leader, definition).get(Timeouts.SHORT.toSeconds(), TimeUnit.SECONDS))
+    private static AttemptRef runMap(LeaderSession leader, FakeWorker worker, JobSpec.Program program)
+            throws Exception {
+        assertThat(submit(leader, program).get(Timeouts.SHORT.toSeconds(), TimeUnit.SECONDS))
                 .isInstanceOf(Reply.JobAccepted.class);
         worker.attach(leader).succeed(leader, 1, 1);
         return worker.next().getAttempt();
@@ -78,7 +85,7 @@ class RuntimeJobsTest {
     void grantIsSentOnlyAfterItIsInTheLog() throws Exception {
         LeaderSession leader = lead(1);
         FakeWorker worker = worker();
-        AttemptRef map = runMap(leader, worker, "runtime:test");
+        AttemptRef map = runMap(leader, worker, new JobSpec.Program.Plugin("test"));
         core.hold();
         leader.reportReceived(worker, request(map));
         await().until(() -> isProposed(Command.RequestCommit.class));
@@ -91,7 +98,7 @@ class RuntimeJobsTest {
     void grantSurvivesASnapshotAndIsSentAgainByTheNextLeader() throws Exception {
         LeaderSession leader = lead(1);
         FakeWorker worker = worker();
-        AttemptRef map = runMap(leader, worker, "runtime:test");
+        AttemptRef map = runMap(leader, worker, new JobSpec.Program.Plugin("test"));
         leader.reportReceived(worker, request(map));
         await().until(() -> !worker.granted().isEmpty());
         ClusterState restored = ClusterState.of(StateCodec.decode(StateCodec.encode(core.read(ClusterState::image))));

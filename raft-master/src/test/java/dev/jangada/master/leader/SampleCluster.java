@@ -92,8 +92,9 @@ public final class SampleCluster {
     public Job job(String submitter, Map<String, String> labels, int reduces) {
         JobId id = state().nextJobId();
         TaskId plan = new TaskId(id, TaskKind.PLAN, 0);
-        JobSpec.Options options = new JobSpec.Options(0, 0, false, 2, 9, true, 0, 0, 0, 0, HoldPolicy.DEFAULT);
-        JobSpec spec = new JobSpec("count", "d", List.of(), List.of(), List.of(), Optional.empty(), options);
+        JobSpec.Options options = new JobSpec.Options(2, 9, true, 0, 0, 0, 0, HoldPolicy.DEFAULT);
+        JobSpec spec = new JobSpec(
+                "count", JobSpec.Program.builtIn("d"), List.of(), List.of(), List.of(), Optional.empty(), options);
         apply(
                 new Command.SubmitJob(id.value(), spec.with(new JobOrigin(submitter, new TreeMap<>(labels)))),
                 new Command.AssignAttempt(plan, W1, "test"),

@@ -28,8 +28,7 @@ import org.junit.jupiter.api.Test;
 class StragglerTest {
     private static final int TICK_MILLIS = 200;
     private static final long BACK_OFF_MILLIS = 60_000;
-    private static final JobSpec.Options HASTY =
-            new JobSpec.Options(0, 0, false, 4, 100, false, 3_000, 0, 0, 0, HoldPolicy.DEFAULT);
+    private static final JobSpec.Options HASTY = new JobSpec.Options(4, 100, false, 3_000, 0, 0, 0, HoldPolicy.DEFAULT);
 
     private final FakeReplicatedCore core = new FakeReplicatedCore();
     private final List<LeaderEvent> inbox = new ArrayList<>();
@@ -97,7 +96,14 @@ class StragglerTest {
     /** Attaches both workers and starts the only map task of a job on w1. */
     private Assignment mapRunning(JobSpec.Options options) throws Exception {
         attach(w1);
-        JobSpec spec = new JobSpec("job", "builtin:job", List.of(), List.of(), List.of(), Optional.of("/out"), options);
+        JobSpec spec = new JobSpec(
+                "job",
+                JobSpec.Program.builtIn("job"),
+                List.of(),
+                List.of(),
+                List.of(),
+                Optional.of(JobSpec.Output.files("/out")),
+                options);
         take(new LeaderEvent.CommandSubmitted(new Command.SubmitJob("t", spec), new CompletableFuture<>()));
         succeed(w1, w1.next());
         Assignment map = w1.next();

@@ -1,6 +1,6 @@
 package dev.jangada.simulator.schedule;
 
-import dev.jangada.api.internal.RuntimeJobs;
+import dev.jangada.core.Blob;
 import dev.jangada.core.command.HoldPolicy;
 import dev.jangada.core.command.JobOrigin;
 import dev.jangada.core.command.JobSpec;
@@ -108,15 +108,12 @@ public record SimJobPlan(
     public JobSpec spec() {
         return new JobSpec(
                 name(),
-                (isRuntime ? RuntimeJobs.PREFIX : "") + "sim:" + kind,
+                isRuntime ? new JobSpec.Program.Plugin("sim:" + kind) : new JobSpec.Program.UserClass("sim:" + kind),
                 List.of(),
                 List.of(new JobSpec.Argument("reduces", Integer.toString(reduces))),
                 List.of(new JobSpec.Input("/in/" + number, "in")),
-                publishes ? Optional.of("/out/" + number) : Optional.empty(),
+                publishes ? Optional.of(JobSpec.Output.files("/out/" + number)) : Optional.empty(),
                 new JobSpec.Options(
-                        reduces,
-                        0,
-                        false,
                         limits.failureBudget,
                         limits.lossBudget,
                         limits.speculation,
@@ -125,6 +122,7 @@ public record SimJobPlan(
                         limits.skippableRecords,
                         checkpointMillis,
                         HoldPolicy.DEFAULT),
+                Blob.EMPTY,
                 new JobOrigin("user" + (number + maps) % 3, new TreeMap<>()));
     }
 

@@ -17,6 +17,7 @@ import dev.jangada.engine.task.TaskException;
 import dev.jangada.formats.RowView;
 import dev.jangada.protocol.Errors;
 import dev.jangada.protocol.v1.DataQuery;
+import dev.jangada.protocol.v1.DataSetRef;
 import dev.jangada.protocol.v1.ErrorCode;
 import dev.jangada.protocol.v1.InspectionAnswer;
 import dev.jangada.protocol.v1.ListDataSetsResponse;
@@ -68,11 +69,14 @@ public final class DataPreview {
     public static InspectionAnswer answer(DataQuery query) {
         InspectionAnswer.Builder answer = InspectionAnswer.newBuilder();
         try {
-            Optional<DataSetAddress> dataSet = DataSetAddress.parse(query.getPath());
+
             if (query.hasWarehouse()) {
                 return answer.setDataSets(list(query)).build();
             }
-            return dataSet.isPresent() ? preview(dataSet.get(), query) : previewOutput(query);
+            DataSetRef dataSet = query.getDataSet();
+            return query.hasDataSet()
+                    ? preview(new DataSetAddress(dataSet.getWarehouse(), dataSet.getName()), query)
+                    : previewOutput(query);
         } catch (IOException | RuntimeException e) {
             return refusal(ErrorCode.WRONG_STATE, message(e));
         }

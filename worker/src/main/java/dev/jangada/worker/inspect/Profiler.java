@@ -1,7 +1,7 @@
 package dev.jangada.worker.inspect;
 
-import dev.jangada.api.internal.JobLabels;
 import dev.jangada.protocol.CallTree;
+import dev.jangada.protocol.JobRequests;
 import dev.jangada.protocol.v1.AttemptProfile;
 import dev.jangada.protocol.v1.AttemptRef;
 import dev.jangada.protocol.v1.JobDescription;
@@ -222,8 +222,7 @@ public final class Profiler implements AutoCloseable {
             this.job = step.hasStep() ? step.getStep().getFirstJob() : step.getJob();
             boolean isOfStep = attempt.getStage() == TaskStage.MAP || attempt.getStage() == TaskStage.REDUCE;
             this.entry = isOfStep ? step.getPlan().getOutline().getEntry() : 0;
-            this.asksForRecorder =
-                    step.getRequest().getLabelsOrDefault(JobLabels.PROFILE, "").equals("true");
+            this.asksForRecorder = JobRequests.workerOptions(step.getRequest()).getProfile();
         }
 
         private synchronized void add(Stack sampled, long now, long millis, boolean isRecording) {

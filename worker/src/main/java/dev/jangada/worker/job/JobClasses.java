@@ -2,14 +2,17 @@ package dev.jangada.worker.job;
 
 import dev.jangada.api.Arguments;
 import dev.jangada.api.error.JobDefinitionException;
-import dev.jangada.data.DataSetAddress;
+import dev.jangada.api.format.Codec;
 import dev.jangada.planner.JobGraph;
+import dev.jangada.planner.graph.OutputOptions;
 import dev.jangada.planner.loader.ClassLoaderHandoff;
 import dev.jangada.planner.loader.UserClassLoader;
+import dev.jangada.protocol.JobRequests;
 import dev.jangada.protocol.v1.Argument;
 import dev.jangada.protocol.v1.AttemptRef;
 import dev.jangada.protocol.v1.JobDescription;
 import dev.jangada.protocol.v1.JobRequest;
+import dev.jangada.protocol.v1.OutputTarget;
 import dev.jangada.worker.attempt.TaskHistory;
 import java.io.Closeable;
 import java.io.IOException;
@@ -17,6 +20,8 @@ import java.sql.Driver;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.ServiceConfigurationError;
 import java.util.ServiceLoader;
 import org.jspecify.annotations.Nullable;
@@ -117,8 +122,8 @@ public final class JobClasses implements Closeable {
             arguments.put(argument.getKey(), argument.getValue());
         }
         try {
-            JobGraph graph = JobGraph.of(definition, Arguments.of(arguments));
-            if (DataSetAddress.parse(request.getOutput()).isPresent()) {
+            JobGraph graph = JobGraph.of(definition, Arguments.of(arguments), outputOptions(request));
+            if (request.getOutput().hasDataSet()) {
                 graph = graph.intoDataSet();
             }
             graph.checkFingerprint(fingerprint);
@@ -134,6 +139,17 @@ public final class JobClasses implements Closeable {
             }
             throw e;
         }
+    }
+
+    private static OutputOptions outputOptions(JobRequest request) {
+        Optional<Codec> codec = switch (JobRequests.workerOptions(request).getCompression()) {
+            case GZIP -> Optional.of(Codec.GZIP);
+            case ZSTD -> Optional.of(Codec.ZSTD);
+            case COMPRESSION_UNSPECIFIED, UNRECOGNIZED -> Optional.empty(); // JobLoader refuses an unknown one.
+        };
+        OutputTarget output = request.getOutput();
+        return new OutputOptions(
+                codec, output.hasResult() ? OptionalLong.of(output.getResult().getLimit()) : OptionalLong.empty());
     }
 
     @Override

@@ -7,6 +7,8 @@ import dev.jangada.engine.source.InputPattern;
 import dev.jangada.planner.JobGraph;
 import dev.jangada.planner.graph.InputNames;
 import dev.jangada.planner.physical.PlanCursor;
+import dev.jangada.protocol.JobRequests;
+import dev.jangada.protocol.v1.DataSetRef;
 import dev.jangada.protocol.v1.InputPath;
 import dev.jangada.protocol.v1.JobRequest;
 import dev.jangada.storage.InputFile;
@@ -15,6 +17,7 @@ import dev.jangada.storage.StorageException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
@@ -29,14 +32,21 @@ public record JobInputs(List<InputPattern> patterns, Storage storage) {
     /** Returns the inputs of a job. Once the job has started, {@code at} holds the versions of its data sets. */
     public static JobInputs of(JobRequest request, InputNames names, PlanCursor at, Storage storage) {
         List<InputPath> given = request.getInputsList();
-        names.check("the job", given.stream().map(InputPath::getDisplayName).toList());
+        names.checkParsed(
+                "the job",
+                given.stream()
+                        .map(each -> new InputNames.Input(each.getName(), each.getDisplayName()))
+                        .toList());
         List<InputPattern> patterns = new ArrayList<>();
         for (InputPath each : given) {
-            InputNames.Input input = names.parse(each.getDisplayName());
-            long version = DataSetAddress.parse(each.getPath())
-                    .map(dataSet -> at.versions().get(dataSet.name()))
-                    .orElse(0L);
-            patterns.add(new InputPattern(input.name(), each.getPath(), input.path(), version));
+            DataSetRef named = each.getDataSet();
+            Optional<DataSetAddress> dataSet = each.hasDataSet()
+                    ? Optional.of(new DataSetAddress(named.getWarehouse(), named.getName()))
+                    : Optional.empty();
+            long version =
+                    dataSet.map(address -> at.versions().get(address.name())).orElse(0L);
+            patterns.add(new InputPattern(
+                    each.getName(), JobRequests.location(each), each.getDisplayName(), dataSet, version));
         }
         return new JobInputs(patterns, storage);
     }

@@ -1,10 +1,13 @@
 package dev.jangada.worker.job;
 
 import dev.jangada.api.error.JobDefinitionException;
-import dev.jangada.api.internal.RuntimeJobs;
 import dev.jangada.engine.runtime.TaskRuntime;
 import dev.jangada.planner.loader.LocalClassRegistry;
+import dev.jangada.protocol.JobRequests;
+import dev.jangada.protocol.v1.Compression;
+import dev.jangada.protocol.v1.JobProgram;
 import dev.jangada.protocol.v1.JobRequest;
+import dev.jangada.protocol.v1.WorkerOptions;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.InputStreamReader;
@@ -20,9 +23,6 @@ import org.jspecify.annotations.Nullable;
 /** Finds the class of a job's definition, and explains any failure to load it. */
 public final class JobLoader {
 
-    /** The prefix of a built-in job's definition. */
-    private static final String BUILT_IN = "builtin:";
-
     private static final String REGISTRY = "META-INF/jangada/jobs.properties";
     private static final Pattern CLASS_FILE_VERSION = Pattern.compile("class file version (\\d+)");
     /** A class file version minus this is the Java version: 61 is Java 17. */
@@ -34,12 +34,12 @@ public final class JobLoader {
      * Returns whether a job runs only built-in code, which leaves no state in the JVM that could affect another job.
      */
     public static boolean isBuiltIn(JobRequest request) {
-        return request.getDefinition().startsWith(BUILT_IN) && request.getArtifactsCount() == 0;
+        return request.getProgram().hasBuiltIn() && request.getArtifactsCount() == 0;
     }
 
     /** Returns whether a plugin runs the job's tasks. */
     public static boolean isRuntimeJob(JobRequest request) {
-        return RuntimeJobs.isRuntime(request.getDefinition());
+        return request.getProgram().hasRuntime();
     }
 
     /**
@@ -48,7 +48,8 @@ public final class JobLoader {
      * @throws JobDefinitionException if there is none
      */
     static TaskRuntime runtime(JobRequest request) {
-        String name = request.getDefinition().substring(RuntimeJobs.PREFIX.length());
+        checkOptions(request);
+        String name = request.getProgram().getRuntime();
         return ServiceLoader.load(TaskRuntime.class, JobLoader.class.getClassLoader()).stream()
                 .map(ServiceLoader.Provider::get)
                 .filter(runtime -> runtime.name().equals(name))
@@ -63,8 +64,9 @@ public final class JobLoader {
      * @throws JobDefinitionException if it cannot be loaded
      */
     static Class<?> load(JobRequest request, ClassLoader loader) {
-        String definition = request.getDefinition();
-        String name = definition.startsWith(BUILT_IN) ? builtIn(definition.substring(BUILT_IN.length())) : definition;
+        checkOptions(request);
+        JobProgram program = request.getProgram();
+        String name = program.hasBuiltIn() ? builtIn(program.getBuiltIn()) : program.getClassName();
         boolean hasJar = JobPaths.jarCount(request) > 0;
         String where = hasJar ? "in the job's jar" : "on the worker's class path";
         Optional<Class<?>> local = hasJar ? Optional.empty() : LocalClassRegistry.find(name);
@@ -77,6 +79,15 @@ public final class JobLoader {
             throw new JobDefinitionException(newerJava(name, e), e);
         } catch (LinkageError | SecurityException e) {
             throw new JobDefinitionException("class " + name + " " + where + " cannot be loaded: " + e, e);
+        }
+    }
+
+    /** Masters pass on options that they do not know. A worker that ignored one could write a wrong output. */
+    private static void checkOptions(JobRequest request) {
+        WorkerOptions options = JobRequests.workerOptions(request);
+        if (!options.getUnknownFields().asMap().isEmpty() || options.getCompression() == Compression.UNRECOGNIZED) {
+            throw new JobDefinitionException(
+                    "the job has an option that this worker does not know: upgrade the workers to the client's release");
         }
     }
 

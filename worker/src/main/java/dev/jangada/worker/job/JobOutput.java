@@ -7,8 +7,10 @@ import dev.jangada.data.Schemas;
 import dev.jangada.data.Transaction;
 import dev.jangada.engine.source.InputPattern;
 import dev.jangada.planner.JobGraph;
-import dev.jangada.protocol.RemovalJob;
+import dev.jangada.protocol.JobRequests;
+import dev.jangada.protocol.v1.DataSetRef;
 import dev.jangada.protocol.v1.JobRequest;
+import dev.jangada.protocol.v1.WriteMode;
 import dev.jangada.storage.Ancestor;
 import dev.jangada.storage.InputFile;
 import dev.jangada.storage.JobIdentity;
@@ -26,7 +28,14 @@ import java.util.Optional;
  */
 public record JobOutput(JobRequest request, JobIdentity job) {
     private Optional<DataSetAddress> dataSet() {
-        return DataSetAddress.parse(request.getOutput());
+        DataSetRef target = request.getOutput().getDataSet().getTarget();
+        return request.getOutput().hasDataSet()
+                ? Optional.of(new DataSetAddress(target.getWarehouse(), target.getName()))
+                : Optional.empty();
+    }
+
+    private String directory() {
+        return JobRequests.location(request.getOutput());
     }
 
     private Transaction transaction() throws StorageException {
@@ -35,7 +44,7 @@ public record JobOutput(JobRequest request, JobIdentity job) {
 
     /** Returns the output's name for messages. */
     String displayName() {
-        return DataSetAddress.displayName(request.getOutput());
+        return JobRequests.describe(request.getOutput());
     }
 
     /** Returns the area to which tasks write. */
@@ -43,9 +52,9 @@ public record JobOutput(JobRequest request, JobIdentity job) {
         if (!request.hasOutput()) {
             return new NoOutput();
         } else if (JobLoader.isRuntimeJob(request)) {
-            return Storages.byPath().output(request.getOutput(), job).withOtherFiles();
+            return Storages.byPath().output(directory(), job).withOtherFiles();
         }
-        return dataSet().isPresent() ? transaction().area() : Storages.byPath().output(request.getOutput(), job);
+        return dataSet().isPresent() ? transaction().area() : Storages.byPath().output(directory(), job);
     }
 
     /** Validates and prepares the output. Called once for all steps of the job. */
@@ -55,10 +64,12 @@ public record JobOutput(JobRequest request, JobIdentity job) {
         }
         if (!graph.writes() && request.hasOutput()) {
             throw new JobDefinitionException("the job discards its output, so nothing would be written at "
-                    + request.getOutput() + ": leave out --output");
+                    + displayName() + ": leave out --output");
         }
-        if (request.hasOutput()) {
-            OutputNesting.check(request.getOutput(), job.principal(), Storages.byPath());
+        if (dataSet().isPresent()) {
+            OutputNesting.check(dataSet().get(), job.principal(), Storages.byPath());
+        } else if (request.hasOutput()) {
+            OutputNesting.check(directory(), job.principal(), Storages.byPath());
         }
         // Uploaded inputs are not in any storage, so they cannot overlap the output.
         List<String> places = inputs.ofFiles().stream()
@@ -75,28 +86,29 @@ public record JobOutput(JobRequest request, JobIdentity job) {
                             mode(dataSet().get(), listing),
                             Schemas.of(graph.outputTypes().orElseThrow()));
         } else if (graph.writes()) {
-            inputs.storage().checkDisjoint(places, files, request.getOutput());
-            area().prepare(request.getOptions().getOverwrite());
+            inputs.storage().checkDisjoint(places, files, directory());
+            area().prepare(request.getOutput().getFiles().getOverwrite());
         }
     }
 
     /** Prepares the output of a job whose inputs only its plugin knows. */
     public void prepareDirectory() throws StorageException {
         if (request.hasOutput()) {
-            OutputNesting.check(request.getOutput(), job.principal(), Storages.byPath());
+            OutputNesting.check(directory(), job.principal(), Storages.byPath());
             area().prepare(false);
         }
     }
 
     private Transaction.Mode mode(DataSetAddress target, JobInputs.Listing read) {
-        if (target.appends()) {
+        WriteMode mode = request.getOutput().getDataSet().getMode();
+        if (mode == WriteMode.APPEND) {
             return read.dataSets().containsKey(target.name()) ? Transaction.Mode.UPDATE : Transaction.Mode.APPEND;
         }
-        return request.getOptions().getOverwrite() ? Transaction.Mode.REPLACE : Transaction.Mode.CREATE;
+        return mode == WriteMode.REPLACE ? Transaction.Mode.REPLACE : Transaction.Mode.CREATE;
     }
 
     public void publish(List<PartSummary> winners) throws StorageException {
-        Manifest manifest = new Manifest(job, request.getDefinition(), winners);
+        Manifest manifest = new Manifest(job, JobRequests.describe(request.getProgram()), winners);
         if (dataSet().isPresent()) {
             transaction().publish(manifest);
         } else {
@@ -106,7 +118,7 @@ public record JobOutput(JobRequest request, JobIdentity job) {
 
     /** Returns whether the job only removes its output and runs no program. */
     public boolean isRemoval() {
-        return request.getDefinition().equals(RemovalJob.DEFINITION);
+        return request.getProgram().hasRemoval();
     }
 
     /** Checks that the output exists and that the job's user may remove it. Deletes nothing. */
@@ -118,14 +130,14 @@ public record JobOutput(JobRequest request, JobIdentity job) {
             transaction().prepareRemoval();
             return;
         }
-        List<Ancestor> ancestors = Storages.byPath().ancestors(request.getOutput());
+        List<Ancestor> ancestors = Storages.byPath().ancestors(directory());
         if (ancestors.get(0).publisher().isEmpty()) {
             throw StorageException.permanent(ancestors.stream()
                     .filter(above -> above.publisher().isPresent())
                     .findFirst()
-                    .map(whole -> request.getOutput() + " is part of the output " + whole.path()
+                    .map(whole -> directory() + " is part of the output " + whole.path()
                             + ", which can only be removed as a whole.")
-                    .orElse("There is no output of a job at " + request.getOutput() + ": name the directory that holds "
+                    .orElse("There is no output of a job at " + directory() + ": name the directory that holds "
                             + OutputArea.MANIFEST + "."));
         }
         area().prepare(true);
@@ -140,7 +152,7 @@ public record JobOutput(JobRequest request, JobIdentity job) {
         boolean wasPrepared = dataSet().isPresent() ? transaction().remove() : area().remove();
         if (!wasPrepared && !isRetry) {
             throw StorageException.permanent(
-                    "Cannot remove " + DataSetAddress.displayName(request.getOutput())
+                    "Cannot remove " + displayName()
                             + ": this worker does not see the same files as the worker that planned the removal; the path must be on storage that all workers share.");
         }
     }
@@ -157,11 +169,7 @@ public record JobOutput(JobRequest request, JobIdentity job) {
         }
         boolean exists = dataSet().isPresent()
                 ? transaction().dataSetExists()
-                : Storages.byPath()
-                        .ancestors(request.getOutput())
-                        .get(0)
-                        .publisher()
-                        .isPresent();
+                : Storages.byPath().ancestors(directory()).get(0).publisher().isPresent();
         return exists ? Optional.of(false) : Optional.empty();
     }
 }

@@ -1,8 +1,8 @@
 package dev.jangada.worker.job;
 
-import dev.jangada.pipe.ShippedFiles;
 import dev.jangada.planner.JobGraph;
 import dev.jangada.planner.physical.PlanCursor;
+import dev.jangada.protocol.JobRequests;
 import dev.jangada.protocol.v1.CheckedInputs;
 import dev.jangada.protocol.v1.JobRequest;
 import dev.jangada.protocol.v1.TaskStage;
@@ -29,24 +29,14 @@ public final class JobPaths {
             List<Path> all = artifacts.paths(request.getArtifactsList());
             return all.subList(all.size() - InputUpload.ARTIFACTS, all.size());
         };
-        this.storage = hasUpload(request) ? new UploadedFiles(upload, Storages.byPath()) : Storages.byPath();
+        this.storage = JobRequests.workerOptions(request).getUploadArtifacts() == InputUpload.ARTIFACTS
+                ? new UploadedFiles(upload, Storages.byPath())
+                : Storages.byPath();
     }
 
     /** Returns how many of a job's artifacts are jars. Its shipped files follow, and then its uploaded inputs. */
     static int jarCount(JobRequest request) {
-        int others = (hasShippedFiles(request) ? 1 : 0) + (hasUpload(request) ? InputUpload.ARTIFACTS : 0);
-        return Math.max(0, request.getArtifactsCount() - others);
-    }
-
-    static boolean hasShippedFiles(JobRequest request) {
-        return request.getArgumentsList().stream()
-                .anyMatch(each -> each.getKey().equals(ShippedFiles.ARGUMENT)
-                        && request.getArtifactsList().contains(each.getValue()));
-    }
-
-    private static boolean hasUpload(JobRequest request) {
-        return request.getArtifactsCount() >= InputUpload.ARTIFACTS
-                && request.getInputsList().stream().anyMatch(input -> UploadedFiles.isUploaded(input.getPath()));
+        return Math.max(0, JobRequests.jarCount(request.getArtifactsCount(), JobRequests.workerOptions(request)));
     }
 
     public Storage storage() {

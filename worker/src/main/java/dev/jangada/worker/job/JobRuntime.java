@@ -7,6 +7,7 @@ import dev.jangada.engine.runtime.TaskRuntime;
 import dev.jangada.engine.task.StepCache;
 import dev.jangada.pipe.ShippedFiles;
 import dev.jangada.planner.physical.PlanCursor;
+import dev.jangada.protocol.JobRequests;
 import dev.jangada.protocol.v1.AttemptRef;
 import dev.jangada.protocol.v1.CheckedInputs;
 import dev.jangada.protocol.v1.JobDescription;
@@ -265,7 +266,7 @@ public final class JobRuntime implements Closeable {
     /** Returns the directory with the job's shipped files, if it has any. The first call in a step unpacks them. */
     public Optional<Path> shippedFiles() throws IOException {
         JobRequest request = request();
-        if (!JobPaths.hasShippedFiles(request)) {
+        if (!JobRequests.workerOptions(request).getShipsFiles()) {
             return Optional.empty();
         }
         Path files = directory.shippedFiles();

@@ -215,8 +215,7 @@ public record PathFingerprints(PlannerPaths paths) {
         for (var version : paths.getDataSetsMap().entrySet()) {
             InputPattern input = inputs.patterns().get(version.getKey());
             try {
-                new InputPattern(input.name(), input.pattern(), input.displayName(), version.getValue())
-                        .snapshot(inputs.storage());
+                input.atVersion(version.getValue()).snapshot(inputs.storage());
             } catch (StorageException e) {
                 throw missing(context, input, e);
             }

@@ -1,7 +1,6 @@
 package dev.jangada.worker.session;
 
-import dev.jangada.data.DataSetAddress;
-import dev.jangada.protocol.v1.InputPath;
+import dev.jangada.protocol.JobRequests;
 import dev.jangada.protocol.v1.JobRequest;
 import dev.jangada.protocol.v1.UnreachableStorage;
 import dev.jangada.storage.StorageException;
@@ -91,10 +90,9 @@ final class StorageProber {
 
     /** Returns the servers of a job's remote paths, and the parent directories of its local paths. */
     static Stream<String> locationsOf(JobRequest job) {
-        return Stream.concat(job.getInputsList().stream().map(InputPath::getPath), Stream.of(job.getOutput()))
-                .map(path -> DataSetAddress.parse(path)
-                        .map(address -> address.warehouse() + "/" + address.name())
-                        .orElse(path))
+        return Stream.concat(
+                        job.getInputsList().stream().map(JobRequests::location),
+                        Stream.of(JobRequests.location(job.getOutput())))
                 .flatMap(path -> {
                     Matcher server = SERVER.matcher(path);
                     Matcher directory = DIRECTORY.matcher(path);

@@ -2,7 +2,6 @@ package dev.jangada.worker.task;
 
 import com.google.protobuf.ByteString;
 import dev.jangada.api.error.JobDefinitionException;
-import dev.jangada.data.DataSetAddress;
 import dev.jangada.engine.input.FileRange;
 import dev.jangada.engine.source.InputPattern;
 import dev.jangada.engine.task.TaskException;
@@ -133,7 +132,7 @@ final class CheckAttempt {
                         + " change only the code inside functions, or run it as a new job");
             });
         } else if (kept.getChangesCode()
-                && (keepsWork || DataSetAddress.parse(job.request().getOutput()).isPresent())) {
+                && (keepsWork || job.request().getOutput().hasDataSet())) {
             // A data set is prepared with the types of the old code, even if no work is kept.
             throw new JobDefinitionException(
                     "the job has no record of its graph to compare the new code with: run it as a new job");

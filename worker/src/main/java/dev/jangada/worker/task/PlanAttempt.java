@@ -18,6 +18,7 @@ import dev.jangada.planner.graph.SourceKind;
 import dev.jangada.planner.physical.NextStep;
 import dev.jangada.planner.physical.PlanCursor;
 import dev.jangada.planner.physical.StepOperators;
+import dev.jangada.protocol.JobRequests;
 import dev.jangada.protocol.v1.Assignment;
 import dev.jangada.protocol.v1.AttemptOutcome;
 import dev.jangada.protocol.v1.AttemptRef;
@@ -65,7 +66,7 @@ final class PlanAttempt {
         this.job = job;
         this.attempt = assignment.getAttempt();
         this.slots = Math.max(job.context().slots(), assignment.getClusterSlots());
-        this.isAdaptive = job.request().getOptions().getReducers() == 0;
+        this.isAdaptive = JobRequests.workerOptions(job.request()).getReducers() == 0;
         this.listener = listener;
         this.view = PathFingerprints.in(job.description());
     }
@@ -136,7 +137,10 @@ final class PlanAttempt {
         SplitPlan result = SplitPlanner.plan(
                 plan,
                 new SplitRequest(
-                        inputs.patterns(), reduces, job.request().getOptions().getSplitBytes(), plannedSlots),
+                        inputs.patterns(),
+                        reduces,
+                        JobRequests.workerOptions(job.request()).getSplitBytes(),
+                        plannedSlots),
                 environment);
         if (result.ranges().partitions() > 1) {
             job.classes().sampled(job.job());
@@ -234,7 +238,7 @@ final class PlanAttempt {
 
     /** Returns the default number of reduce tasks per step. */
     static int reduces(JobRequest request, long inputBytes, int slots) {
-        int asked = request.getOptions().getReducers();
+        int asked = JobRequests.workerOptions(request).getReducers();
         return asked != 0 ? asked : SplitSizing.reduces(inputBytes, slots);
     }
 

@@ -16,6 +16,7 @@ import dev.jangada.planner.graph.StepResults;
 import dev.jangada.planner.physical.JoinUse;
 import dev.jangada.planner.physical.NextStep;
 import dev.jangada.planner.physical.PlanCursor;
+import dev.jangada.protocol.JobRequests;
 import dev.jangada.protocol.v1.EdgeKind;
 import dev.jangada.protocol.v1.JobRequest;
 import dev.jangada.protocol.v1.Part;
@@ -94,7 +95,7 @@ public record PlanPreview(int files, long bytes, boolean isSmall, List<Step> ste
         int defaultReduces = PlanAttempt.reduces(request, bytes, slots);
         Optional<PlanCursor> next = Optional.of(PlanCursor.START
                 .started(defaultReduces, 0, graph.fingerprint())
-                .adaptive(request.getOptions().getReducers() == 0 ? Math.max(1, slots) : 0));
+                .adaptive(JobRequests.workerOptions(request).getReducers() == 0 ? Math.max(1, slots) : 0));
         while (next.isPresent()) {
             PlanCursor from = next.get();
             PlanCursor at = SplitPlanner.measuring(
@@ -107,7 +108,10 @@ public record PlanPreview(int files, long bytes, boolean isSmall, List<Step> ste
             StepEstimate forecast = SplitPlanner.estimate(
                     plan,
                     new SplitRequest(
-                            inputs.patterns(), reduces, request.getOptions().getSplitBytes(), slots),
+                            inputs.patterns(),
+                            reduces,
+                            JobRequests.workerOptions(request).getSplitBytes(),
+                            slots),
                     environment);
             steps.add(new Step(
                     plan,

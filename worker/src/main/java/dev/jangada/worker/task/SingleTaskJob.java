@@ -9,6 +9,7 @@ import dev.jangada.engine.task.TaskEnvironment;
 import dev.jangada.engine.task.TaskException;
 import dev.jangada.planner.JobGraph;
 import dev.jangada.planner.physical.PlanCursor;
+import dev.jangada.protocol.JobRequests;
 import dev.jangada.protocol.v1.AttemptOutcome;
 import dev.jangada.protocol.v1.IntermediateOutcome;
 import dev.jangada.protocol.v1.JobRequest;
@@ -49,8 +50,8 @@ final class SingleTaskJob {
                 && !graph.generates()
                 && graph.sinks().stream().allMatch(sink -> sink.output().canConcatenate())
                 && bytes <= MAX_INPUT_BYTES
-                && request.getOptions().getReducers() == 0
-                && request.getOptions().getSplitBytes() == 0
+                && JobRequests.workerOptions(request).getReducers() == 0
+                && JobRequests.workerOptions(request).getSplitBytes() == 0
                 && request.getOptions().getSkippableRecords() == 0;
     }
 

@@ -6,9 +6,12 @@ import static dev.jangada.worker.session.StorageProber.RETRY_MILLIS;
 import static dev.jangada.worker.session.StorageProber.TIMEOUT_MILLIS;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.jangada.protocol.JobRequests;
+import dev.jangada.protocol.v1.DataSetRef;
 import dev.jangada.protocol.v1.InputPath;
 import dev.jangada.protocol.v1.JobRequest;
 import dev.jangada.protocol.v1.UnreachableStorage;
+import dev.jangada.protocol.v1.WriteMode;
 import java.nio.file.Path;
 import java.util.ArrayDeque;
 import java.util.List;
@@ -28,7 +31,7 @@ class StorageProberTest {
     private static JobRequest job(String input, String output) {
         return JobRequest.newBuilder()
                 .addInputs(InputPath.newBuilder().setPath(input))
-                .setOutput(output)
+                .setOutput(JobRequests.files(output, false))
                 .build();
     }
 
@@ -45,8 +48,14 @@ class StorageProberTest {
 
     @Test
     void dataSetIsProbedAtItsWarehouse() {
-        assertThat(StorageProber.locationsOf(job("data://a?home=s3://bucket/sets", "data://b?append&home=/mnt/sets")))
-                .containsExactly("s3://bucket", "/mnt/sets");
+        JobRequest job = JobRequest.newBuilder()
+                .addInputs(InputPath.newBuilder()
+                        .setDataSet(DataSetRef.newBuilder()
+                                .setWarehouse("s3://bucket/sets")
+                                .setName("a")))
+                .setOutput(JobRequests.dataSet("/mnt/sets", "b", WriteMode.APPEND))
+                .build();
+        assertThat(StorageProber.locationsOf(job)).containsExactly("s3://bucket", "/mnt/sets");
     }
 
     @Test

@@ -14,6 +14,7 @@ import dev.jangada.engine.run.RunWriter;
 import dev.jangada.engine.task.Segment;
 import dev.jangada.engine.task.SegmentUnavailableException;
 import dev.jangada.protocol.HeldOutputsCodec;
+import dev.jangada.protocol.JobRequests;
 import dev.jangada.protocol.RefusalCounter;
 import dev.jangada.protocol.v1.Assignment;
 import dev.jangada.protocol.v1.AttemptRef;
@@ -94,9 +95,9 @@ class ShuffleIT {
         opened.add(holder);
         holder.join("c1");
         request = TestJobs.request(TestJobs.Digits.class, Map.of())
-                .setOutput(root.resolve("out").toString());
-        OutputArea area = Storages.forPath(request.getOutput())
-                .output(request.getOutput(), new JobIdentity("c1", "c1-life", JOB));
+                .setOutput(JobRequests.files(root.resolve("out").toString(), false));
+        OutputArea area = Storages.forPath(JobRequests.location(request.getOutput()))
+                .output(JobRequests.location(request.getOutput()), new JobIdentity("c1", "c1-life", JOB));
         area.prepare(false);
         JobRuntime job = runtime(HOLDER, "w1", "here");
         for (int i = 0; i < MAPS; i++) {

@@ -7,17 +7,18 @@ import dev.jangada.api.JobBuilder;
 import dev.jangada.api.JobDefinition;
 import dev.jangada.api.error.JobDefinitionException;
 import dev.jangada.engine.input.Split;
+import dev.jangada.protocol.JobRequests;
 import dev.jangada.protocol.v1.Assignment;
 import dev.jangada.protocol.v1.AttemptRef;
 import dev.jangada.protocol.v1.FailureKind;
 import dev.jangada.protocol.v1.InputPath;
 import dev.jangada.protocol.v1.JobDescription;
-import dev.jangada.protocol.v1.JobOptions;
 import dev.jangada.protocol.v1.JobRequest;
 import dev.jangada.protocol.v1.LostOutput;
 import dev.jangada.protocol.v1.Outcome;
 import dev.jangada.protocol.v1.Plan;
 import dev.jangada.protocol.v1.PlanChunk;
+import dev.jangada.protocol.v1.WorkerOptions;
 import dev.jangada.protocol.v1.WorkerToken;
 import dev.jangada.storage.JobIdentity;
 import dev.jangada.storage.Manifest;
@@ -104,7 +105,7 @@ class PlanAttemptTest {
                 .addInputs(InputPath.newBuilder()
                         .setPath(root.resolve("in.txt").toString())
                         .setDisplayName("in.txt"))
-                .setOutput(root.resolve("out").toString());
+                .setOutput(JobRequests.files(root.resolve("out").toString(), false));
     }
 
     private Outcome plan(JobRequest.Builder request) {
@@ -137,7 +138,7 @@ class PlanAttemptTest {
     }
 
     private JobRequest.Builder fromJar(String className) {
-        return copy().setDefinition(className).addArtifacts("some digest");
+        return copy().setProgram(JobRequests.ofClass(className)).addArtifacts("some digest");
     }
 
     @Test
@@ -157,7 +158,8 @@ class PlanAttemptTest {
 
     @Test
     void splitSizeIsHonoredUpToTheLimitOfTasks() throws IOException {
-        JobRequest.Builder tiny = copy().setOptions(JobOptions.newBuilder().setSplitBytes(2));
+        JobRequest.Builder tiny = copy().setWorkerOptions(
+                        WorkerOptions.newBuilder().setSplitBytes(2).build().toByteString());
         assertThat(plan(tiny).getCommitted().getPlanned().getMaps()).isEqualTo(4);
 
         Files.writeString(root.resolve("in.txt"), "a\n".repeat(1_000_001));
@@ -167,11 +169,12 @@ class PlanAttemptTest {
     @Test
     void inputsAreReadByTheirNames() throws IOException {
         Files.writeString(root.resolve("more.txt"), "three\n");
-        JobRequest.Builder both = copy().setDefinition(CopyBoth.class.getName());
+        JobRequest.Builder both = copy().setProgram(JobRequests.ofClass(CopyBoth.class.getName()));
         assertPermanent(plan(both), "reads an input 'more' and was not given it");
         both.addInputs(InputPath.newBuilder()
                 .setPath(root.resolve("more.txt").toString())
-                .setDisplayName("more=more.txt"));
+                .setName("more")
+                .setDisplayName("more.txt"));
 
         Plan plan = plan(both).getCommitted().getPlanned();
 
@@ -190,13 +193,15 @@ class PlanAttemptTest {
     void theFirstStepReportsTheInputsOfAllStepsAndEachFileOnce() throws IOException {
         InputPath more = InputPath.newBuilder()
                 .setPath(Files.writeString(root.resolve("more.txt"), "three\n").toString())
-                .setDisplayName("more=more.txt")
+                .setName("more")
+                .setDisplayName("more.txt")
                 .build();
-        JobRequest.Builder both =
-                copy().setDefinition(JoinBoth.class.getName()).addInputs(more).addInputs(more);
+        JobRequest.Builder both = copy().setProgram(JobRequests.ofClass(JoinBoth.class.getName()))
+                .addInputs(more)
+                .addInputs(more);
 
         Plan inOneTask = plan(both).getCommitted().getPlanned();
-        both.setOptions(JobOptions.newBuilder().setReducers(2));
+        both.setWorkerOptions(WorkerOptions.newBuilder().setReducers(2).build().toByteString());
         Plan inSteps = plan(both).getCommitted().getPlannedStep().getPlan();
 
         assertThat(List.of(inSteps, inOneTask)).allSatisfy(plan -> {
@@ -221,7 +226,7 @@ class PlanAttemptTest {
     @Test
     void splitsLeaveInChunksOfBoundedSizeInOrder() {
         Outcome outcome = plan(TestJobs.request(TestJobs.Digits.class, Map.of("tasks", "100000"))
-                .setOutput(root.resolve("out").toString()));
+                .setOutput(JobRequests.files(root.resolve("out").toString(), false)));
 
         assertThat(outcome.getCommitted().getPlanned().getMaps()).isEqualTo(100_000);
         int next = 0;
@@ -238,10 +243,11 @@ class PlanAttemptTest {
     @Test
     void reducersAreThoseAskedForOrChosen() {
         JobRequest.Builder digits = TestJobs.request(TestJobs.Digits.class, Map.of())
-                .setOutput(root.resolve("out").toString());
+                .setOutput(JobRequests.files(root.resolve("out").toString(), false));
 
         assertThat(plan(digits).getCommitted().getPlanned().getReduces()).isEqualTo(1);
-        digits.setOptions(JobOptions.newBuilder().setReducers(7));
+        digits.setWorkerOptions(
+                WorkerOptions.newBuilder().setReducers(7).build().toByteString());
         assertThat(plan(digits).getCommitted().getPlanned().getReduces()).isEqualTo(7);
     }
 
@@ -267,13 +273,13 @@ class PlanAttemptTest {
 
         assertPermanent(plan(copy()), "out", "exists");
         JobRequest.Builder overwriting =
-                copy().setOptions(JobOptions.newBuilder().setOverwrite(true));
+                copy().setOutput(JobRequests.files(root.resolve("out").toString(), true));
         assertThat(plan(overwriting).hasCommitted()).isTrue();
     }
 
     @Test
     void outputThatHoldsTheInputIsPermanent() {
-        assertPermanent(plan(copy().setOutput(root.toString())), "in.txt");
+        assertPermanent(plan(copy().setOutput(JobRequests.files(root.toString(), false))), "in.txt");
     }
 
     @Test
@@ -286,28 +292,35 @@ class PlanAttemptTest {
     void outputOfAJobThatDiscardsItIsPermanent() {
         JobRequest.Builder noop = TestJobs.request(TestJobs.Noop.class, Map.of());
         assertThat(plan(noop).hasCommitted()).isTrue();
-        assertPermanent(plan(noop.setOutput(root.resolve("out").toString())), "discards its output", "--output");
+        assertPermanent(
+                plan(noop.setOutput(JobRequests.files(root.resolve("out").toString(), false))),
+                "discards its output",
+                "--output");
         assertThat(root.resolve("out")).doesNotExist();
     }
 
     @Test
     void unknownBuiltInJobIsPermanent() {
-        assertPermanent(plan(copy().setDefinition("builtin:nonsense")), "no built-in job 'nonsense'");
+        assertPermanent(plan(copy().setProgram(JobRequests.builtIn("nonsense"))), "no built-in job 'nonsense'");
     }
 
     @Test
     void classThatIsNoJobIsPermanent() {
-        assertPermanent(plan(copy().setDefinition(String.class.getName())), "does not implement JobDefinition");
+        assertPermanent(
+                plan(copy().setProgram(JobRequests.ofClass(String.class.getName()))),
+                "does not implement JobDefinition");
     }
 
     @Test
     void classWithoutUsableConstructorIsPermanent() {
-        assertPermanent(plan(copy().setDefinition(Demanding.class.getName())), "constructor without parameters");
+        assertPermanent(
+                plan(copy().setProgram(JobRequests.ofClass(Demanding.class.getName()))),
+                "constructor without parameters");
     }
 
     @Test
     void definitionThatThrowsIsPermanent() {
-        assertPermanent(plan(copy().setDefinition(Broken.class.getName())), "Broken", "never mind");
+        assertPermanent(plan(copy().setProgram(JobRequests.ofClass(Broken.class.getName()))), "Broken", "never mind");
     }
 
     @Test

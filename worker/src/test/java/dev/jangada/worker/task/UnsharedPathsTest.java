@@ -4,10 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import com.google.protobuf.ByteString;
-import dev.jangada.data.DataSetAddress;
 import dev.jangada.data.Warehouse;
+import dev.jangada.protocol.JobRequests;
 import dev.jangada.protocol.v1.Assignment;
 import dev.jangada.protocol.v1.AttemptRef;
+import dev.jangada.protocol.v1.DataSetRef;
 import dev.jangada.protocol.v1.FailureKind;
 import dev.jangada.protocol.v1.InputPath;
 import dev.jangada.protocol.v1.JobDescription;
@@ -15,6 +16,7 @@ import dev.jangada.protocol.v1.LostOutput;
 import dev.jangada.protocol.v1.Outcome;
 import dev.jangada.protocol.v1.PlanChunk;
 import dev.jangada.protocol.v1.TaskStage;
+import dev.jangada.protocol.v1.WorkerOptions;
 import dev.jangada.protocol.v1.WorkerToken;
 import dev.jangada.storage.upload.InputUpload;
 import dev.jangada.worker.TestJobs;
@@ -72,15 +74,23 @@ class UnsharedPathsTest {
         plan(root.resolve("in").toString());
     }
 
-    private void plan(String input) throws IOException {
+    private void plan(String path) throws IOException {
+        plan(InputPath.newBuilder().setPath(path));
+    }
+
+    private void plan(InputPath.Builder input) throws IOException {
         job = JobDescription.newBuilder()
                 .setJob(TestJobs.JOB)
                 .setClusterId("c1")
                 .setClusterIncarnation("c1-life")
                 .setRequest(TestJobs.request(PlanAttemptTest.Copy.class, Map.of())
                         .addAllArtifacts(artifacts.stream().map(Path::toString).toList())
-                        .addInputs(InputPath.newBuilder().setPath(input).setDisplayName("in"))
-                        .setOutput(root.resolve("results/out").toString()))
+                        .setWorkerOptions(WorkerOptions.newBuilder()
+                                .setUploadArtifacts(artifacts.size())
+                                .build()
+                                .toByteString())
+                        .addInputs(input.setDisplayName("in"))
+                        .setOutput(JobRequests.files(root.resolve("results/out").toString(), false)))
                 .build();
         Outcome planned = run("w1", "alpha/1", Assignment.newBuilder().setAttempt(TestJobs.plan()));
         assertThat(planned.hasCommitted()).as("%s", planned).isTrue();
@@ -191,7 +201,9 @@ class UnsharedPathsTest {
     void dataSetOfTheSameNameInAnotherWarehouseFails() throws IOException {
         Warehouse home = Warehouse.at(root.resolve("in").toString());
         home.data("set", String.class, String.class).putAll(Map.of("key", "alpha"));
-        plan(new DataSetAddress(home.location(), "set", false).toString());
+        plan(InputPath.newBuilder()
+                .setDataSet(
+                        DataSetRef.newBuilder().setWarehouse(home.location()).setName("set")));
         replace("in");
         home.data("set", String.class, String.class).putAll(Map.of("key", "beta"));
 

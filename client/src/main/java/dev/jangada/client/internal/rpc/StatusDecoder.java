@@ -4,12 +4,13 @@ import dev.jangada.client.AttemptCounts;
 import dev.jangada.client.JobExplanation;
 import dev.jangada.client.JobState;
 import dev.jangada.client.JobStatus;
+import dev.jangada.client.JobStatus.Program;
 import dev.jangada.client.MastersStatus;
 import dev.jangada.client.OutputPart;
 import dev.jangada.client.Stage;
 import dev.jangada.client.StageProgress;
 import dev.jangada.client.WorkerStatus;
-import dev.jangada.data.DataSetAddress;
+import dev.jangada.protocol.JobRequests;
 import dev.jangada.protocol.v1.Argument;
 import dev.jangada.protocol.v1.AttemptInfo;
 import dev.jangada.protocol.v1.ExplainJobResponse;
@@ -17,6 +18,7 @@ import dev.jangada.protocol.v1.FailoverInfo;
 import dev.jangada.protocol.v1.InputPath;
 import dev.jangada.protocol.v1.JobInfo;
 import dev.jangada.protocol.v1.JobPhase;
+import dev.jangada.protocol.v1.JobProgram;
 import dev.jangada.protocol.v1.ListMastersResponse;
 import dev.jangada.protocol.v1.MasterInfo;
 import dev.jangada.protocol.v1.Part;
@@ -61,7 +63,7 @@ public final class StatusDecoder {
         return new JobStatus(
                 info.getId(),
                 info.getName(),
-                info.getDefinition(),
+                program(info.getProgram()),
                 state(info.getState()),
                 reason(info),
                 info.getProgress(),
@@ -73,7 +75,7 @@ public final class StatusDecoder {
                 info.getStagesList().stream().map(StatusDecoder::stage).toList(),
                 new TreeMap<>(info.getCountersMap()),
                 info.getPartsList().stream().map(StatusDecoder::part).toList(),
-                info.hasOutput() ? Optional.of(DataSetAddress.displayName(info.getOutput())) : Optional.empty(),
+                info.hasOutput() ? Optional.of(JobRequests.describe(info.getOutput())) : Optional.empty(),
                 info.getInputsList().stream().map(StatusDecoder::input).toList(),
                 arguments,
                 new JobStatus.Times(
@@ -221,7 +223,17 @@ public final class StatusDecoder {
     }
 
     private static String input(InputPath input) {
-        return input.getDisplayName().isEmpty() ? input.getPath() : input.getDisplayName();
+        String source = input.getDisplayName().isEmpty() ? JobRequests.location(input) : input.getDisplayName();
+        return input.getName().isEmpty() ? source : input.getName() + "=" + source;
+    }
+
+    private static Program program(JobProgram program) {
+        return switch (program.getProgramCase()) {
+            case CLASS_NAME, PROGRAM_NOT_SET -> new Program(Program.Kind.CLASS, program.getClassName());
+            case BUILT_IN -> new Program(Program.Kind.BUILT_IN, program.getBuiltIn());
+            case REMOVAL -> new Program(Program.Kind.REMOVAL, "");
+            case RUNTIME -> new Program(Program.Kind.RUNTIME, program.getRuntime());
+        };
     }
 
     private static Optional<Instant> instant(long millis) {

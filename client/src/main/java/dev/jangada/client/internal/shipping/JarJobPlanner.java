@@ -1,6 +1,5 @@
 package dev.jangada.client.internal.shipping;
 
-import dev.jangada.api.Arguments;
 import dev.jangada.api.error.JobDefinitionException;
 import dev.jangada.client.Job;
 import dev.jangada.planner.PhysicalStep;
@@ -11,6 +10,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Function;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -39,26 +39,29 @@ final class JarJobPlanner {
      * those that register a URL handler, cannot be initialized twice in a JVM.
      *
      * @param jar the jar that contains the job's class
+     * @param planner plans the loaded class
      * @param artifacts the jar and the job's libraries by digest, in class path order
      */
-    static PhysicalStep plan(Path jar, Job job, Arguments arguments, Map<String, byte[]> artifacts) {
+    static PhysicalStep plan(
+            Path jar, Job job, Function<Class<?>, PhysicalStep> planner, Map<String, byte[]> artifacts) {
         return plan(jar, job.definition(), () -> {
             List<Path> jars = new ArrayList<>(List.of(jar));
             jars.addAll(job.libraries());
             return LOADERS.use(
                     List.copyOf(artifacts.keySet()),
                     () -> new UserClassLoader(jars, PARENT_LOADER),
-                    loader -> PhysicalStep.of(loader.loadClass(job.definition()), arguments));
+                    loader -> planner.apply(loader.loadClass(job.definition())));
         });
     }
 
     /** Plans a job for an embedded cluster, and hands the class loader over to the worker in this JVM. */
-    static PhysicalStep planHere(Path jar, Job job, Arguments arguments, Map<String, byte[]> artifacts) {
+    static PhysicalStep planHere(
+            Path jar, Job job, Function<Class<?>, PhysicalStep> planner, Map<String, byte[]> artifacts) {
         return plan(jar, job.definition(), () -> {
             UserClassLoader loader = UserClassLoader.ofCopies(artifacts.values(), PARENT_LOADER);
             boolean isHandedOver = false;
             try {
-                PhysicalStep plan = PhysicalStep.of(loader.loadClass(job.definition()), arguments);
+                PhysicalStep plan = planner.apply(loader.loadClass(job.definition()));
                 ClassLoaderHandoff.offer(List.copyOf(artifacts.keySet()), loader);
                 isHandedOver = true;
                 return plan;

@@ -3,21 +3,26 @@ package dev.jangada.client.internal.shipping;
 import dev.jangada.api.error.JobDefinitionException;
 import dev.jangada.api.internal.DataSetNames;
 import dev.jangada.client.Job;
-import dev.jangada.data.DataSetAddress;
 import dev.jangada.data.Warehouse;
 import dev.jangada.planner.JobGraph;
 import dev.jangada.planner.graph.InputNames;
 import dev.jangada.planner.graph.SaveTarget;
+import dev.jangada.protocol.JobRequests;
+import dev.jangada.protocol.v1.DataSetRef;
 import dev.jangada.protocol.v1.InputPath;
 import dev.jangada.protocol.v1.JobRequest;
+import dev.jangada.protocol.v1.OutputTarget;
+import dev.jangada.protocol.v1.ResultOutput;
+import dev.jangada.protocol.v1.WriteMode;
 import dev.jangada.storage.AbsolutePaths;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Resolves a job's inputs and output to absolute paths or data set addresses, and validates them against the job's
+ * Resolves a job's inputs and output to absolute paths or data sets, and validates them against the job's
  * definition. Not thread-safe.
  */
 final class JobPaths {
@@ -44,14 +49,22 @@ final class JobPaths {
 
     void addInputs(JobRequest.Builder request) {
         InputNames names = graph.inputNames();
-        for (String input : names.withLoaded(job.inputs())) {
-            request.addInputs(InputPath.newBuilder()
-                    .setPath(resolve(names.parse(input).path(), false))
-                    .setDisplayName(input));
+        for (String given : names.withLoaded(job.inputs())) {
+            InputNames.Input input = names.parse(given);
+            InputPath.Builder added =
+                    request.addInputsBuilder().setName(input.name()).setDisplayName(input.path());
+            if (input.path().startsWith(DataSetNames.PREFIX)) {
+                added.setDataSet(DataSetRef.newBuilder()
+                        .setName(dataSetName(input.path()))
+                        .setWarehouse(warehouse()));
+            } else {
+                added.setPath(absolute(input.path()));
+            }
         }
     }
 
-    void addOutput(JobRequest.Builder request) {
+    /** Adds the output. With a {@code resultLimit}, the job's output path is the temporary directory of its result. */
+    void addOutput(JobRequest.Builder request, OptionalLong resultLimit) {
         Optional<SaveTarget> saveTarget = graph.traits().saveTarget();
         Optional<String> given = job.outputPath();
         if (saveTarget.isPresent()) {
@@ -62,10 +75,8 @@ final class JobPaths {
                     (saveTarget.get().appends() ? "adds to" : "replaces") + " the data set '"
                             + saveTarget.get().name()
                             + "' in its definition: remove --output, --append and --overwrite");
-            request.setOutput(resolve(
-                    DataSetNames.PREFIX + saveTarget.get().name(),
-                    saveTarget.get().appends()));
-            request.getOptionsBuilder().setOverwrite(!saveTarget.get().appends());
+            WriteMode mode = saveTarget.get().appends() ? WriteMode.APPEND : WriteMode.REPLACE;
+            request.setOutput(JobRequests.dataSet(warehouse(), saveTarget.get().name(), mode));
             return;
         }
         if (graph.writes() && given.isEmpty()) {
@@ -84,8 +95,17 @@ final class JobPaths {
                 "cannot both append to its output and replace it: remove --append or --overwrite");
         if (isDataSet) {
             graph.intoDataSet();
+            String name = dataSetName(given.orElseThrow());
+            WriteMode mode = job.appends() ? WriteMode.APPEND : job.overwrites() ? WriteMode.REPLACE : WriteMode.CREATE;
+            request.setOutput(JobRequests.dataSet(warehouse(), name, mode));
+        } else if (resultLimit.isPresent()) {
+            request.setOutput(OutputTarget.newBuilder()
+                    .setResult(ResultOutput.newBuilder()
+                            .setPath(absolute(given.orElseThrow()))
+                            .setLimit(resultLimit.getAsLong())));
+        } else {
+            given.ifPresent(path -> request.setOutput(JobRequests.files(absolute(path), job.overwrites())));
         }
-        given.ifPresent(location -> request.setOutput(resolve(location, job.appends())));
     }
 
     private void refuseIf(boolean isWrong, String why) {
@@ -94,21 +114,25 @@ final class JobPaths {
         }
     }
 
-    private String resolve(String location, boolean appends) {
-        if (!location.startsWith(DataSetNames.PREFIX)) {
-            String absolute = AbsolutePaths.of(location);
-            refuseIf(
-                    PER_PROCESS_PATH.matcher(absolute).matches(),
-                    "can't use " + location
-                            + ", which refers to a different file in each process: give a regular file, or"
-                            + " save the piped data to one");
-            return absolute;
-        }
+    private String absolute(String location) {
+        String absolute = AbsolutePaths.of(location);
+        refuseIf(
+                PER_PROCESS_PATH.matcher(absolute).matches(),
+                "can't use " + location
+                        + ", which refers to a different file in each process: give a regular file, or"
+                        + " save the piped data to one");
+        return absolute;
+    }
+
+    private static String dataSetName(String location) {
+        return DataSetNames.check(location.substring(DataSetNames.PREFIX.length()));
+    }
+
+    private String warehouse() {
         if (warehouse == null) {
             warehouse = job.warehouse().orElseGet(defaultWarehouse);
         }
-        return new DataSetAddress(warehouse.location(), location.substring(DataSetNames.PREFIX.length()), appends)
-                .toString();
+        return warehouse.location();
     }
 
     /** Says that a job needs an output path. The command line then shows the output instead. */

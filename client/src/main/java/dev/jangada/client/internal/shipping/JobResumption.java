@@ -5,13 +5,10 @@ import dev.jangada.client.JobHandle.ResumeOptions;
 import dev.jangada.client.RefusedException;
 import dev.jangada.client.internal.rpc.JobWatch;
 import dev.jangada.client.internal.rpc.MasterClient;
-import dev.jangada.pipe.ShippedFiles;
 import dev.jangada.protocol.v1.JobInfo;
 import dev.jangada.protocol.v1.JobPhase;
 import dev.jangada.protocol.v1.ResumeChanges;
 import dev.jangada.protocol.v1.ResumeOutcome;
-import dev.jangada.storage.upload.InputUpload;
-import dev.jangada.storage.upload.UploadedFiles;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -83,10 +80,7 @@ public final class JobResumption {
                     null);
         }
         List<String> old = job.getSuspension().getArtifactsList();
-        boolean hasUpload = job.getInputsList().stream().anyMatch(input -> UploadedFiles.isUploaded(input.getPath()));
-        boolean hasFiles =
-                job.getArgumentsList().stream().anyMatch(each -> each.getKey().equals(ShippedFiles.ARGUMENT));
-        int jars = old.size() - (hasFiles ? 1 : 0) - (hasUpload ? InputUpload.ARTIFACTS : 0);
+        int jars = job.getSuspension().getJars();
         if (jars < 1) {
             throw new InvalidJobException(
                     InvalidJobException.Fault.REQUEST,

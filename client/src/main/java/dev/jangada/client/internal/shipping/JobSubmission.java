@@ -12,14 +12,18 @@ import dev.jangada.data.Warehouse;
 import dev.jangada.pipe.ShippedFiles;
 import dev.jangada.planner.JobGraph;
 import dev.jangada.planner.PhysicalStep;
+import dev.jangada.planner.graph.OutputOptions;
 import dev.jangada.planner.graph.ResultFormat;
 import dev.jangada.planner.loader.ClassLoaderHandoff;
 import dev.jangada.planner.loader.LinkageAdvice;
 import dev.jangada.planner.loader.LocalClassRegistry;
+import dev.jangada.protocol.JobRequests;
 import dev.jangada.protocol.v1.Argument;
-import dev.jangada.protocol.v1.InputPath;
+import dev.jangada.protocol.v1.Compression;
 import dev.jangada.protocol.v1.JobOptions;
+import dev.jangada.protocol.v1.JobProgram;
 import dev.jangada.protocol.v1.JobRequest;
+import dev.jangada.protocol.v1.WorkerOptions;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -28,10 +32,12 @@ import java.security.NoSuchAlgorithmException;
 import java.time.Duration;
 import java.util.HexFormat;
 import java.util.LinkedHashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.Supplier;
 
 /**
@@ -40,11 +46,9 @@ import java.util.function.Supplier;
  *
  * @param request the request to submit
  * @param artifacts jars, shipped files and uploaded inputs, by digest
- * @param places the path of each input of the request, as the user gave it
  * @param resultTypes the types of the output, if the job returns it to the client
  */
-public record JobSubmission(
-        JobRequest request, Map<String, byte[]> artifacts, List<String> places, Optional<ElementTypes> resultTypes) {
+public record JobSubmission(JobRequest request, Map<String, byte[]> artifacts, Optional<ElementTypes> resultTypes) {
     /** Jars are held in memory on the client and on every master. */
     private static final long MAX_JAR = 256L << 20;
     /** Leaves a margin below the masters' message limit of 4 MiB. */
@@ -58,24 +62,23 @@ public record JobSubmission(
      * @throws InvalidJobException if the job cannot run as described
      */
     public static JobSubmission of(Job job, boolean embedded, Supplier<Warehouse> warehouse) {
+        return of(job, embedded, warehouse, OptionalLong.empty());
+    }
+
+    /** Validates and packs a job. With a {@code resultLimit}, the job returns its records to the client. */
+    static JobSubmission of(Job job, boolean embedded, Supplier<Warehouse> warehouse, OptionalLong resultLimit) {
         checkFiles(job);
         Map<String, byte[]> artifacts = artifacts(job, embedded);
-        PhysicalStep plan = plan(job, artifacts, embedded);
+        PhysicalStep plan = plan(job, artifacts, embedded, resultLimit);
         try {
             Map<String, byte[]> uploads = new LinkedHashMap<>(artifacts);
             JobRequest.Builder builder = request(job, artifacts, embedded);
             addShippedFiles(job, builder, uploads);
-            JobRequest request = withPlaces(builder, job, plan, warehouse, true);
-            List<String> places = request.getInputsList().stream()
-                    .map(input -> plan.graph()
-                            .inputNames()
-                            .parse(input.getDisplayName())
-                            .path())
-                    .toList();
+            JobRequest request =
+                    withPlaces(builder, job, plan, warehouse, places -> places.addOutput(builder, resultLimit));
             return new JobSubmission(
                     request,
                     uploads,
-                    places,
                     plan.graph().output().format() instanceof ResultFormat result
                             ? Optional.of(result.types())
                             : Optional.empty());
@@ -95,9 +98,8 @@ public record JobSubmission(
         checkFiles(files);
         Map<String, byte[]> artifacts = artifacts(files, false);
         addShippedFiles(files, request.addAllArtifacts(artifacts.keySet()), artifacts);
-        List<String> places =
-                request.getInputsList().stream().map(InputPath::getPath).toList();
-        return new JobSubmission(request.build(), artifacts, places, Optional.empty());
+
+        return new JobSubmission(request.build(), artifacts, Optional.empty());
     }
 
     /**
@@ -109,9 +111,9 @@ public record JobSubmission(
     public static Preview preview(Job job, Supplier<Warehouse> warehouse) {
         checkFiles(job);
         Map<String, byte[]> artifacts = artifacts(job, true);
-        PhysicalStep plan = plan(job, artifacts, true);
+        PhysicalStep plan = plan(job, artifacts, true, OptionalLong.empty());
 
-        return new Preview(plan.graph(), withPlaces(request(job, artifacts, true), job, plan, warehouse, false));
+        return new Preview(plan.graph(), withPlaces(request(job, artifacts, true), job, plan, warehouse, places -> {}));
     }
 
     /** The graph of a job and the request that would be submitted. */
@@ -157,16 +159,19 @@ public record JobSubmission(
         }
     }
 
-    private static PhysicalStep plan(Job job, Map<String, byte[]> artifacts, boolean embedded) {
-        Arguments arguments = Arguments.of(job.arguments());
+    private static PhysicalStep plan(
+            Job job, Map<String, byte[]> artifacts, boolean embedded, OptionalLong resultLimit) {
+        OutputOptions output = new OutputOptions(job.compression(), resultLimit);
+        Function<Class<?>, PhysicalStep> planner = definition ->
+                JobGraph.of(definition, Arguments.of(job.arguments()), output).firstStep();
         try {
             if (job.jar().isPresent()) {
                 Path jar = job.jar().get();
                 return embedded
-                        ? JarJobPlanner.planHere(jar, job, arguments, artifacts)
-                        : JarJobPlanner.plan(jar, job, arguments, artifacts);
+                        ? JarJobPlanner.planHere(jar, job, planner, artifacts)
+                        : JarJobPlanner.plan(jar, job, planner, artifacts);
             }
-            return PhysicalStep.of(definingClass(job), arguments);
+            return planner.apply(definingClass(job));
         } catch (JobDefinitionException e) {
             // Built-in definitions are correct, so the fault is in the arguments.
             Fault fault = job.builtInName().isPresent() ? Fault.REQUEST : Fault.DEFINITION;
@@ -177,7 +182,7 @@ public record JobSubmission(
     }
 
     private static Class<?> definingClass(Job job) {
-        return job.type().orElseGet(() -> BuiltInJobs.load(job.builtInName().orElse(job.definition())));
+        return job.type().orElseGet(() -> BuiltInJobs.load(job.definition()));
     }
 
     private static Map<String, byte[]> artifacts(Job job, boolean embedded) {
@@ -205,19 +210,14 @@ public record JobSubmission(
     }
 
     private static void addShippedFiles(Job job, JobRequest.Builder request, Map<String, byte[]> uploads) {
-        if (job.arguments().containsKey(ShippedFiles.ARGUMENT)) {
-            throw new InvalidJobException(
-                    Fault.REQUEST, "the argument " + ShippedFiles.ARGUMENT + " is reserved: use --file", null);
-        } else if (job.files().isEmpty()) {
+        if (job.files().isEmpty()) {
             return;
         }
         try {
             byte[] archive = ShippedFiles.pack(job.files());
             String digest = digest(archive);
             uploads.put(digest, archive);
-            request.addArtifacts(digest)
-                    .addArguments(
-                            Argument.newBuilder().setKey(ShippedFiles.ARGUMENT).setValue(digest));
+            JobRequests.changeWorkerOptions(request.addArtifacts(digest), options -> options.setShipsFiles(true));
         } catch (IOException e) {
             throw new InvalidJobException(Fault.REQUEST, String.valueOf(e.getMessage()), e);
         }
@@ -241,10 +241,8 @@ public record JobSubmission(
                 .setName(job.name())
                 .setSubmitter(System.getProperty("user.name", ""))
                 .putAllLabels(job.labels())
-                .setDefinition(
-                        embedded
-                                ? job.type().map(LocalClassRegistry::nameOf).orElse(job.definition())
-                                : job.definition())
+                .setProgram(program(job, embedded))
+                .setWorkerOptions(workerOptions(job).toByteString())
                 .addAllArtifacts(artifacts.keySet())
                 .setOptions(options(job, embedded).setFailureBudget(attempts(job, embedded)));
         job.arguments()
@@ -253,14 +251,34 @@ public record JobSubmission(
         return request;
     }
 
+    private static JobProgram program(Job job, boolean embedded) {
+        if (job.builtInName().isPresent()) {
+            return JobRequests.builtIn(job.definition());
+        }
+        return JobRequests.ofClass(
+                embedded ? job.type().map(LocalClassRegistry::nameOf).orElse(job.definition()) : job.definition());
+    }
+
+    private static WorkerOptions workerOptions(Job job) {
+        WorkerOptions.Builder options = WorkerOptions.newBuilder()
+                .setReducers(job.reducers())
+                .setSplitBytes(job.splitSize())
+                .setReuseExecutors(job.reusesExecutors())
+                .setProfile(job.profiles());
+        job.compression().ifPresent(codec -> options.setCompression(Compression.valueOf(codec.name())));
+        return options.build();
+    }
+
     private static JobRequest withPlaces(
-            JobRequest.Builder request, Job job, PhysicalStep plan, Supplier<Warehouse> warehouse, boolean withOutput) {
+            JobRequest.Builder request,
+            Job job,
+            PhysicalStep plan,
+            Supplier<Warehouse> warehouse,
+            Consumer<JobPaths> addOutput) {
         try {
             JobPaths places = new JobPaths(job, plan.graph(), warehouse);
             places.addInputs(request);
-            if (withOutput) {
-                places.addOutput(request);
-            }
+            addOutput.accept(places);
         } catch (JobDefinitionException | JobPaths.MissingOutputException e) {
             throw new InvalidJobException(Fault.REQUEST, String.valueOf(e.getMessage()), e);
         }
@@ -288,9 +306,6 @@ public record JobSubmission(
 
     private static JobOptions.Builder options(Job job, boolean embedded) {
         JobOptions.Builder options = JobOptions.newBuilder()
-                .setReducers(job.reducers())
-                .setSplitBytes(job.splitSize())
-                .setOverwrite(job.overwrites())
                 .setSpeculation(job.speculates())
                 .setDeadlineMillis(millis(job.deadline()))
                 .setSkippableRecords(job.skippableRecords());

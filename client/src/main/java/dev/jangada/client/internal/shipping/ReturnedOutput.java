@@ -15,9 +15,8 @@ import dev.jangada.client.OutputPart;
 import dev.jangada.client.ResultUnavailableException;
 import dev.jangada.client.internal.rpc.MasterClient;
 import dev.jangada.data.Warehouse;
-import dev.jangada.planner.graph.OutputOptions;
 import dev.jangada.planner.graph.ResultFormat;
-import dev.jangada.protocol.RemovalJob;
+import dev.jangada.protocol.JobRequests;
 import dev.jangada.storage.ReadableFile;
 import dev.jangada.storage.ResultPaths;
 import dev.jangada.storage.Storage;
@@ -32,6 +31,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.OptionalLong;
 import java.util.UUID;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -48,32 +48,43 @@ public final class ReturnedOutput implements AutoCloseable {
 
     private final String location;
     private final boolean isEmbedded;
+    private final long limit;
     private final String secret = ResultPaths.newSecret();
 
-    private ReturnedOutput(String location, boolean isEmbedded) {
+    private ReturnedOutput(String location, boolean isEmbedded, long limit) {
         this.location = location;
+        this.limit = limit;
         this.isEmbedded = isEmbedded;
     }
 
-    /** Chooses the place of the output. {@code warehouse} is called only for a remote cluster. */
-    public static ReturnedOutput create(boolean isEmbedded, Supplier<Warehouse> warehouse) {
+    /**
+     * Chooses the place of the output.
+     *
+     * @param warehouse called only for a remote cluster
+     * @param limit each task returns at most this many records, and counts the others
+     */
+    public static ReturnedOutput create(boolean isEmbedded, Supplier<Warehouse> warehouse, long limit) {
         try {
             return new ReturnedOutput(
                     isEmbedded
                             ? Files.createTempDirectory("jangada-result-").toString()
                             : warehouse.get().location(),
-                    isEmbedded);
+                    isEmbedded,
+                    limit);
         } catch (IOException e) {
             throw new ResultUnavailableException(
                     "cannot create a temporary directory for the result: " + e.getMessage(), false, e);
         }
     }
 
-    /** Returns the job with its output redirected. Each task returns at most {@code limit} records, and counts the others. */
-    public Job redirect(Job job, long limit) {
-        return job.arg(OutputOptions.RESULT, String.valueOf(limit))
-                .output(ResultPaths.output(location, secret))
-                .holdFor(Duration.ZERO);
+    /** Returns the job with its output redirected. Pack it with {@link #submission}. */
+    public Job redirect(Job job) {
+        return job.output(ResultPaths.output(location, secret)).holdFor(Duration.ZERO);
+    }
+
+    /** Validates and packs a redirected job, like {@link JobSubmission#of}. */
+    public JobSubmission submission(Job redirected, Supplier<Warehouse> warehouse) {
+        return JobSubmission.of(redirected, isEmbedded, warehouse, OptionalLong.of(limit));
     }
 
     /**
@@ -138,7 +149,8 @@ public final class ReturnedOutput implements AutoCloseable {
     private void removeRemote(MasterClient masters) {
         String output = ResultPaths.output(location, secret);
         try {
-            masters.submit(UUID.randomUUID().toString(), RemovalJob.of(output), Map.of());
+            masters.submit(
+                    UUID.randomUUID().toString(), JobRequests.removal(JobRequests.files(output, false)), Map.of());
         } catch (JangadaException e) {
             LoggerFactory.getLogger(ReturnedOutput.class)
                     .warn("cannot remove the temporary output {}: {}; use jangada output rm", output, e.getMessage());

@@ -4,9 +4,11 @@ import dev.jangada.client.Job;
 import dev.jangada.client.NoLeaderException;
 import dev.jangada.client.PathMismatchException;
 import dev.jangada.client.internal.rpc.MasterClient;
-import dev.jangada.data.DataSetAddress;
+import dev.jangada.protocol.JobRequests;
+import dev.jangada.protocol.v1.DataSetRef;
 import dev.jangada.protocol.v1.InputPath;
 import dev.jangada.protocol.v1.JobRequest;
+import dev.jangada.protocol.v1.OutputTarget;
 import dev.jangada.protocol.v1.QueryStorageRequest;
 import dev.jangada.protocol.v1.QueryStorageResponse;
 import dev.jangada.storage.HostName;
@@ -81,13 +83,10 @@ public final class SharedPathCheck {
      * Checks an output or data set before the workers remove it. The client does not need to see it, but must not have
      * a different directory at that path.
      *
-     * @param location an absolute path, a URI or a data set address
      * @throws PathMismatchException if the workers might remove something other than what the user means
      */
-    public static void checkRemoval(MasterClient masters, String location) {
-        String directory = DataSetAddress.parse(location)
-                .map(dataSet -> dataSet.warehouse() + "/" + dataSet.name())
-                .orElse(location);
+    public static void checkRemoval(MasterClient masters, OutputTarget location) {
+        String directory = JobRequests.location(location);
         if (!Storages.isLocal(directory)) {
             return;
         }
@@ -95,7 +94,7 @@ public final class SharedPathCheck {
         boolean hasOwn = views.here().exists();
         if (views.isStable() && !(hasOwn ? views.allAgree() : views.workersAgree())) {
             throw new PathMismatchException(
-                    "Nothing was removed, because " + DataSetAddress.displayName(location)
+                    "Nothing was removed, because " + JobRequests.describe(location)
                             + " is not on shared storage: " + describe(views, hasOwn, directory)
                             + ". Remove it on the host that has it.",
                     null);
@@ -111,18 +110,22 @@ public final class SharedPathCheck {
      */
     public JobSubmission prepare(JobSubmission submission) {
         JobRequest request = submission.request();
-        Stream.concat(request.getInputsList().stream().map(InputPath::getPath), Stream.of(request.getOutput()))
-                .flatMap(path -> DataSetAddress.parse(path).stream())
-                .filter(dataSet -> Storages.isLocal(dataSet.warehouse()))
-                .map(dataSet -> new DataSetAddress(dataSet.warehouse(), dataSet.name(), false))
+        OutputTarget output = request.getOutput();
+        Stream.concat(
+                        request.getInputsList().stream()
+                                .filter(InputPath::hasDataSet)
+                                .map(InputPath::getDataSet),
+                        output.hasDataSet() ? Stream.of(output.getDataSet().getTarget()) : Stream.empty())
+                .filter(dataSet -> Storages.isLocal(dataSet.getWarehouse()))
                 .distinct()
                 .forEach(this::checkDataSet);
-        if (request.hasOutput() && Storages.isLocal(request.getOutput())) {
+        String directory = JobRequests.location(output);
+        if ((output.hasFiles() || output.hasResult()) && Storages.isLocal(directory)) {
             try {
-                if (submission.resultTypes().isPresent()) {
-                    checkResult(request.getOutput());
+                if (output.hasResult()) {
+                    checkResult(directory);
                 } else {
-                    checkOutput(request.getOutput());
+                    checkOutput(directory);
                 }
             } catch (StorageException e) {
                 // The path is unusable. Planning the job reports why.
@@ -140,21 +143,23 @@ public final class SharedPathCheck {
     public void requireShared(JobSubmission submission) {
         String remedy = ". Use HDFS, S3, or a file system that this host and all workers mount at the same path.";
         JobRequest request = submission.request();
-        List<String> inputs =
-                submission.places().stream().filter(Storages::isLocal).toList();
+        List<String> inputs = request.getInputsList().stream()
+                .map(JobRequests::location)
+                .filter(Storages::isLocal)
+                .toList();
         List<HostViews<InputFingerprint>> views = survey.inputs(inputs);
         for (int i = 0; i < inputs.size(); i++) {
             if (views.get(i).isStable() && !views.get(i).allAgree()) {
                 throw new PathMismatchException(describeInput(inputs.get(i), views.get(i), true) + remedy, null);
             }
         }
-        if (request.hasOutput() && Storages.isLocal(request.getOutput())) {
-            String parent = String.valueOf(Path.of(request.getOutput()).getParent());
+        String output = JobRequests.location(request.getOutput());
+        if (request.hasOutput() && Storages.isLocal(output)) {
+            String parent = String.valueOf(Path.of(output).getParent());
             HostViews<DirectoryFingerprint> seen = survey.directory(parent);
             if (seen.isStable() && !seen.allAgree()) {
                 throw new PathMismatchException(
-                        "The output " + request.getOutput() + " is not on shared storage: "
-                                + describe(seen, true, parent) + remedy,
+                        "The output " + output + " is not on shared storage: " + describe(seen, true, parent) + remedy,
                         null);
             }
         }
@@ -169,8 +174,8 @@ public final class SharedPathCheck {
     }
 
     /** The client can read a data set through the cluster, so it need not see it. It must not have a different one. */
-    private void checkDataSet(DataSetAddress dataSet) {
-        String directory = dataSet.warehouse() + "/" + dataSet.name();
+    private void checkDataSet(DataSetRef dataSet) {
+        String directory = JobRequests.location(dataSet);
         HostViews<DirectoryFingerprint> views = survey.directory(directory);
         if (!views.isStable() || views.allAgree()) {
             return;
@@ -178,7 +183,7 @@ public final class SharedPathCheck {
         boolean hasOwn = views.here().exists() && !job.hasRemotePaths();
         if (hasOwn || !views.workersAgree()) {
             throw new PathMismatchException(
-                    "The warehouse of the data set '" + dataSet.name() + "' is not shared: "
+                    "The warehouse of the data set '" + dataSet.getName() + "' is not shared: "
                             + describe(views, hasOwn, directory) + ". "
                             + (views.workersAgree() ? "Choose another --warehouse, or " + REMOTE : MOUNT) + ".",
                     null);
@@ -274,7 +279,8 @@ public final class SharedPathCheck {
 
     private List<Integer> inputsToUpload(JobRequest request) {
         List<Integer> local = IntStream.range(0, request.getInputsCount())
-                .filter(i -> Storages.isLocal(request.getInputs(i).getPath()))
+                .filter(i -> request.getInputs(i).hasPath()
+                        && Storages.isLocal(request.getInputs(i).getPath()))
                 .boxed()
                 .toList();
         if (job.uploadsInputs()) {
@@ -318,13 +324,14 @@ public final class SharedPathCheck {
             for (int index : indexes) {
                 InputPath.Builder input = request.getInputsBuilder(index);
                 name = input.getDisplayName();
-                input.setPath(upload.add(input.getPath(), submission.places().get(index)));
+                input.setPath(upload.add(input.getPath(), name));
             }
             for (byte[] artifact : upload.write()) {
                 String digest = JobSubmission.digest(artifact);
                 request.addArtifacts(digest);
                 artifacts.put(digest, artifact);
             }
+            JobRequests.changeWorkerOptions(request, options -> options.setUploadArtifacts(InputUpload.ARTIFACTS));
         } catch (StorageException e) {
             throw new PathMismatchException(
                     "Cannot upload the input " + name + " from this host (" + HostName.local() + ")"
@@ -337,6 +344,6 @@ public final class SharedPathCheck {
         }
         notices.accept("uploading " + (indexes.size() == 1 ? name : indexes.size() + " inputs") + " (" + upload.bytes()
                 + " bytes) with the job" + (job.uploadsInputs() ? "" : ": only this host has the files"));
-        return new JobSubmission(request.build(), artifacts, submission.places(), submission.resultTypes());
+        return new JobSubmission(request.build(), artifacts, submission.resultTypes());
     }
 }

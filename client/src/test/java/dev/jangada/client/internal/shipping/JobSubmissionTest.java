@@ -118,8 +118,11 @@ class JobSubmissionTest {
     @Test
     void generatedTaskLimitMatchesTheMasters() {
         Job most = Job.builtIn("noop").arg("tasks", String.valueOf(Limits.TASKS_PER_JOB));
-        assertThat(JobSubmission.of(most, true, () -> HOME).request().getDefinition())
-                .isEqualTo("builtin:noop");
+        assertThat(JobSubmission.of(most, true, () -> HOME)
+                        .request()
+                        .getProgram()
+                        .getBuiltIn())
+                .isEqualTo("noop");
         Job more = Job.builtIn("noop").arg("tasks", String.valueOf(Limits.TASKS_PER_JOB + 1));
         assertThatExceptionOfType(InvalidJobException.class)
                 .isThrownBy(() -> JobSubmission.of(more, true, () -> HOME))
@@ -198,7 +201,7 @@ class JobSubmissionTest {
     void classOfAProjectBringsItsDirectoryButNotTheFramework() {
         JobSubmission submission =
                 JobSubmission.of(Job.of(Copy.class).input("a").output("b"), false, () -> HOME);
-        assertThat(submission.request().getDefinition()).isEqualTo(Copy.class.getName());
+        assertThat(submission.request().getProgram().getClassName()).isEqualTo(Copy.class.getName());
         assertThat(submission.request().getArtifactsList())
                 .containsExactlyElementsOf(submission.artifacts().keySet());
         assertThat(ClassLocations.toShip(Copy.class))
@@ -236,7 +239,7 @@ class JobSubmissionTest {
         assertThat(request.getInputs(0).getPath()).isEqualTo(here + "/logs/*.txt");
         assertThat(request.getInputs(0).getDisplayName()).isEqualTo("./logs/*.txt");
         assertThat(request.getInputs(1).getPath()).isEqualTo("s3://bucket/x");
-        assertThat(request.getOutput()).isEqualTo(here + "/out");
+        assertThat(request.getOutput().getFiles().getPath()).isEqualTo(here + "/out");
     }
 
     @Test
@@ -250,7 +253,8 @@ class JobSubmissionTest {
                     .request()
                     .getInputs(0);
             assertThat(input.getPath()).isEqualTo(here + "/u.tsv");
-            assertThat(input.getDisplayName()).isEqualTo("users=u.tsv");
+            assertThat(input.getName()).isEqualTo("users");
+            assertThat(input.getDisplayName()).isEqualTo("u.tsv");
         }
         Job plain = Job.of(Copy.class).output("b").input("day=1");
         assertThat(JobSubmission.of(plain, true, () -> HOME)
@@ -308,7 +312,7 @@ class JobSubmissionTest {
             Path jar = jarWith(entry, Objects.requireNonNull(bytes).readAllBytes());
             JobSubmission submission =
                     JobSubmission.of(Job.jar(jar, name).input("a").output("b"), false, () -> HOME);
-            assertThat(submission.request().getDefinition()).isEqualTo(name);
+            assertThat(submission.request().getProgram().getClassName()).isEqualTo(name);
         }
     }
 
@@ -321,7 +325,10 @@ class JobSubmissionTest {
             Path jar = jarWith(entry, Objects.requireNonNull(bytes).readAllBytes());
             Job job = Job.jar(jar, name).input("a").output("b");
             for (int i = 0; i < 3; i++) {
-                assertThat(JobSubmission.of(job, false, () -> HOME).request().getDefinition())
+                assertThat(JobSubmission.of(job, false, () -> HOME)
+                                .request()
+                                .getProgram()
+                                .getClassName())
                         .isEqualTo(name);
             }
         } finally {

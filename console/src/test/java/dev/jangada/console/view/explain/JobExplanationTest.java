@@ -77,7 +77,13 @@ class JobExplanationTest {
     @BeforeEach
     void runHalfOfAJob() {
         JobSpec spec = new JobSpec(
-                "job", "builtin:job", List.of(), List.of(), List.of(), Optional.of("/out"), JobSpec.Options.DEFAULT);
+                "job",
+                JobSpec.Program.builtIn("job"),
+                List.of(),
+                List.of(),
+                List.of(),
+                Optional.of(JobSpec.Output.files("/out")),
+                JobSpec.Options.DEFAULT);
         TaskId plan = new TaskId(JOB, TaskKind.PLAN, 0);
         at(1_000, new Command.BeginTerm("m1", 0), register("w1"), register("w2"));
         at(1_000, new Command.SubmitJob("t", spec), assign(plan, FIRST));
@@ -151,7 +157,13 @@ class JobExplanationTest {
         JobId many = new JobId("job-2");
         TaskId plan = new TaskId(many, TaskKind.PLAN, 0);
         JobSpec spec = new JobSpec(
-                "many", "builtin:job", List.of(), List.of(), List.of(), Optional.of("/many"), JobSpec.Options.DEFAULT);
+                "many",
+                JobSpec.Program.builtIn("job"),
+                List.of(),
+                List.of(),
+                List.of(),
+                Optional.of(JobSpec.Output.files("/many")),
+                JobSpec.Options.DEFAULT);
         at(4_000, new Command.SubmitJob("many", spec), assign(plan, SECOND));
         at(
                 4_000,
@@ -189,7 +201,13 @@ class JobExplanationTest {
         JobId many = new JobId("job-2");
         TaskId plan = new TaskId(many, TaskKind.PLAN, 0);
         JobSpec spec = new JobSpec(
-                "many", "builtin:job", List.of(), List.of(), List.of(), Optional.of("/many"), JobSpec.Options.DEFAULT);
+                "many",
+                JobSpec.Program.builtIn("job"),
+                List.of(),
+                List.of(),
+                List.of(),
+                Optional.of(JobSpec.Output.files("/many")),
+                JobSpec.Options.DEFAULT);
         at(4_000, new Command.SubmitJob("many", spec), assign(plan, SECOND));
         at(
                 4_000,

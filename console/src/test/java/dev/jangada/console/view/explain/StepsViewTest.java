@@ -114,11 +114,11 @@ class StepsViewTest {
                 "t",
                 new JobSpec(
                         "job",
-                        "builtin:job",
+                        JobSpec.Program.builtIn("job"),
                         List.of(),
                         List.of(),
                         List.of(),
-                        Optional.of("/out"),
+                        Optional.of(JobSpec.Output.files("/out")),
                         JobSpec.Options.DEFAULT)));
         plan(JOB, true);
         run(map(JOB), ONE, new AttemptResult.Mapped(words(3), 10, Optional.empty()));

@@ -1,6 +1,7 @@
 package dev.jangada.core.command;
 
-import dev.jangada.api.internal.RuntimeJobs;
+import dev.jangada.api.internal.DataSetNames;
+import dev.jangada.core.Blob;
 import dev.jangada.core.StableHash;
 import dev.jangada.core.TaskKind;
 import java.util.List;
@@ -10,22 +11,24 @@ import java.util.Optional;
  * A job as its client submitted it. Two submissions with the same token must have equal specs.
  *
  * @param name the display name
- * @param definition the class name of the job definition, {@code builtin:NAME} or {@code runtime:NAME}
+ * @param program what the job runs
  * @param artifacts the SHA-256 digests (lower-case hex) of the job's jars, in class path order
  * @param arguments the job's arguments, in the order given
- * @param inputs files, directories or globs
- * @param output the path at which the output is published; empty if the job has no output
- * @param options the execution options
+ * @param inputs the files and data sets that the job reads
+ * @param output where the output is published; empty if the job has no output
+ * @param options the options that the core acts on
+ * @param workerOptions all other options, which the core stores without interpreting them
  * @param origin the submitter and labels
  */
 public record JobSpec(
         String name,
-        String definition,
+        Program program,
         List<String> artifacts,
         List<Argument> arguments,
         List<Input> inputs,
-        Optional<String> output,
+        Optional<Output> output,
         Options options,
+        Blob workerOptions,
         JobOrigin origin) {
     public JobSpec {
         artifacts = List.copyOf(artifacts);
@@ -33,26 +36,26 @@ public record JobSpec(
         inputs = List.copyOf(inputs);
     }
 
-    /** Creates a spec without a submitter. */
+    /** Creates a spec without a submitter and without options for workers. */
     public JobSpec(
             String name,
-            String definition,
+            Program program,
             List<String> artifacts,
             List<Argument> arguments,
             List<Input> inputs,
-            Optional<String> output,
+            Optional<Output> output,
             Options options) {
-        this(name, definition, artifacts, arguments, inputs, output, options, JobOrigin.NONE);
+        this(name, program, artifacts, arguments, inputs, output, options, Blob.EMPTY, JobOrigin.NONE);
     }
 
     /** Returns a copy with a different origin. */
     public JobSpec with(JobOrigin other) {
-        return new JobSpec(name, definition, artifacts, arguments, inputs, output, options, other);
+        return new JobSpec(name, program, artifacts, arguments, inputs, output, options, workerOptions, other);
     }
 
     /** Returns whether a plugin runs the job's tasks. */
     public boolean isRuntimeJob() {
-        return RuntimeJobs.isRuntime(definition);
+        return program instanceof Program.Plugin;
     }
 
     /** Returns a hash of everything but the origin. It tells a retried submission from a conflicting one. */
@@ -67,26 +70,165 @@ public record JobSpec(
 
     /** Returns a copy with different options. */
     public JobSpec with(Options other) {
-        return new JobSpec(name, definition, artifacts, arguments, inputs, output, other, origin);
+        return new JobSpec(name, program, artifacts, arguments, inputs, output, other, workerOptions, origin);
+    }
+
+    /** Returns a copy with different artifacts. */
+    public JobSpec withArtifacts(List<String> other) {
+        return new JobSpec(name, program, other, arguments, inputs, output, options, workerOptions, origin);
     }
 
     /** A job argument, given as {@code --arg key=value}. */
     public record Argument(String key, String value) {}
 
+    /** What a job runs. */
+    public sealed interface Program {
+        /** Returns the name of the class, built-in job or plugin. */
+        String name();
+
+        /** Returns a built-in program. */
+        static Program builtIn(String name) {
+            return new BuiltIn(name);
+        }
+
+        /** A class that implements {@code JobDefinition}. */
+        record UserClass(String name) implements Program {}
+
+        /** A job that is installed on the workers. */
+        record BuiltIn(String name) implements Program {}
+
+        /** A plugin runs the job's tasks. Such a runtime job always has one step. */
+        record Plugin(String name) implements Program {}
+
+        /** The job removes its output, and has no map or reduce tasks. */
+        record Removal() implements Program {
+            @Override
+            public String name() {
+                return "remove";
+            }
+        }
+    }
+
     /**
      * An input of the job.
      *
-     * @param path an absolute path, URI or glob
-     * @param displayName the path as the user wrote it
+     * @param name the name under which the program reads it; empty for an unnamed input
+     * @param displayName the source as the user wrote it
      */
-    public record Input(String path, String displayName) {}
+    public record Input(String name, Source source, String displayName) {
+        /** Creates an unnamed input of files. */
+        public Input(String path, String displayName) {
+            this("", new PathPattern(path), displayName);
+        }
+    }
+
+    /** What an input reads. */
+    public sealed interface Source {
+        /** Returns the path or glob, or the directory of the data set. */
+        String location();
+    }
+
+    /** An absolute path, URI or glob. */
+    public record PathPattern(String location) implements Source {}
+
+    /** A named data set in the warehouse at an absolute location. */
+    public record DataSetRef(String warehouse, String name) implements Source {
+        @Override
+        public String location() {
+            return warehouse + "/" + name;
+        }
+    }
+
+    /** Where a job writes. */
+    public sealed interface Output {
+        /** Returns the text that two outputs have in common if only one job at a time may write to them. */
+        String conflictKey();
+
+        /** Returns the directory that holds the output. */
+        String location();
+
+        /** Describes the output in messages. */
+        default String describe() {
+            return location();
+        }
+
+        /** Returns an output directory that must not exist yet. */
+        static Output files(String path) {
+            return new Files(path, false);
+        }
+
+        /** Removes trailing slashes, so that equivalent paths compare equal. */
+        private static String trimmed(String path) {
+            int end = path.length();
+            while (end > 1 && path.charAt(end - 1) == '/') {
+                end--;
+            }
+            return path.substring(0, end);
+        }
+
+        /** A directory, given as an absolute path or a URI. */
+        record Files(String path, boolean overwrite) implements Output {
+            @Override
+            public String conflictKey() {
+                return "files " + trimmed(path);
+            }
+
+            @Override
+            public String location() {
+                return path;
+            }
+        }
+
+        /** A named data set. */
+        record DataSet(DataSetRef target, Mode mode) implements Output {
+            /** A job may append while another one replaces the data set. Its version log decides between the two. */
+            @Override
+            public String conflictKey() {
+                return (mode == Mode.APPEND ? "append " : "write ") + target.name() + " " + trimmed(target.warehouse());
+            }
+
+            @Override
+            public String location() {
+                return target.location();
+            }
+
+            @Override
+            public String describe() {
+                return DataSetNames.PREFIX + target.name() + " in " + target.warehouse();
+            }
+        }
+
+        /** What a job does to a data set. */
+        enum Mode {
+            /** The data set must not exist. */
+            CREATE,
+            /** The job's records replace those of the data set. */
+            REPLACE,
+            /** The job's records are added to the data set. */
+            APPEND
+        }
+
+        /**
+         * Records that go back to the client through a temporary directory.
+         *
+         * @param limit the number of records that each task returns
+         */
+        record Result(String path, long limit) implements Output {
+            @Override
+            public String conflictKey() {
+                return files(path).conflictKey();
+            }
+
+            @Override
+            public String location() {
+                return path;
+            }
+        }
+    }
 
     /**
-     * The execution options of a job.
+     * The options that the core acts on. An option that only workers read belongs in {@link JobSpec#workerOptions}.
      *
-     * @param reducers the number of reduce tasks; 0 lets the planner choose
-     * @param splitBytes the input size of a map task; 0 lets the planner choose
-     * @param overwrite whether publishing replaces an existing output
      * @param failureBudget the number of failed attempts of one task at which the job fails; at least 1
      * @param lossBudget the number of lost attempts or outputs of one task at which the job fails
      * @param speculation whether a slow task may get a speculative attempt on another worker
@@ -97,9 +239,6 @@ public record JobSpec(
      * @param hold whether and how long the job is held after a failure
      */
     public record Options(
-            int reducers,
-            long splitBytes,
-            boolean overwrite,
             int failureBudget,
             int lossBudget,
             boolean speculation,
@@ -116,22 +255,11 @@ public record JobSpec(
 
         private static final long MAX_STORAGE_TIMEOUT_MILLIS = 600_000;
 
-        public static final Options DEFAULT = new Options(0, false, 4, 100);
+        public static final Options DEFAULT = new Options(4, 100);
 
         /** Creates options with defaults for all other values. */
-        public Options(int reducers, boolean overwrite, int failureBudget, int lossBudget) {
-            this(
-                    reducers,
-                    0,
-                    overwrite,
-                    failureBudget,
-                    lossBudget,
-                    true,
-                    ATTEMPT_TIMEOUT_MILLIS,
-                    0,
-                    0,
-                    CHECKPOINT_MILLIS,
-                    HoldPolicy.DEFAULT);
+        public Options(int failureBudget, int lossBudget) {
+            this(failureBudget, lossBudget, true, ATTEMPT_TIMEOUT_MILLIS, 0, 0, CHECKPOINT_MILLIS, HoldPolicy.DEFAULT);
         }
 
         /**
@@ -145,22 +273,6 @@ public record JobSpec(
             return attemptTimeoutMillis == 0
                     ? MAX_STORAGE_TIMEOUT_MILLIS
                     : Math.min(attemptTimeoutMillis, MAX_STORAGE_TIMEOUT_MILLIS);
-        }
-
-        /** Returns a copy with a different split size. */
-        public Options withSplitBytes(long bytes) {
-            return new Options(
-                    reducers,
-                    bytes,
-                    overwrite,
-                    failureBudget,
-                    lossBudget,
-                    speculation,
-                    attemptTimeoutMillis,
-                    deadlineMillis,
-                    skippableRecords,
-                    checkpointMillis,
-                    hold);
         }
 
         /** Returns a copy with a different checkpoint interval. */
@@ -180,9 +292,6 @@ public record JobSpec(
 
         private Options with(int records, long millis, HoldPolicy policy) {
             return new Options(
-                    reducers,
-                    splitBytes,
-                    overwrite,
                     failureBudget,
                     lossBudget,
                     speculation,

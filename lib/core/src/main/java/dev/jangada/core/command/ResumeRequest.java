@@ -25,14 +25,7 @@ public record ResumeRequest(
 
     /** Returns {@code spec} with the requested changes. */
     public JobSpec applyTo(JobSpec spec) {
-        return new JobSpec(
-                spec.name(),
-                spec.definition(),
-                artifacts.isEmpty() ? spec.artifacts() : artifacts,
-                spec.arguments(),
-                spec.inputs(),
-                spec.output(),
-                skippableRecords.map(spec.options()::withSkippableRecords).orElse(spec.options()),
-                spec.origin());
+        return spec.withArtifacts(artifacts.isEmpty() ? spec.artifacts() : artifacts)
+                .with(skippableRecords.map(spec.options()::withSkippableRecords).orElse(spec.options()));
     }
 }

@@ -49,7 +49,8 @@ final class JobDecisions {
         if (other.isPresent() && !SuspensionDecisions.isReplaceable(other.get(), spec.origin())) {
             return CommandContext.refused(
                     Refusal.OUTPUT_IN_USE,
-                    other.get().id().value() + " writes to " + spec.output().orElse("") + " and is "
+                    other.get().id().value() + " writes to "
+                            + spec.output().orElseThrow().describe() + " and is "
                             + (state.isSuspended(other.get())
                                     ? "paused or held: resume it with jangada jobs resume"
                                     : other.get().state() + ": wait for it")

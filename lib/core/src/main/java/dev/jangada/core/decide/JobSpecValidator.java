@@ -1,5 +1,6 @@
 package dev.jangada.core.decide;
 
+import dev.jangada.api.internal.DataSetNames;
 import dev.jangada.core.Limits;
 import dev.jangada.core.command.JobOrigin;
 import dev.jangada.core.command.JobSpec;
@@ -10,7 +11,8 @@ import java.util.regex.Pattern;
 final class JobSpecValidator {
     private static final int TOKEN_LENGTH = 200;
     private static final int NAME_LENGTH = 200;
-    private static final int DEFINITION_LENGTH = 500;
+    private static final int PROGRAM_LENGTH = 500;
+    private static final int WORKER_OPTIONS_BYTES = 65_536;
     private static final int ARTIFACTS = 100;
     private static final int DIGEST_LENGTH = 64;
     private static final int ARGUMENTS = 1_000;
@@ -33,9 +35,10 @@ final class JobSpecValidator {
         JobSpecValidator check = new JobSpecValidator();
         check.checkLength("the token", token, 1, TOKEN_LENGTH);
         check.checkLength("the job's name", spec.name(), 0, NAME_LENGTH);
-        check.checkLength("the job's definition", spec.definition(), 1, DEFINITION_LENGTH);
+        check.checkLength("the name of the job's program", spec.program().name(), 1, PROGRAM_LENGTH);
         check.checkLists(spec);
-        spec.output().ifPresent(output -> check.checkLength("the output", output, 1, PATH_LENGTH));
+        spec.output().ifPresent(check::checkOutput);
+        check.checkWorkerOptions(spec.workerOptions().size());
         check.require(
                 check.total <= TOTAL_LENGTH,
                 "the job's arguments and paths have more than " + TOTAL_LENGTH
@@ -64,9 +67,38 @@ final class JobSpecValidator {
                 spec.inputs().size() <= INPUTS,
                 "a job may have at most " + INPUTS + " inputs: name directories or globs instead");
         for (JobSpec.Input input : spec.inputs()) {
-            checkLength("an input", input.path(), 1, PATH_LENGTH);
+            if (input.source() instanceof JobSpec.PathPattern files) {
+                checkLength("an input", files.location(), 1, PATH_LENGTH);
+            } else if (input.source() instanceof JobSpec.DataSetRef dataSet) {
+                checkDataSet(dataSet);
+            }
+            checkLength("the name of an input", input.name(), 0, PATH_LENGTH);
             checkLength("an input", input.displayName(), 0, PATH_LENGTH);
         }
+    }
+
+    private void checkOutput(JobSpec.Output output) {
+        if (output instanceof JobSpec.Output.Files files) {
+            checkLength("the output", files.path(), 1, PATH_LENGTH);
+        } else if (output instanceof JobSpec.Output.DataSet dataSet) {
+            checkDataSet(dataSet.target());
+        } else if (output instanceof JobSpec.Output.Result result) {
+            checkLength("the output", result.path(), 1, PATH_LENGTH);
+            checkRange("the number of returned records", result.limit(), 0, Long.MAX_VALUE, "limit in the request");
+        }
+    }
+
+    private void checkDataSet(JobSpec.DataSetRef dataSet) {
+        checkLength("the warehouse", dataSet.warehouse(), 1, PATH_LENGTH);
+        total += dataSet.name().length();
+        require(DataSetNames.isName(dataSet.name()), "the name of a data set is invalid: " + DataSetNames.RULE);
+    }
+
+    private void checkWorkerOptions(int bytes) {
+        total += bytes;
+        require(
+                bytes <= WORKER_OPTIONS_BYTES,
+                "the options for workers have " + bytes + " bytes: they must have at most " + WORKER_OPTIONS_BYTES);
     }
 
     private void checkOrigin(JobOrigin origin) {
@@ -82,11 +114,6 @@ final class JobSpecValidator {
     }
 
     private void checkOptions(JobSpec.Options options) {
-        checkRange("the number of reducers", options.reducers(), 0, Limits.REDUCES_PER_JOB, "--reducers");
-        require(
-                options.splitBytes() >= 0,
-                "the split size is " + Long.toUnsignedString(options.splitBytes()) + ": it must be 0 to "
-                        + Long.MAX_VALUE);
         checkRange("the failure budget", options.failureBudget(), 1, Limits.BUDGET_PER_TASK, "--attempts");
         checkRange("the loss budget", options.lossBudget(), 1, Limits.BUDGET_PER_TASK, "loss_budget in the request");
         if (options.attemptTimeoutMillis() != 0) {

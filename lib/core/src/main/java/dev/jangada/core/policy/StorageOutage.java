@@ -13,7 +13,9 @@ import java.util.stream.Stream;
 public record StorageOutage(WorkerId worker, String location, String error) {
     /** Returns whether the job has an input or its output in the location. */
     public boolean affects(JobSpec job) {
-        return Stream.concat(job.inputs().stream().map(JobSpec.Input::path), job.output().stream())
+        return Stream.concat(
+                        job.inputs().stream().map(input -> input.source().location()),
+                        job.output().stream().map(JobSpec.Output::location))
                 .anyMatch(path -> (path + "/").startsWith(location + "/"));
     }
 }

@@ -8,6 +8,7 @@ import dev.jangada.core.LogFormat;
 import dev.jangada.core.TaskKind;
 import dev.jangada.core.WorkerId;
 import dev.jangada.core.WorkerRef;
+import dev.jangada.core.command.JobSpec;
 import dev.jangada.core.event.Event;
 import dev.jangada.core.lifecycle.TransitionListener;
 import dev.jangada.core.value.ForgottenJob;
@@ -271,8 +272,8 @@ public final class ClusterState {
     }
 
     /** Returns the oldest live job that writes to {@code output}, if any. */
-    public Optional<Job> jobByOutput(String output) {
-        return Optional.ofNullable(byOutput.get(outputKey(output)));
+    public Optional<Job> jobByOutput(JobSpec.Output output) {
+        return Optional.ofNullable(byOutput.get(output.conflictKey()));
     }
 
     /** Returns the record of the forgotten job that was submitted with {@code token}, if any. */
@@ -371,7 +372,7 @@ public final class ClusterState {
     void ended(Job job) {
         liveJobs.remove(job.id());
         if (!job.steps().isLaterStep()) {
-            job.spec().output().map(ClusterState::outputKey).ifPresent(this::passOnOutput);
+            job.spec().output().map(JobSpec.Output::conflictKey).ifPresent(this::passOnOutput);
         }
     }
 
@@ -379,7 +380,8 @@ public final class ClusterState {
         byOutput.remove(key);
         liveJobs.values().stream()
                 .filter(job -> !job.steps().isLaterStep())
-                .filter(job -> job.spec().output().map(ClusterState::outputKey).equals(Optional.of(key)))
+                .filter(job ->
+                        job.spec().output().map(JobSpec.Output::conflictKey).equals(Optional.of(key)))
                 .findFirst()
                 .ifPresent(next -> byOutput.put(key, next));
     }
@@ -406,7 +408,7 @@ public final class ClusterState {
         }
         liveJobs.put(job.id(), job);
         if (!job.steps().isLaterStep()) {
-            job.spec().output().ifPresent(output -> byOutput.putIfAbsent(outputKey(output), job));
+            job.spec().output().ifPresent(output -> byOutput.putIfAbsent(output.conflictKey(), job));
         }
         job.stages().forEach(this::index);
     }
@@ -441,14 +443,5 @@ public final class ClusterState {
         } else if (worker != null && needed && attempt.keepsRunFile() && !attempt.isStored()) {
             worker.addOutput(attempt.task().id().job(), attempt);
         }
-    }
-
-    /** Removes trailing slashes, so that equivalent output paths compare equal. */
-    private static String outputKey(String output) {
-        int end = output.length();
-        while (end > 1 && output.charAt(end - 1) == '/') {
-            end--;
-        }
-        return output.substring(0, end);
     }
 }

@@ -19,8 +19,9 @@ public final class StateBytes {
     /** Returns the estimated size of a job spec. */
     public static long of(JobSpec spec) {
         long bytes = of(spec.name())
-                + of(spec.definition())
-                + spec.output().map(StateBytes::of).orElse(0L);
+                + of(spec.program().name())
+                + spec.workerOptions().size()
+                + spec.output().map(output -> of(output.location())).orElse(0L);
         if (!spec.origin().equals(JobOrigin.NONE)) {
             bytes += of(spec.origin().submitter())
                     + of(spec.origin().labelText())
@@ -36,7 +37,9 @@ public final class StateBytes {
             bytes += of(argument.key()) + of(argument.value());
         }
         for (JobSpec.Input input : spec.inputs()) {
-            bytes += of(input.path()) + of(input.displayName());
+            bytes += of(input.source().location())
+                    + of(input.displayName())
+                    + (input.name().isEmpty() ? 0 : of(input.name()));
         }
         return bytes;
     }

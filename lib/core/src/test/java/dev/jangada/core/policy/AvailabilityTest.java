@@ -126,7 +126,13 @@ class AvailabilityTest {
     }
 
     private String outputOf(JobId job) {
-        return world.state().job(job).orElseThrow().spec().output().orElseThrow();
+        return world.state()
+                .job(job)
+                .orElseThrow()
+                .spec()
+                .output()
+                .orElseThrow()
+                .location();
     }
 
     @Test

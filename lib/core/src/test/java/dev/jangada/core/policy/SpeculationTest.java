@@ -258,8 +258,7 @@ class SpeculationTest {
 
     @Test
     void jobCanDisableSpeculation() {
-        JobId job = world.planned(
-                w1, 1, 1, new JobSpec.Options(0, 0, false, 4, 100, false, 0, 0, 0, 0, HoldPolicy.DEFAULT));
+        JobId job = world.planned(w1, 1, 1, new JobSpec.Options(4, 100, false, 0, 0, 0, 0, HoldPolicy.DEFAULT));
         AttemptId only = running(map(job, 0), w1, 0, 30_000);
         signs.put(only, new AttemptActivity(0, 0, 30_000, 30_000));
         assertThat(speculative(places(w2, 1))).isEmpty();

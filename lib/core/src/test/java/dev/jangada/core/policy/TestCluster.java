@@ -62,8 +62,17 @@ final class TestCluster {
 
     JobId submit(JobSpec.Options options) {
         JobId job = state().nextJobId();
-        Optional<String> output = Optional.of("/out/" + job);
-        JobSpec spec = new JobSpec("count", "builtin:x", List.of(), List.of(), List.of(), output, options, origin);
+        Optional<JobSpec.Output> output = Optional.of(JobSpec.Output.files("/out/" + job));
+        JobSpec spec = new JobSpec(
+                "count",
+                JobSpec.Program.builtIn("x"),
+                List.of(),
+                List.of(),
+                List.of(),
+                output,
+                options,
+                Blob.EMPTY,
+                origin);
         apply(new Command.SubmitJob(job.value(), spec));
         return job;
     }

@@ -21,7 +21,7 @@ import org.junit.jupiter.api.Test;
 
 class TimeoutsTest {
     private static final JobSpec.Options HASTY =
-            new JobSpec.Options(0, 0, false, 4, 100, true, 2_000, 10_000, 0, 0, HoldPolicy.DEFAULT);
+            new JobSpec.Options(4, 100, true, 2_000, 10_000, 0, 0, HoldPolicy.DEFAULT);
 
     private final TestCluster world = new TestCluster();
     private final WorkerRef w1 = world.worker("w1");
@@ -92,7 +92,7 @@ class TimeoutsTest {
 
     @Test
     void publishingAndCleanupTimeOutEvenIfTheJobWaitsForEver() {
-        JobId job = world.submit(new JobSpec.Options(0, 0, false, 4, 100, true, 0, 10_000, 0, 0, HoldPolicy.DEFAULT));
+        JobId job = world.submit(new JobSpec.Options(4, 100, true, 0, 10_000, 0, 0, HoldPolicy.DEFAULT));
         AttemptId plan = world.run(new TaskId(job, TaskKind.PLAN, 0), w1);
         PlanSummary nothing = new PlanSummary(0, 0, true, true, Blob.EMPTY, 0, 0);
         world.apply(new Command.CommitAttempt(plan, w1, new AttemptResult.Planned(nothing)));

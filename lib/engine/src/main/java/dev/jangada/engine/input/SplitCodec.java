@@ -1,5 +1,6 @@
 package dev.jangada.engine.input;
 
+import dev.jangada.api.internal.DataSetNames;
 import dev.jangada.api.internal.SplitAffinity;
 import dev.jangada.api.text.ByteSink;
 import dev.jangada.data.DataSetAddress;
@@ -19,8 +20,8 @@ import java.util.List;
  * display name, an offset, a length, a first line number and an 8-byte file version. Paths and names are front-coded:
  * the length of the prefix shared with the previous one, then the remaining bytes with their length.
  *
- * <p>A split of named data sets has a {@link SplitAffinity} in place of the version byte. Each of its ranges has an
- * address, a version, a partition, a partition count and a size.
+ * <p>A split of named data sets has a {@link SplitAffinity} in place of the version byte. Each of its ranges has a
+ * warehouse, a name, a version, a partition, a partition count and a size.
  */
 final class SplitCodec {
 
@@ -55,7 +56,8 @@ final class SplitCodec {
         writeNumber(out, split.source());
         writeNumber(out, (long) split.ranges().size() + split.data().size());
         for (DataRange range : split.data()) {
-            writeFront(out, new byte[0], range.address().toString());
+            writeFront(out, new byte[0], range.address().warehouse());
+            writeFront(out, new byte[0], range.address().name());
             writeNumber(out, range.version());
             writeNumber(out, range.partition().index());
             writeNumber(out, range.partition().count());
@@ -123,8 +125,12 @@ final class SplitCodec {
         int source = (int) readNumber();
         List<DataRange> data = new ArrayList<>();
         for (long left = readNumber(); left > 0; left--) {
-            DataSetAddress address = DataSetAddress.parse(text(readFront(new byte[0])))
-                    .orElseThrow(() -> new IllegalArgumentException("not a split: it names no data set"));
+            String warehouse = text(readFront(new byte[0]));
+            String name = text(readFront(new byte[0]));
+            if (!DataSetNames.isName(name)) {
+                throw new IllegalArgumentException("not a split: it names no data set");
+            }
+            DataSetAddress address = new DataSetAddress(warehouse, name);
             data.add(new DataRange(
                     address, readNumber(), new HashPartition((int) readNumber(), (int) readNumber()), readNumber()));
         }

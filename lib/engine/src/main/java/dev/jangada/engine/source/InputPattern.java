@@ -12,25 +12,28 @@ import java.util.Optional;
  * One input of a job.
  *
  * @param name the name under which the definition reads the input, or an empty string
- * @param pattern a file, directory or glob, as accepted by {@link dev.jangada.storage.Storage#list(String, String)}
+ * @param pattern a file, directory or glob, as accepted by {@link Storage#list(String, String)}, or the directory of
+ *     the data set
  * @param displayName the pattern as the user wrote it
- * @param version the version to read if the pattern is a {@link DataSetAddress}, or 0 for the latest
+ * @param dataSet the named data set, or empty if the input consists of files
+ * @param version the version of the data set to read, or 0 for the latest
  */
-public record InputPattern(String name, String pattern, String displayName, long version) {
+public record InputPattern(
+        String name, String pattern, String displayName, Optional<DataSetAddress> dataSet, long version) {
 
-    /** Creates an input that reads the latest version. */
+    /** Creates an input of files. */
     public InputPattern(String name, String pattern, String displayName) {
-        this(name, pattern, displayName, 0);
+        this(name, pattern, displayName, Optional.empty(), 0);
     }
 
-    /** Creates an unnamed input. */
+    /** Creates an unnamed input of files. */
     public InputPattern(String pattern, String displayName) {
         this("", pattern, displayName);
     }
 
-    /** Returns the address of the named data set, or empty if the input consists of files. */
-    public Optional<DataSetAddress> dataSet() {
-        return DataSetAddress.parse(pattern);
+    /** Returns a copy that reads another version of the data set. */
+    public InputPattern atVersion(long other) {
+        return new InputPattern(name, pattern, displayName, dataSet, other);
     }
 
     /** Opens the named data set. The input must refer to one. */

@@ -71,12 +71,19 @@ public record InputNames(Set<String> names, boolean readsUnnamed) {
      * @throws JobDefinitionException if an input is missing, empty or unexpected
      */
     public void check(String job, Collection<String> given) {
+        checkParsed(job, given.stream().map(this::parse).toList());
+    }
+
+    /** Like {@link #check}, for inputs whose names are known. */
+    public void checkParsed(String job, List<Input> given) {
         Set<String> missing = new LinkedHashSet<>(userVisibleNames());
         boolean hasOthers = false;
-        for (String each : given) {
-            Input input = parse(each);
+        for (Input input : given) {
+            if (!input.name().isEmpty()) {
+                checkRead(job, input.name());
+            }
             if (input.name().isEmpty() && !readsUnnamed) {
-                throw new JobDefinitionException(unread(job, each));
+                throw new JobDefinitionException(unread(job, input.path()));
             } else if (input.path().isBlank()) {
                 throw new JobDefinitionException("the input '" + input.name() + "' of " + job
                         + " is empty: give a path, and check for an unset shell variable");

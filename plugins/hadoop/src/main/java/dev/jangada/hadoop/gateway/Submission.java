@@ -1,6 +1,5 @@
 package dev.jangada.hadoop.gateway;
 
-import dev.jangada.api.internal.RuntimeJobs;
 import dev.jangada.client.Job;
 import dev.jangada.client.JobStatus;
 import dev.jangada.client.internal.rpc.MasterClient;
@@ -9,15 +8,16 @@ import dev.jangada.client.internal.shipping.SharedPathCheck;
 import dev.jangada.hadoop.executor.HadoopRuntime;
 import dev.jangada.hadoop.protocol.Field;
 import dev.jangada.hadoop.protocol.Message;
+import dev.jangada.protocol.JobRequests;
 import dev.jangada.protocol.v1.Argument;
 import dev.jangada.protocol.v1.InputPath;
 import dev.jangada.protocol.v1.JobOptions;
+import dev.jangada.protocol.v1.JobProgram;
 import dev.jangada.protocol.v1.JobRequest;
 import java.nio.file.Path;
 
 /** Turns the request of a driver into a Jangada job. */
 final class Submission {
-    private static final String DEFINITION = RuntimeJobs.PREFIX + HadoopRuntime.NAME;
     private static final String HADOOP_ID = "mapreduce.job.id";
 
     private Submission() {}
@@ -34,7 +34,7 @@ final class Submission {
         }
         JobRequest.Builder request = JobRequest.newBuilder()
                 .setName(asked.text(Field.NAME))
-                .setDefinition(DEFINITION)
+                .setProgram(JobProgram.newBuilder().setRuntime(HadoopRuntime.NAME))
                 .setSubmitter(System.getProperty("user.name", ""))
                 .addArguments(Argument.newBuilder().setKey(HADOOP_ID).setValue(asked.text(Field.HADOOP_ID)))
                 .setOptions(options);
@@ -43,7 +43,7 @@ final class Submission {
                         request.addInputs(InputPath.newBuilder().setPath(path).setDisplayName(path)));
         Job files = Job.builtIn(HadoopRuntime.NAME);
         for (String output : asked.all(Field.OUTPUT)) {
-            request.setOutput(output);
+            request.setOutput(JobRequests.files(output, false));
             files = files.output(output);
         }
         for (String jar : asked.all(Field.JAR)) {
@@ -60,7 +60,7 @@ final class Submission {
     }
 
     static boolean isHadoopJob(JobStatus job) {
-        return job.definition().equals(DEFINITION);
+        return job.program().equals(new JobStatus.Program(JobStatus.Program.Kind.RUNTIME, HadoopRuntime.NAME));
     }
 
     static String hadoopId(JobStatus job) {

@@ -1,7 +1,6 @@
 package dev.jangada.master.grpc.service;
 
 import dev.jangada.api.internal.JobId;
-import dev.jangada.api.internal.RuntimeJobs;
 import dev.jangada.core.WorkerId;
 import dev.jangada.core.command.ClusterEvent;
 import dev.jangada.core.command.Command;
@@ -24,7 +23,6 @@ import dev.jangada.master.leader.LeaderContext;
 import dev.jangada.master.leader.LeaderSession;
 import dev.jangada.master.view.WorkerView;
 import dev.jangada.protocol.Errors;
-import dev.jangada.protocol.RemovalJob;
 import dev.jangada.protocol.v1.ArtifactChunk;
 import dev.jangada.protocol.v1.CancelJobRequest;
 import dev.jangada.protocol.v1.ChangeMastersRequest;
@@ -56,6 +54,7 @@ import dev.jangada.protocol.v1.SubmitJobResponse;
 import dev.jangada.protocol.v1.TransferLeadershipRequest;
 import dev.jangada.protocol.v1.TransferLeadershipResponse;
 import dev.jangada.protocol.v1.UploadArtifactResponse;
+import dev.jangada.protocol.v1.WriteMode;
 import dev.jangada.security.Identity;
 import dev.jangada.security.Role;
 import io.grpc.StatusRuntimeException;
@@ -125,6 +124,7 @@ public final class ClientService extends ClientGrpc.ClientImplBase {
 
     private CompletableFuture<SubmitJobResponse> submit(LeaderSession leader, String token, JobRequest job)
             throws MalformedMessageException {
+        WorkerOptionLimits.check(job);
         JobSpec spec = SpecCodec.decode(job);
         // Tokens are scoped to the user, so that a guessed token cannot return another user's job.
         String own = Authorization.caller()
@@ -146,20 +146,24 @@ public final class ClientService extends ClientGrpc.ClientImplBase {
             }
             JobRequest.Builder job = queries.readApplied(
                     leader, at -> SpecCodec.encode(at.job(id).spec()).toBuilder());
-            if (job.getDefinition().equals(RemovalJob.DEFINITION)
-                    || job.getOutput().contains("/_results/")) {
+            if (job.getProgram().hasRemoval() || job.getOutput().hasResult()) {
                 throw Errors.exception(
                         ErrorCode.WRONG_STATE,
                         id + " deleted data or returned its result to a client: repeat the command that submitted it");
-            } else if (RuntimeJobs.isRuntime(job.getDefinition())) {
+            } else if (job.getProgram().hasRuntime()) {
                 throw Errors.exception(
                         ErrorCode.WRONG_STATE,
                         "the driver of " + id
                                 + " has divided its input, which may have changed since: run the driver again");
             }
             // The first job's permission to overwrite does not extend to whatever is at its output by now.
-            if (!job.getOutput().matches("(?s)data://[^?]+\\?append&.*")) {
-                job.getOptionsBuilder().setOverwrite(request.getOverwrite());
+            if (job.getOutput().hasFiles()) {
+                job.getOutputBuilder().getFilesBuilder().setOverwrite(request.getOverwrite());
+            } else if (job.getOutput().hasDataSet()
+                    && job.getOutput().getDataSet().getMode() != WriteMode.APPEND) {
+                job.getOutputBuilder()
+                        .getDataSetBuilder()
+                        .setMode(request.getOverwrite() ? WriteMode.REPLACE : WriteMode.CREATE);
             }
             boolean isOwn = Authorization.caller()
                     .map(user -> user.name().equals(job.getSubmitter()))

@@ -20,6 +20,7 @@ import dev.jangada.master.leader.LeaderContext;
 import dev.jangada.master.leader.LeaderSettings;
 import dev.jangada.master.replication.Leadership.MasterAddress;
 import dev.jangada.protocol.Errors;
+import dev.jangada.protocol.JobRequests;
 import dev.jangada.protocol.RefusalCounter;
 import dev.jangada.protocol.v1.Argument;
 import dev.jangada.protocol.v1.ArtifactChunk;
@@ -130,8 +131,8 @@ class ApiIT {
                 .setToken(token)
                 .setJob(JobRequest.newBuilder()
                         .setName("job")
-                        .setDefinition("builtin:job")
-                        .setOutput("/out/" + token));
+                        .setProgram(JobRequests.builtIn("job"))
+                        .setOutput(JobRequests.files("/out/" + token, false)));
     }
 
     private static GetJobRequest get(String job) {

@@ -53,7 +53,7 @@ class MapOutputListsTest {
                 "token",
                 new JobSpec(
                         "count",
-                        "builtin:x",
+                        JobSpec.Program.builtIn("x"),
                         List.of(),
                         List.of(),
                         List.of(),

@@ -2,6 +2,7 @@ package dev.jangada.benchmarks.load;
 
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
+import dev.jangada.protocol.JobRequests;
 import dev.jangada.protocol.v1.Assignment;
 import dev.jangada.protocol.v1.AttemptRef;
 import dev.jangada.protocol.v1.InputPath;
@@ -78,11 +79,12 @@ public final class PlanningBenchmark {
                 .setClusterId("benchmark")
                 .setClusterIncarnation(name)
                 .setRequest(JobRequest.newBuilder()
-                        .setDefinition("builtin:" + name)
+                        .setProgram(JobRequests.builtIn(name))
                         .addInputs(InputPath.newBuilder()
                                 .setPath("s3://bucket/in/")
                                 .setDisplayName("s3://bucket/in/"))
-                        .setOutput(directory.toAbsolutePath().resolve(name).toString()))
+                        .setOutput(JobRequests.files(
+                                directory.toAbsolutePath().resolve(name).toString(), false)))
                 .build();
         Assignment assignment = Assignment.newBuilder()
                 .setAttempt(AttemptRef.newBuilder().setJob(job.getJob()).setStage(TaskStage.PLAN))

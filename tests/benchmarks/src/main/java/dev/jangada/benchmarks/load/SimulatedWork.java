@@ -4,6 +4,7 @@ import com.google.protobuf.ByteString;
 import dev.jangada.engine.input.FileRange;
 import dev.jangada.engine.input.Split;
 import dev.jangada.engine.task.Counter;
+import dev.jangada.protocol.JobRequests;
 import dev.jangada.protocol.v1.Argument;
 import dev.jangada.protocol.v1.Assignment;
 import dev.jangada.protocol.v1.AttemptOutcome;
@@ -73,7 +74,8 @@ final class SimulatedWork {
             int maps = maps(job);
             return result.setPlanned(Plan.newBuilder()
                             .setMaps(maps)
-                            .setReduces(job.getRequest().getOptions().getReducers())
+                            .setReduces(
+                                    JobRequests.workerOptions(job.getRequest()).getReducers())
                             .setDeterministic(true)
                             .setPublishes(job.getRequest().hasOutput())
                             .setInputFiles((maps + SPLITS_PER_FILE - 1) / SPLITS_PER_FILE)

@@ -14,6 +14,7 @@ import dev.jangada.client.RefusedException;
 import dev.jangada.client.address.MasterAddresses;
 import dev.jangada.client.internal.rpc.MasterClient;
 import dev.jangada.integration.support.GeneratedRuns;
+import dev.jangada.protocol.JobRequests;
 import dev.jangada.protocol.Transport;
 import dev.jangada.protocol.v1.Argument;
 import dev.jangada.protocol.v1.ClientGrpc;
@@ -50,7 +51,7 @@ class LateRequestsIT {
             .setToken("late")
             .setJob(JobRequest.newBuilder()
                     .setName("late")
-                    .setDefinition("builtin:noop")
+                    .setProgram(JobRequests.builtIn("noop"))
                     .addArguments(Argument.newBuilder().setKey("tasks").setValue("3")))
             .build();
     private static final GeneratedRuns RUNS = new GeneratedRuns(cluster);

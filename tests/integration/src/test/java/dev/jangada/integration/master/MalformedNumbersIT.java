@@ -15,6 +15,7 @@ import dev.jangada.client.WaitTimedOutException;
 import dev.jangada.integration.support.RawWorker;
 import dev.jangada.integration.support.ServerGroup;
 import dev.jangada.protocol.Errors;
+import dev.jangada.protocol.JobRequests;
 import dev.jangada.protocol.v1.AttemptOutcome;
 import dev.jangada.protocol.v1.AttemptProgress;
 import dev.jangada.protocol.v1.AttemptRef;
@@ -37,6 +38,7 @@ import dev.jangada.protocol.v1.Report;
 import dev.jangada.protocol.v1.SubmitJobRequest;
 import dev.jangada.protocol.v1.TaskStage;
 import dev.jangada.protocol.v1.WorkerDetails;
+import dev.jangada.protocol.v1.WorkerOptions;
 import dev.jangada.testsupport.Timeouts;
 import io.grpc.ManagedChannel;
 import io.grpc.netty.NettyChannelBuilder;
@@ -46,6 +48,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -97,7 +100,7 @@ class MalformedNumbersIT {
                 .setToken(name)
                 .setJob(JobRequest.newBuilder()
                         .setName(name)
-                        .setDefinition("builtin:noop")
+                        .setProgram(JobRequests.builtIn("noop"))
                         .setOptions(options))
                 .build();
     }
@@ -110,11 +113,11 @@ class MalformedNumbersIT {
     @Test
     @Tag("scenario:input-malformed-numbers")
     void requestsAreRefusedByFieldValueAndRange() {
-        assertBounds("number of reducers", JobOptions.REDUCERS_FIELD_NUMBER, false, 0, 100_000);
+        assertWorkerBounds("number of reducers", WorkerOptions.REDUCERS_FIELD_NUMBER, false, 0, 100_000);
         assertBounds("failure budget", JobOptions.FAILURE_BUDGET_FIELD_NUMBER, false, 0, 1_000);
         assertBounds("loss budget", JobOptions.LOSS_BUDGET_FIELD_NUMBER, false, 0, 1_000);
         assertBounds("skippable records", JobOptions.SKIPPABLE_RECORDS_FIELD_NUMBER, false, 0, Integer.MAX_VALUE);
-        assertBounds("split size", JobOptions.SPLIT_BYTES_FIELD_NUMBER, true, 0, Long.MAX_VALUE);
+        assertWorkerBounds("split size", WorkerOptions.SPLIT_BYTES_FIELD_NUMBER, true, 0, Long.MAX_VALUE);
         long year = Duration.ofDays(365).toMillis();
         assertBounds("attempt timeout", JobOptions.ATTEMPT_TIMEOUT_MILLIS_FIELD_NUMBER, true, 0, year);
         assertBounds("checkpoint interval", JobOptions.CHECKPOINT_MILLIS_FIELD_NUMBER, true, 0, year);
@@ -122,16 +125,39 @@ class MalformedNumbersIT {
         assertThat(group.runs("m1")).as(group.log("m1")).isTrue();
     }
 
-    /** Sends each number as 64 bits, whatever the type of the field. A 32-bit reader sees the lower half. */
     private static void assertBounds(String what, int field, boolean isLong, long least, long most) {
+        assertBounds(
+                what,
+                field,
+                isLong,
+                least,
+                most,
+                wire -> request(JobOptions.newBuilder().setUnknownFields(wire).build()));
+    }
+
+    private static void assertWorkerBounds(String what, int field, boolean isLong, long least, long most) {
+        assertBounds(what, field, isLong, least, most, wire -> {
+            SubmitJobRequest.Builder request = request(JobOptions.getDefaultInstance()).toBuilder();
+            request.getJobBuilder().setWorkerOptions(wire.toByteString());
+            return request.build();
+        });
+    }
+
+    /** Sends each number as 64 bits, whatever the type of the field. A 32-bit reader sees the lower half. */
+    private static void assertBounds(
+            String what,
+            int field,
+            boolean isLong,
+            long least,
+            long most,
+            Function<UnknownFieldSet, SubmitJobRequest> withOption) {
         for (long number : NUMBERS) {
             UnknownFieldSet wire = UnknownFieldSet.newBuilder()
                     .addField(
                             field,
                             UnknownFieldSet.Field.newBuilder().addVarint(number).build())
                     .build();
-            SubmitJobRequest request =
-                    request(JobOptions.newBuilder().setUnknownFields(wire).build());
+            SubmitJobRequest request = withOption.apply(wire);
             long read = isLong ? number : number & 0xffff_ffffL;
             if (read >= least && read <= most) {
                 cancel(client().submitJob(request).getJob());

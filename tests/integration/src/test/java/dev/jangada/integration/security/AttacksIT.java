@@ -20,6 +20,7 @@ import dev.jangada.integration.support.ExternalCommand;
 import dev.jangada.integration.support.OperatorSession;
 import dev.jangada.master.FreePorts;
 import dev.jangada.master.grpc.Authorization;
+import dev.jangada.protocol.JobRequests;
 import dev.jangada.protocol.v1.Argument;
 import dev.jangada.protocol.v1.JobRequest;
 import dev.jangada.security.CertificateAuthority;
@@ -303,7 +304,7 @@ class AttacksIT {
                     Queue<String> taken = new ConcurrentLinkedQueue<>();
                     Queue<String> said = new ConcurrentLinkedQueue<>();
                     JobRequest request = JobRequest.newBuilder()
-                            .setDefinition("builtin:noop")
+                            .setProgram(JobRequests.builtIn("noop"))
                             .addArguments(Argument.newBuilder().setKey("a").setValue("€" + "x".repeat(34_000)))
                             .build();
                     ForkJoinPool callers = new ForkJoinPool(16);

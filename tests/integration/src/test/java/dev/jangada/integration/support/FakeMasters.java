@@ -200,7 +200,7 @@ public final class FakeMasters implements AutoCloseable {
                     JobInfo.newBuilder()
                             .setId(id)
                             .setName(request.getName())
-                            .setDefinition(request.getDefinition())
+                            .setProgram(request.getProgram())
                             .setState(JobPhase.SUBMITTED)
                             .setOutput(request.getOutput())
                             .setSubmittedAtMillis(1_000)

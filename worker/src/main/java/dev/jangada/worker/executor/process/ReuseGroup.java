@@ -1,6 +1,6 @@
 package dev.jangada.worker.executor.process;
 
-import dev.jangada.api.internal.JobLabels;
+import dev.jangada.protocol.JobRequests;
 import dev.jangada.protocol.v1.JobRequest;
 import dev.jangada.worker.job.JobLoader;
 import java.util.Optional;
@@ -20,7 +20,7 @@ record ReuseGroup(boolean isBuiltIn, String principal, String submitter) {
         if (JobLoader.isBuiltIn(request)) {
             return Optional.of(BUILT_IN);
         }
-        return request.getLabelsOrDefault(JobLabels.REUSE_EXECUTORS, "").equals("true")
+        return JobRequests.workerOptions(request).getReuseExecutors()
                 ? Optional.of(new ReuseGroup(false, request.getPrincipal(), request.getSubmitter()))
                 : Optional.empty();
     }

@@ -5,6 +5,7 @@ import static dev.jangada.worker.TestJobs.map;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import dev.jangada.protocol.JobRequests;
 import dev.jangada.protocol.v1.Assignment;
 import dev.jangada.protocol.v1.AttemptFailure;
 import dev.jangada.protocol.v1.AttemptRef;
@@ -399,7 +400,7 @@ class ChildExecutorIT {
     void attemptThatEmitsGivesSignsOfLifeAndOneThatHangsGivesNone() {
         String output = directory.resolve("out").toString();
         executor.describe(TestJobs.describe(
-                TestJobs.request(TestJobs.Endless.class, Map.of()).setOutput(output), 2, 1));
+                TestJobs.request(TestJobs.Endless.class, Map.of()).setOutput(JobRequests.files(output, false)), 2, 1));
         executor.start(assignMap(0));
         executor.start(assignMap(1));
         await().atMost(Timeouts.MEDIUM).until(() -> listener.signs.getOrDefault(map(1), 0) >= 6);

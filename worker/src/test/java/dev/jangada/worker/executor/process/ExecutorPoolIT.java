@@ -6,9 +6,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import dev.jangada.api.internal.JobLabels;
+import dev.jangada.protocol.JobRequests;
 import dev.jangada.protocol.v1.AttemptRef;
 import dev.jangada.protocol.v1.JobDescription;
+import dev.jangada.protocol.v1.WorkerOptions;
 import dev.jangada.testsupport.Timeouts;
 import dev.jangada.worker.TestJobs;
 import java.io.IOException;
@@ -70,7 +71,7 @@ class ExecutorPoolIT {
     private static JobDescription builtIn(String job, String what) {
         JobDescription described = misbehaving(job, what);
         return described.toBuilder()
-                .setRequest(described.getRequest().toBuilder().setDefinition("builtin:misbehaving"))
+                .setRequest(described.getRequest().toBuilder().setProgram(JobRequests.builtIn("misbehaving")))
                 .build();
     }
 
@@ -169,7 +170,10 @@ class ExecutorPoolIT {
         return described.toBuilder()
                 .setRequest(described.getRequest().toBuilder()
                         .setPrincipal(principal)
-                        .putLabels(JobLabels.REUSE_EXECUTORS, "true"))
+                        .setWorkerOptions(WorkerOptions.newBuilder()
+                                .setReuseExecutors(true)
+                                .build()
+                                .toByteString()))
                 .build();
     }
 

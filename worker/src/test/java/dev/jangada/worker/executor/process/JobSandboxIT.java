@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import dev.jangada.api.JobBuilder;
 import dev.jangada.api.JobDefinition;
 import dev.jangada.api.type.Type;
+import dev.jangada.protocol.JobRequests;
 import dev.jangada.protocol.v1.Assignment;
 import dev.jangada.protocol.v1.AttemptRef;
 import dev.jangada.protocol.v1.ExecutorEvent;
@@ -214,7 +215,7 @@ class JobSandboxIT {
     @Test
     void executorOfBuiltInJobsKeepsNothingOfTheJobBefore() throws Exception {
         JobRequest.Builder builtIn = TestJobs.request(TestJobs.Misbehaving.class, Map.of("what", "behave"))
-                .setDefinition("builtin:misbehaving");
+                .setProgram(JobRequests.builtIn("misbehaving"));
         describe("job-1", builtIn, 0);
         run(map("job-1", 0));
         Path directory = worker.resolve("jobs/job-1").toRealPath();
@@ -234,7 +235,10 @@ class JobSandboxIT {
     void linkInTheStagingDirectoryDoesNotLeadCleanupIntoTheWorkersDirectory() throws IOException {
         Path victim = Files.createDirectories(worker.resolve("logs/job-7/final"));
         Files.createSymbolicLink(root.resolve(".out.jangada-c1-life-job-1"), victim.getParent());
-        describe("job-1", shell("true").setOutput(root.resolve("out").toString()), 1);
+        describe(
+                "job-1",
+                shell("true").setOutput(JobRequests.files(root.resolve("out").toString(), false)),
+                1);
         AttemptRef abort = AttemptNames.ref("job-1", TaskStage.ABORT, 0, 0);
 
         executor.start(Assignment.newBuilder().setAttempt(abort).build());

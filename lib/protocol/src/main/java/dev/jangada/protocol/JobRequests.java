@@ -1,0 +1,131 @@
+package dev.jangada.protocol;
+
+import com.google.protobuf.ByteString;
+import com.google.protobuf.InvalidProtocolBufferException;
+import dev.jangada.api.internal.DataSetNames;
+import dev.jangada.protocol.v1.DataSetOutput;
+import dev.jangada.protocol.v1.DataSetRef;
+import dev.jangada.protocol.v1.FilesOutput;
+import dev.jangada.protocol.v1.InputPath;
+import dev.jangada.protocol.v1.JobProgram;
+import dev.jangada.protocol.v1.JobRequest;
+import dev.jangada.protocol.v1.JobRequestOrBuilder;
+import dev.jangada.protocol.v1.Nothing;
+import dev.jangada.protocol.v1.OutputTarget;
+import dev.jangada.protocol.v1.WorkerOptions;
+import dev.jangada.protocol.v1.WriteMode;
+import java.util.function.Consumer;
+
+/** Builds and reads the parts of a {@link JobRequest}. Descriptions are for people, and no code parses them. */
+public final class JobRequests {
+    private JobRequests() {}
+
+    /** Returns the program that a class defines. */
+    public static JobProgram ofClass(String className) {
+        return JobProgram.newBuilder().setClassName(className).build();
+    }
+
+    /** Returns a built-in program, such as {@code wordcount}. */
+    public static JobProgram builtIn(String name) {
+        return JobProgram.newBuilder().setBuiltIn(name).build();
+    }
+
+    /** Returns an output directory. */
+    public static OutputTarget files(String path, boolean overwrite) {
+        return OutputTarget.newBuilder()
+                .setFiles(FilesOutput.newBuilder().setPath(path).setOverwrite(overwrite))
+                .build();
+    }
+
+    /** Returns the output that is written to a named data set. */
+    public static OutputTarget dataSet(String warehouse, String name, WriteMode mode) {
+        return OutputTarget.newBuilder()
+                .setDataSet(DataSetOutput.newBuilder()
+                        .setTarget(
+                                DataSetRef.newBuilder().setWarehouse(warehouse).setName(name))
+                        .setMode(mode))
+                .build();
+    }
+
+    /**
+     * Returns the request for a job that removes an output or a data set. Its plan task checks the owner, and its publish
+     * task deletes the files. Masters treat it like any other job, so they refuse it while another job writes there.
+     */
+    public static JobRequest removal(OutputTarget output) {
+        return JobRequest.newBuilder()
+                .setName("remove")
+                .setProgram(JobProgram.newBuilder().setRemoval(Nothing.getDefaultInstance()))
+                .setSubmitter(System.getProperty("user.name", ""))
+                .setOutput(output)
+                .build();
+    }
+
+    /** Decodes the options for workers. The leader has refused any request in which they are malformed. */
+    public static WorkerOptions workerOptions(JobRequestOrBuilder request) {
+        return workerOptions(request.getWorkerOptions());
+    }
+
+    /**
+     * Decodes the options for workers.
+     *
+     * @throws IllegalArgumentException if the bytes are malformed
+     */
+    public static WorkerOptions workerOptions(ByteString encoded) {
+        try {
+            return WorkerOptions.parseFrom(encoded);
+        } catch (InvalidProtocolBufferException e) {
+            throw new IllegalArgumentException("worker_options is not an encoded WorkerOptions message", e);
+        }
+    }
+
+    /** Changes the options for workers in a request, and returns the request. */
+    public static JobRequest.Builder changeWorkerOptions(
+            JobRequest.Builder request, Consumer<WorkerOptions.Builder> change) {
+        WorkerOptions.Builder options = workerOptions(request).toBuilder();
+        change.accept(options);
+        return request.setWorkerOptions(options.build().toByteString());
+    }
+
+    /** Returns how many of a job's artifacts are jars. Its shipped files follow, and then its uploaded inputs. */
+    public static int jarCount(int artifacts, WorkerOptions options) {
+        return artifacts - (options.getShipsFiles() ? 1 : 0) - options.getUploadArtifacts();
+    }
+
+    /** Returns the directory that holds an output, or an empty string if the job has none. */
+    public static String location(OutputTarget output) {
+        return switch (output.getOutputCase()) {
+            case FILES -> output.getFiles().getPath();
+            case DATA_SET -> location(output.getDataSet().getTarget());
+            case RESULT -> output.getResult().getPath();
+            case OUTPUT_NOT_SET -> "";
+        };
+    }
+
+    /** Returns the path or glob of an input, or the directory of its data set. */
+    public static String location(InputPath input) {
+        return input.hasDataSet() ? location(input.getDataSet()) : input.getPath();
+    }
+
+    /** Returns the directory of a data set. */
+    public static String location(DataSetRef dataSet) {
+        return dataSet.getWarehouse() + "/" + dataSet.getName();
+    }
+
+    /** Describes an output, as in {@code /data/counts} or {@code data:counts in /warehouse}. */
+    public static String describe(OutputTarget output) {
+        DataSetRef dataSet = output.getDataSet().getTarget();
+        return output.hasDataSet()
+                ? DataSetNames.PREFIX + dataSet.getName() + " in " + dataSet.getWarehouse()
+                : location(output);
+    }
+
+    /** Describes a program, as in {@code com.example.TopUsers} or {@code builtin:wordcount}. Manifests record this text. */
+    public static String describe(JobProgram program) {
+        return switch (program.getProgramCase()) {
+            case CLASS_NAME, PROGRAM_NOT_SET -> program.getClassName();
+            case BUILT_IN -> "builtin:" + program.getBuiltIn();
+            case REMOVAL -> "removal";
+            case RUNTIME -> "runtime:" + program.getRuntime();
+        };
+    }
+}
