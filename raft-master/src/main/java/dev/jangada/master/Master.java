@@ -36,6 +36,7 @@ import java.util.ArrayList;
 import java.util.Deque;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
@@ -153,7 +154,8 @@ public final class Master implements AutoCloseable {
         parts.push(watches);
         // The extension needs the leadership, which reports to the extension. It is set before the first term begins.
         AtomicReference<MasterExtension> observer = new AtomicReference<>(MasterExtension.NONE);
-        JobObserver jobs = watches.andThen(batch -> observer.get().applied(batch));
+        JobObserver jobs =
+                watches.andThen(batch -> Objects.requireNonNull(observer.get()).applied(batch));
         CurrentLeadership currentLeadership = new CurrentLeadership(replica, context(configuration, replica, jobs));
         RequestGuard guard = new RequestGuard(cluster, replica, currentLeadership, refusals);
         Authorization callers = new Authorization(
