@@ -67,19 +67,19 @@ services:
   m1:
     <<: *master
     hostname: m1
-    command: master --id m1 --directory /var/lib/jangada/m1 ${JANGADA_FOUND:-}
+    command: master --id m1 --directory /var/lib/jangada/m1
     depends_on: {<<: *certified, m2: *started, m3: *started} # stops masters one at a time, so that the leader can transfer leadership
     volumes: ["m1:/var/lib/jangada", "m1-keys:/etc/jangada:ro"]
   m2:
     <<: *master
     hostname: m2
-    command: master --id m2 --directory /var/lib/jangada/m2 ${JANGADA_FOUND:-}
+    command: master --id m2 --directory /var/lib/jangada/m2
     depends_on: {<<: *certified, m3: *started}
     volumes: ["m2:/var/lib/jangada", "m2-keys:/etc/jangada:ro"]
   m3:
     <<: *master
     hostname: m3
-    command: master --id m3 --directory /var/lib/jangada/m3 ${JANGADA_FOUND:-}
+    command: master --id m3 --directory /var/lib/jangada/m3
     volumes: ["m3:/var/lib/jangada", "m3-keys:/etc/jangada:ro"]
   w1:
     <<: *worker

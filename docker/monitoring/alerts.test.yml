@@ -126,10 +126,10 @@ tests:
     promql_expr_test:
       - {eval_time: 10m, expr: &CallsRefused 'count(ALERTS{alertname="JangadaCallsRefused",alertstate="firing"})', exp_samples: []}
       - {eval_time: 20m, expr: *CallsRefused, exp_samples: [{labels: '{}', value: 1}]}
-  - name: JangadaCertificateEnding
+  - name: JangadaCertificateExpiring
     interval: 1m
     input_series:
-      - {series: 'jangada_problems{job="jangada",instance="m1",kind="certificate_ending"}', values: 0+0x10 1+0x10}
+      - {series: 'jangada_problems{job="jangada",instance="m1",kind="certificate_expiring"}', values: 0+0x10 1+0x10}
     promql_expr_test:
-      - {eval_time: 10m, expr: &CertificateEnding 'count(ALERTS{alertname="JangadaCertificateEnding",alertstate="firing"})', exp_samples: []}
-      - {eval_time: 20m, expr: *CertificateEnding, exp_samples: [{labels: '{}', value: 1}]}
+      - {eval_time: 10m, expr: &CertificateExpiring 'count(ALERTS{alertname="JangadaCertificateExpiring",alertstate="firing"})', exp_samples: []}
+      - {eval_time: 20m, expr: *CertificateExpiring, exp_samples: [{labels: '{}', value: 1}]}

@@ -88,8 +88,8 @@ groups:
         for: 1m
         labels: {severity: info}
         annotations: {summary: "More than 20 calls were refused in 5 minutes: {{ $labels.reason }}."}
-      - alert: JangadaCertificateEnding
-        expr: max(jangada_problems{kind="certificate_ending"}) > 0
+      - alert: JangadaCertificateExpiring
+        expr: max(jangada_problems{kind="certificate_expiring"}) > 0
         for: 5m
         labels: {severity: warning}
         annotations: {summary: "A certificate expires soon, or its replacement cannot be loaded."}

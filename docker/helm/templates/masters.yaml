@@ -40,7 +40,7 @@ spec:
           env:
             - {name: JANGADA_GROUP, value: "{{ include "jangada.group" $ }}"}
             - {name: JANGADA_CLUSTER_ID, value: {{ quote $name }}}
-            - {name: JANGADA_WAREHOUSE, value: {{ quote (default $.Values.data.warehouse $.Values.data.home) }}}
+            - {name: JANGADA_WAREHOUSE, value: {{ quote $.Values.data.warehouse }}}
             - {name: JANGADA_JAVA_OPTS, value: "-XX:MaxRAMPercentage=60"}
             - name: JANGADA_BOOTSTRAP # set only during the first start of the cluster
               valueFrom: {configMapKeyRef: {name: {{ $name }}-founding, key: bootstrap, optional: true}}

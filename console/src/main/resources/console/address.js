@@ -1,12 +1,9 @@
 // The URL holds the whole view state, so that any view can be shared as a link: #/jobs?state=FAILED.
 import { query } from './api.js';
 
-/** The former names of pages, so that old links keep working. */
-const ALIASES = new Map([['night', 'events'], ['use', 'usage']]);
-
 export function here() {
   const [path, search] = location.hash.replace(/^#\/?/, '').split('?');
-  return { path: ALIASES.get(path) ?? path, filters: Object.fromEntries(new URLSearchParams(search)) };
+  return { path, filters: Object.fromEntries(new URLSearchParams(search)) };
 }
 
 export const to = (path, filters = {}) => `#/${path}${query(filters)}`;

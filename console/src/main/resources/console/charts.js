@@ -38,7 +38,7 @@ function timeTicks(plot, ticks, axis, space, step) {
 const isolated = (plot, index) => plot.data[index].flatMap((value, at, all) => (value !== null && (all[at - 1] ?? all[at + 1] ?? null) === null ? [at] : []));
 
 function options(element, width, latest, point) {
-  const { series, format, isTime, least = 1, isWhole } = latest.current;
+  const { series, format, isTime, minRange = 1, isWhole } = latest.current;
   const quiet = hueColor(element, 5);
   const colors = { text: getComputedStyle(element).color, bad: hueColor(element, 4) };
   const axis = { stroke: quiet, font: '11px system-ui, sans-serif', ticks: { show: false }, gap: 4 };
@@ -46,7 +46,7 @@ function options(element, width, latest, point) {
   return {
     width, height: HEIGHT, legend: { show: false }, padding: [8, isTime ? 26 : 12, 0, 0],
     cursor: { y: false, drag: { x: false }, points: { size: 6 } },
-    scales: { x: { time: isTime }, y: { range: (plot, min, max) => [Math.min(0, min ?? 0), Math.max(least, (max ?? 0) * 1.08)] } },
+    scales: { x: { time: isTime }, y: { range: (plot, min, max) => [Math.min(0, min ?? 0), Math.max(minRange, (max ?? 0) * 1.08)] } },
     axes: [
       { ...axis, size: 24, space: isTime ? 75 : 45, grid: { show: false }, ...(isTime ? { values: timeTicks } : { incrs: wholeSteps }) },
       { ...axis, size: 68, space: 30, grid: { stroke: hueColor(element, 'line'), width: 1 }, values: (plot, ticks) => ticks.map((tick) => (tick ? format(tick) : '0')), ...(isWhole && { incrs: wholeSteps }) },
@@ -92,21 +92,21 @@ const amount = (value) => String(Math.round(value * 10) / 10);
 const percent = (value) => `${Math.round(value * 100)} %`;
 const millis = (value) => (value < 10 ? `${amount(value)} ms` : duration(value));
 
-/** Each chart has a title, a format, and a name for each of its metrics. `least` is the lowest top of its axis. */
+/** Each chart has a title, a format, and a name for each of its metrics. `minRange` is the lowest top of its axis. */
 const CHARTS = {
-  records: { title: 'Records read', format: (value) => `${compact(value)}/s`, least: 10, metrics: { input_records_per_second: 'records' } },
-  throughput: { title: 'Throughput', format: rate, least: 1000, metrics: { input_bytes_per_second: 'input', shuffle_bytes_per_second: 'shuffle' } },
-  input: { title: 'Input', format: rate, least: 1000, metrics: { input_bytes_per_second: 'input' } },
+  records: { title: 'Records read', format: (value) => `${compact(value)}/s`, minRange: 10, metrics: { input_records_per_second: 'records' } },
+  throughput: { title: 'Throughput', format: rate, minRange: 1000, metrics: { input_bytes_per_second: 'input', shuffle_bytes_per_second: 'shuffle' } },
+  input: { title: 'Input', format: rate, minRange: 1000, metrics: { input_bytes_per_second: 'input' } },
   slots: { title: 'Slots', format: amount, isWhole: true, metrics: { busy_slots: 'busy', slots: 'all' } },
   busy: { title: 'Busy slots', format: amount, isWhole: true, metrics: { busy_slots: 'busy' } },
   queued: { title: 'Queued tasks', format: compact, isWhole: true, metrics: { queued_tasks: 'waiting for a slot' } },
   cpu: { title: 'CPU', format: percent, metrics: { cpu_load: 'of the hosts' } },
   memory: { title: 'Memory', format: bytes, metrics: { heap_bytes: 'heap in use' } },
-  disk: { title: 'Disk writes', format: rate, least: 1000, metrics: { disk_bytes_per_second: 'run files' } },
-  wait: { title: 'Time in disk writes', format: (value) => `${Math.round(value * 1000)} ms/s`, least: 0.1, metrics: { disk_wait: 'all tasks' } },
+  disk: { title: 'Disk writes', format: rate, minRange: 1000, metrics: { disk_bytes_per_second: 'run files' } },
+  wait: { title: 'Time in disk writes', format: (value) => `${Math.round(value * 1000)} ms/s`, minRange: 0.1, metrics: { disk_wait: 'all tasks' } },
   free: { title: 'Free disk space', format: bytes, metrics: { disk_free_bytes: 'free' } },
-  network: { title: 'Network', format: rate, least: 1000, metrics: { received_bytes_per_second: 'received', sent_bytes_per_second: 'sent' } },
-  received: { title: 'Network, received', format: rate, least: 1000, metrics: { received_bytes_per_second: 'received' } },
+  network: { title: 'Network', format: rate, minRange: 1000, metrics: { received_bytes_per_second: 'received', sent_bytes_per_second: 'sent' } },
+  received: { title: 'Network, received', format: rate, minRange: 1000, metrics: { received_bytes_per_second: 'received' } },
   commit: { title: 'Commit latency', format: millis, metrics: { commit_median_millis: 'median', commit_p99_millis: 'p99' } },
   slowCommits: { title: 'Commit latency, p99', format: millis, metrics: { commit_p99_millis: 'p99' } },
   lag: { title: 'Follower lag', format: (value) => `${compact(value)} ${value === 1 ? 'entry' : 'entries'}`, isWhole: true, metrics: { follower_lag: 'behind' } },

@@ -73,7 +73,7 @@ final class MainLauncher {
             case "--output" -> job = job.output(value);
             case "--reducers" -> job = job.reducers(number(value));
             case "--split-size" -> job = job.splitSize(ByteSizes.parse(name, value));
-            case "--warehouse", "--home" -> job = job.warehouse(Warehouse.at(value));
+            case "--warehouse" -> job = job.warehouse(Warehouse.at(value));
             case "--compress" -> job = job.compress(codec(value));
             case "--library" -> job = job.library(Path.of(value));
             case "--masters" -> masters = value;

@@ -133,10 +133,7 @@ final class SimSession implements Instruction.Visitor, SimStream.Caller {
 
     private WorkerMessage beforeSending(WorkerMessage message) {
         if (message.hasHello()) {
-            return message.toBuilder()
-                    .setHello(message.getHello().toBuilder()
-                            .setAnswersProbes(sim.schedule().hasProbes()))
-                    .build();
+            return message;
         }
         int free = Math.max(0, self.slots() - current().busy());
         int offered = message.getReport().getFreeSlots();

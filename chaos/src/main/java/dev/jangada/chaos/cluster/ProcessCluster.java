@@ -129,7 +129,7 @@ public final class ProcessCluster implements AutoCloseable {
         Integer port = shufflePorts.get(node);
         if (port != null) {
             options = options.withArguments("--listen-host", BIND_HOST, "--listen-port", port.toString())
-                    .withArguments("--advertised-host", ADVERTISED_HOST, "--machine", node);
+                    .withArguments("--advertised-host", ADVERTISED_HOST, "--host-id", node);
         } else if (isProxied) {
             options = options.withArguments("--bind-host", BIND_HOST);
         }

@@ -144,7 +144,7 @@ class SharedPathsIT {
     @Test
     @Tag("nightly")
     void homeThatEachWorkerHasForItselfIsRefused() throws IOException {
-        assertThat(fails("data", "put", "lost", sharedInput, "--home", "/tmp/home"))
+        assertThat(fails("data", "put", "lost", sharedInput, "--warehouse", "/tmp/home"))
                 .contains("'lost' is not shared", "w1 on host w1", "w2 on host w2");
     }
 

@@ -51,12 +51,6 @@ public final class EventsCommand implements Callable<Integer> {
     @Option(names = "--problems", description = "show only problems")
     private boolean problemsOnly;
 
-    @Option(names = "--about", hidden = true)
-    private String formerSubject = "";
-
-    @Option(names = "--troubles", hidden = true)
-    private boolean formerProblemsOnly;
-
     @Option(
             names = {"-f", "--follow"},
             description = "keep printing new events until interrupted, even across failovers")
@@ -83,8 +77,8 @@ public final class EventsCommand implements Callable<Integer> {
                     .setFromMillis(millis("--since", since))
                     .setToMillis(until == null ? 0 : millis("--until", until))
                     .setKind(kind)
-                    .setSubject(subject.isEmpty() ? formerSubject : subject)
-                    .setProblemsOnly(problemsOnly || formerProblemsOnly)
+                    .setSubject(subject)
+                    .setProblemsOnly(problemsOnly)
                     .setAfter(0);
             cluster.follow(() -> {
                 ListEventsResponse page;

@@ -1,7 +1,6 @@
 package dev.jangada.cli.config;
 
 import java.util.Locale;
-import java.util.stream.Stream;
 
 /**
  * One setting of a server. For example, the key {@code http-address} can be given as the flag {@code --http-address},
@@ -11,28 +10,17 @@ import java.util.stream.Stream;
  * @param label the placeholder for the value in help text; empty for a boolean switch
  * @param defaultValue the default, or empty if there is none
  * @param description the help text
- * @param formerKey an earlier key that is still accepted but not documented, or empty
  */
-public record Setting(String key, String label, String defaultValue, String description, String formerKey) {
+public record Setting(String key, String label, String defaultValue, String description) {
 
     /** Returns a setting that takes a value. */
     public static Setting of(String key, String label, String defaultValue, String description) {
-        return new Setting(key, label, defaultValue, description, "");
+        return new Setting(key, label, defaultValue, description);
     }
 
     /** Returns a boolean setting that is off by default. */
     public static Setting flag(String key, String description) {
-        return new Setting(key, "", "false", description, "");
-    }
-
-    /** Returns a copy that also accepts an earlier key as a flag, as a variable and in a file. */
-    public Setting formerly(String earlierKey) {
-        return new Setting(key, label, defaultValue, description, earlierKey);
-    }
-
-    /** Returns this setting followed by its alias under the former key, if any. This is the order of precedence. */
-    public Stream<Setting> withAlias() {
-        return formerKey.isEmpty() ? Stream.of(this) : Stream.of(this, of(formerKey, label, defaultValue, description));
+        return new Setting(key, "", "false", description);
     }
 
     /** Returns whether this is a boolean setting. */

@@ -35,7 +35,6 @@ public final class Settings {
 
     /**
      * Resolves each setting from the flags, the environment, the file and its default, in that order of precedence.
-     * Within each source, the current key wins over a former one.
      *
      * @param flags the values from the command line, by key
      * @param file a properties file, if any; unknown keys in it are recorded as problems
@@ -48,9 +47,7 @@ public final class Settings {
             settings.values.put(setting.key(), find(setting, flags, environment, inFile, file));
         }
         for (String key : new TreeSet<>(inFile.stringPropertyNames())) {
-            if (known.stream()
-                    .flatMap(Setting::withAlias)
-                    .noneMatch(setting -> setting.key().equals(key))) {
+            if (known.stream().noneMatch(setting -> setting.key().equals(key))) {
                 settings.problems.add(file.orElseThrow() + ": there is no setting '" + key + "'; there are "
                         + String.join(", ", settings.values.keySet()));
             }
@@ -64,24 +61,17 @@ public final class Settings {
             Map<String, String> environment,
             Properties inFile,
             Optional<Path> file) {
-        List<Setting> names = setting.withAlias().toList();
-        for (Setting name : names) {
-            String flag = flags.get(name.key());
-            if (flag != null) {
-                return new Value(flag.strip(), name.option());
-            }
+        String flag = flags.get(setting.key());
+        if (flag != null) {
+            return new Value(flag.strip(), setting.option());
         }
-        for (Setting name : names) {
-            String variable = environment.get(name.variable());
-            if (variable != null && !variable.isBlank()) {
-                return new Value(variable.strip(), name.variable());
-            }
+        String variable = environment.get(setting.variable());
+        if (variable != null && !variable.isBlank()) {
+            return new Value(variable.strip(), setting.variable());
         }
-        for (Setting name : names) {
-            String property = inFile.getProperty(name.key());
-            if (property != null) {
-                return new Value(property.strip(), file.map(Path::toString).orElse(""));
-            }
+        String property = inFile.getProperty(setting.key());
+        if (property != null) {
+            return new Value(property.strip(), file.map(Path::toString).orElse(""));
         }
         return new Value(setting.defaultValue(), "default");
     }

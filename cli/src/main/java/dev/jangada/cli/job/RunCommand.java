@@ -162,9 +162,6 @@ public final class RunCommand implements Callable<Integer> {
             description = "exit with 6 if a loop reaches its iteration limit without converging")
     private boolean requireConvergence;
 
-    @Option(names = "--settled", hidden = true)
-    private boolean formerRequireConvergence;
-
     @Option(
             names = "--reuse-executors",
             description = "share executor JVMs with your other jobs that have this option, to save their warm-up")
@@ -333,7 +330,7 @@ public final class RunCommand implements Callable<Integer> {
             }
             announce(id);
             JobWaiter wait = new JobWaiter(terminal, client, id, Optional.of(" --masters " + masters))
-                    .requireConvergence(requireConvergence || formerRequireConvergence)
+                    .requireConvergence(requireConvergence)
                     .onSuccess(end -> shared.verifyOutput());
             try (InterruptHook hook = new InterruptHook(() -> {
                 terminal.err().println();
@@ -352,7 +349,7 @@ public final class RunCommand implements Callable<Integer> {
             announce(id);
             embedded.onExit(exit -> handleExit(embedded, id, exit));
             JobWaiter waiter = showingResult(new JobWaiter(terminal, client, id, Optional.empty()), client, submission)
-                    .requireConvergence(requireConvergence || formerRequireConvergence);
+                    .requireConvergence(requireConvergence);
             return await(waiter, client, id, () -> embedded.onExit(exit -> OptionalInt.empty()));
         }
     }
@@ -383,7 +380,7 @@ public final class RunCommand implements Callable<Integer> {
         }
         try (ResumableRun run = new ResumableRun(terminal, directory)) {
             String id = submit(run.client(), submission);
-            JobWaiter waiter = run.attach(id).requireConvergence(requireConvergence || formerRequireConvergence);
+            JobWaiter waiter = run.attach(id).requireConvergence(requireConvergence);
             announce(id);
             return await(waiter, run.client(), id, () -> {});
         } finally {

@@ -26,11 +26,8 @@ public final class WarehouseOption {
                     + " warehouse, or ~/.local/share/jangada without a cluster)")
     private @Nullable String location;
 
-    @Option(names = "--home", hidden = true)
-    private @Nullable String formerLocation;
-
     public boolean isGiven() {
-        return location != null || formerLocation != null;
+        return location != null;
     }
 
     /** An action that reads from a warehouse. */
@@ -76,10 +73,9 @@ public final class WarehouseOption {
     }
 
     public Warehouse find(Terminal terminal, Optional<MasterAddresses> masters) {
-        String given = location != null ? location : formerLocation;
-        if (given != null) {
+        if (location != null) {
             try {
-                return Warehouse.at(given);
+                return Warehouse.at(location);
             } catch (IllegalArgumentException e) {
                 throw new CommandException(ExitCode.USAGE, String.valueOf(e.getMessage()), e);
             }

@@ -40,7 +40,8 @@ public record DataReport(PrintStream out, boolean asJson) {
 
     public void describe(VersionLog log, Version version) {
         if (asJson) {
-            out.println(json(log.name(), version).put("place", log.directory()).toPrettyString());
+            out.println(
+                    json(log.name(), version).put("directory", log.directory()).toPrettyString());
             return;
         }
         out.println(log.name() + ": " + summary(version));

@@ -166,7 +166,7 @@ public record PlanReport(String job, PlanPreview forecast) {
         return "one of its " + (step.isAdaptive() ? "" : step.reduces() + " ") + "reduce tasks receives all of them.";
     }
 
-    /** Returns the report as JSON. {@code movedBytes} is absent if it cannot be estimated without running the job. */
+    /** Returns the report as JSON. {@code shuffleBytes} is absent if it cannot be estimated without running the job. */
     public String json() {
         ObjectNode root = JsonNodeFactory.instance.objectNode();
         root.put("job", job);
@@ -177,7 +177,7 @@ public record PlanReport(String job, PlanPreview forecast) {
         for (Step step : forecast.steps()) {
             ObjectNode node = steps.addObject();
             node.put("number", number(step));
-            node.put("computes", step.plan().label().operator());
+            node.put("operator", step.plan().label().operator());
             step.plan().label().joins().stream().map(JoinUse::describeEstimate).forEach(node.putArray("joins")::add);
             sources(step).forEach(node.putArray("reads")::add);
             node.put("inputBytes", step.forecast().inputBytes());
@@ -189,8 +189,8 @@ public record PlanReport(String job, PlanPreview forecast) {
                     .ifPresent(
                             shuffle -> node.put("keys", shuffle.spec().keyType().name())
                                     .put("values", shuffle.spec().valueType().name())
-                                    .put("merged", shuffle.combinesOnMapSide()));
-            step.forecast().shuffle().ifPresent(pairs -> node.put("movedBytes", pairs.bytes()));
+                                    .put("combined", shuffle.combinesOnMapSide()));
+            step.forecast().shuffle().ifPresent(pairs -> node.put("shuffleBytes", pairs.bytes()));
         }
         ArrayNode loops = root.putArray("loops");
         for (Loop loop : loops()) {
@@ -198,7 +198,7 @@ public record PlanReport(String job, PlanPreview forecast) {
                     .put("firstStep", loop.first())
                     .put("lastStep", loop.last())
                     .put("maxIterations", loop.label().maxIterations())
-                    .put("defined", loop.label().callSite().toString());
+                    .put("callSite", loop.label().callSite().toString());
         }
         warnings().forEach(root.putArray("warnings")::add);
         return root.toPrettyString();

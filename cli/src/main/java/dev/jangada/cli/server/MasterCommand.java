@@ -47,12 +47,10 @@ public final class MasterCommand extends ServerCommand {
             Setting.of("cluster-id", "ID", "", "id of the cluster (default for a new cluster: derived from --group)"),
             Setting.of("bind-host", "HOST", "", "host to listen on (default: the host in this master's addresses)"),
             Setting.of(
-                            "warehouse",
-                            "LOCATION",
-                            "",
-                            "location of named data sets: a directory shared by all workers, s3://... or"
-                                    + " hdfs://...")
-                    .formerly("home"),
+                    "warehouse",
+                    "LOCATION",
+                    "",
+                    "location of named data sets: a directory shared by all workers, s3://... or" + " hdfs://..."),
             Setting.of(
                     "otlp-endpoint",
                     "URL",
@@ -65,11 +63,10 @@ public final class MasterCommand extends ServerCommand {
                     "command that the console suggests for restarting a process; {} stands for its id"),
             Setting.of("snapshot-entries", "N", "", "advanced: number of log entries between snapshots"),
             Setting.of(
-                            "retained-entries",
-                            "N",
-                            "",
-                            "advanced: number of log entries to retain before a snapshot; requires --snapshot-entries")
-                    .formerly("entries-kept"),
+                    "retained-entries",
+                    "N",
+                    "",
+                    "advanced: number of log entries to retain before a snapshot; requires --snapshot-entries"),
             Setting.of(
                     "log-format",
                     "N",

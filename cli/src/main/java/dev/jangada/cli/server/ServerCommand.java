@@ -65,12 +65,6 @@ public abstract class ServerCommand implements Callable<Integer> {
                 option.arity("1").paramLabel(setting.label());
             }
             spec.addOption(option.build());
-            if (!setting.formerKey().isEmpty()) {
-                spec.addOption(OptionSpec.builder("--" + setting.formerKey())
-                        .type(String.class)
-                        .hidden(true)
-                        .build());
-            }
         }
         CommandLine line = new CommandLine(spec);
         commandLine = line;
@@ -141,7 +135,7 @@ public abstract class ServerCommand implements Callable<Integer> {
         Map<String, String> flags = new HashMap<>();
         CommandLine parsed = commandLine;
         if (parsed != null) {
-            settings.stream().flatMap(Setting::withAlias).forEach(setting -> {
+            settings.forEach(setting -> {
                 String value = parsed.getParseResult().matchedOptionValue(setting.option(), null);
                 if (value != null) {
                     flags.put(setting.key(), value);

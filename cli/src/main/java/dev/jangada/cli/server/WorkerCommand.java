@@ -84,12 +84,11 @@ public final class WorkerCommand extends ServerCommand {
             Setting.of("advertised-host", "HOST", "", "host name that other workers use to reach this worker"),
             Setting.of("drain-grace", "TIME", "30s", "maximum time that a stopping worker spends draining"),
             Setting.of(
-                            "host-id",
-                            "NAME",
-                            "",
-                            "identifies the machine; workers with the same value read each other's map"
-                                    + " outputs from disk (default: detected)")
-                    .formerly("machine"),
+                    "host-id",
+                    "NAME",
+                    "",
+                    "identifies the machine; workers with the same value read each other's map"
+                            + " outputs from disk (default: detected)"),
             Setting.of("spare-executors", "N", "1", "number of executor JVMs to start and warm up in advance"),
             Setting.of(
                     "cache-size",

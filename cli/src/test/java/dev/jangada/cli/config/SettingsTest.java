@@ -65,16 +65,6 @@ class SettingsTest {
     }
 
     @Test
-    void formerKeyInAFileIsNotAProblem() throws IOException {
-        Path file = Files.writeString(directory.resolve("node.properties"), "machine=a");
-        Setting renamed = Setting.of("host-id", "NAME", "", "its host").formerly("machine");
-        Settings settings = Settings.read(List.of(renamed), Map.of(), Map.of(), Optional.of(file));
-
-        assertThat(settings.text("host-id")).isEqualTo("a");
-        settings.check();
-    }
-
-    @Test
     void missingFileIsAProblemAmongOthers() {
         Settings settings = Settings.read(KNOWN, Map.of(), Map.of(), Optional.of(directory.resolve("none")));
         assertThatExceptionOfType(SettingsException.class)

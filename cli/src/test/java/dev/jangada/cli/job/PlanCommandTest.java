@@ -99,7 +99,7 @@ class PlanCommandTest {
         assertThat(plan.path("inOneTask").asBoolean()).isFalse();
         assertThat(plan.path("steps")).hasSize(2);
         JsonNode last = plan.path("steps").path(1);
-        assertThat(last.path("computes").asText()).startsWith("limit (TopUrls.java:");
+        assertThat(last.path("operator").asText()).startsWith("limit (TopUrls.java:");
         assertThat(last.path("reads").path(0).asText()).isEqualTo("step 1");
         assertThat(last.path("reduces").asInt()).isEqualTo(1);
     }

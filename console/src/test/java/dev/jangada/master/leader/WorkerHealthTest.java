@@ -93,7 +93,7 @@ class WorkerHealthTest {
     private void attach(String... ids) {
         for (String id : ids) {
             FakeWorker worker = new FakeWorker(id, id, 1);
-            Hello.Builder hello = worker.hello().setAnswersProbes(true).setResources(disk(id));
+            Hello.Builder hello = worker.hello().setResources(disk(id));
             hello.getDetailsBuilder().setAddress(id + ".example:7200").setHostId(id);
             workers.put(id, worker);
             take(new LeaderEvent.HelloReceived(worker, hello.build()));

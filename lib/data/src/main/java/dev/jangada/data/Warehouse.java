@@ -28,9 +28,6 @@ public final class Warehouse {
     /** The environment variable that names the warehouse. */
     public static final String VARIABLE = "JANGADA_WAREHOUSE";
 
-    /** The earlier name of {@link #VARIABLE}, which is still accepted. */
-    private static final String FORMER_VARIABLE = "JANGADA_HOME";
-
     private final String location;
     private final Storage storage;
     private final Clock clock;
@@ -58,8 +55,6 @@ public final class Warehouse {
     /** Returns the warehouse that the environment names, or empty if it names none. */
     public static Optional<Warehouse> fromEnvironment(Map<String, String> environment) {
         return Optional.ofNullable(environment.get(VARIABLE))
-                .filter(value -> !value.isBlank())
-                .or(() -> Optional.ofNullable(environment.get(FORMER_VARIABLE)))
                 .filter(location -> !location.isBlank())
                 .map(Warehouse::at);
     }

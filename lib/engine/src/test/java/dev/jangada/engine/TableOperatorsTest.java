@@ -49,7 +49,7 @@ class TableOperatorsTest {
                 BigDecimal total,
                 BigDecimal mean,
                 LocalDate first,
-                Optional<Integer> mostItems) {}
+                Optional<Integer> maxItems) {}
 
         assertThat(run(
                         sales -> sales.keyBy(Sale::shop)

@@ -5,10 +5,7 @@ import dev.jangada.protocol.v1.WorkerToken;
 
 /** Delta-encodes the list of map outputs on one worker. A list of 100,000 outputs takes about 200 KB. */
 public final class HeldOutputsCodec {
-    /**
-     * The address of a holder that no longer exists. It is well-formed, so that readers of older releases report a
-     * failed fetch.
-     */
+    /** The address of a holder that no longer exists. */
     public static final String NO_ADDRESS = "0.0.0.0:0";
 
     private HeldOutputsCodec() {}

@@ -8,8 +8,7 @@ import org.jspecify.annotations.Nullable;
  * writes, so one job's files are never mistaken for another's.
  *
  * @param cluster the cluster id
- * @param incarnation the cluster's incarnation, which is never reused and within which job ids are unique; empty if the
- *     leader runs a release that has no incarnations
+ * @param incarnation the cluster's incarnation, which is never reused and within which job ids are unique
  * @param job the job id; within an incarnation, ids are assigned in order of length and then alphabetically
  * @param principal the user for whom the job runs, and who owns its output
  */
@@ -33,7 +32,7 @@ public record JobIdentity(String cluster, String incarnation, String job, Princi
 
     /** Returns a string that is unique to this job, for use in file names. Throws if it is not a safe file name. */
     public String tag() {
-        return PartNames.check((incarnation.isEmpty() ? cluster : incarnation) + "-" + job);
+        return PartNames.check(incarnation + "-" + job);
     }
 
     public boolean isSameIncarnation(JobIdentity other) {

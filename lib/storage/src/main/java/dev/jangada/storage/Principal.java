@@ -34,7 +34,7 @@ public record Principal(String name, boolean isOperator) {
         }
         return Optional.of(
                 owner.isEmpty()
-                        ? "has no owner, because an earlier release or a job without certificates wrote it, so only an operator may change it"
+                        ? "has no owner, because a job without certificates wrote it, so only an operator may change it"
                         : "belongs to " + owner + ", and only its owner or an operator may change it");
     }
 

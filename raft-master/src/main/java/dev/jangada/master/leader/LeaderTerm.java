@@ -215,8 +215,7 @@ public final class LeaderTerm {
                 .setEpoch(worker.epoch())
                 .setLeaseMillis((int) settings.lease().toMillis())
                 .setHeartbeatMillis((int) settings.heartbeat().toMillis())
-                .setLeaderId(context.self())
-                .setAnswersPings(true);
+                .setLeaderId(context.self());
         group.masters()
                 .forEach(master -> welcome.addMasters(
                         MasterAddress.newBuilder().setId(master.id()).setApiAddress(master.apiAddress())));

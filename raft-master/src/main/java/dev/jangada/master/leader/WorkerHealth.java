@@ -53,7 +53,7 @@ final class WorkerHealth {
     private final Map<WorkerId, Long> freeBytes = new TreeMap<>();
     private final Map<WorkerId, List<StorageOutage>> storageOutages = new TreeMap<>();
 
-    /** The last round of each trusted worker that answers probe requests. */
+    /** The last round of each trusted worker. */
     private final Map<WorkerId, Round> rounds = new TreeMap<>();
 
     /** The host of each endpoint, in probing order. A master's host is the empty string. */
@@ -77,11 +77,7 @@ final class WorkerHealth {
 
     /** Starts tracking a worker's new session. */
     void attached(WorkerSession session) {
-        if (session.answersProbes()) {
-            startProbing(session.worker());
-        } else {
-            rounds.remove(session.worker());
-        }
+        startProbing(session.worker());
         measured(session.worker(), session.resources());
     }
 
@@ -156,9 +152,7 @@ final class WorkerHealth {
                 .toList();
         for (WorkerSession session : sessions) {
             WorkerId worker = session.worker();
-            if (session.answersProbes()
-                    && !rounds.containsKey(worker)
-                    && core.read(state -> isTrusted(state, worker))) {
+            if (!rounds.containsKey(worker) && core.read(state -> isTrusted(state, worker))) {
                 startProbing(worker); // A drained worker that is resumed keeps its session.
             }
             Round last = rounds.get(worker);

@@ -48,7 +48,6 @@ final class WorkerSession {
     private final String incarnation;
     private final WorkerProfile profile;
     private final long reportedEpoch;
-    private final boolean answersProbes;
     private final Resources resources;
     private final Set<AttemptId> given = new LinkedHashSet<>();
     /** The given attempts whose right to commit has been sent on this stream. */
@@ -82,7 +81,6 @@ final class WorkerSession {
         this.incarnation = hello.getIncarnation();
         this.profile = WorkerCodec.decode(hello.getDetails());
         this.reportedEpoch = hello.getEpoch();
-        this.answersProbes = hello.getAnswersProbes();
         this.resources = hello.getResources();
         for (AttemptRef held : hello.getHeldList()) {
             given.add(IdCodec.decode(held));
@@ -131,10 +129,6 @@ final class WorkerSession {
 
     WorkerProfile profile() {
         return profile;
-    }
-
-    boolean answersProbes() {
-        return answersProbes;
     }
 
     /** Returns the worker's disk and heap use at the time of its Hello. */

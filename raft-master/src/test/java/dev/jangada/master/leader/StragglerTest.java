@@ -136,7 +136,7 @@ class StragglerTest {
         assertThat(speculative.getAttempt()).isEqualTo(second);
         assertThat(speculative.getSplit()).isEqualTo(slow.getSplit());
         pass(12_000, Optional.empty());
-        assertThat(attempts()).as("one backup at a time").hasSize(2);
+        assertThat(attempts()).as("one speculative attempt at a time").hasSize(2);
         assertThat(attempts().get(1).reason()).contains("job-1/map/0/0 on w1@1 has given no sign of life");
 
         succeed(w2, speculative);

@@ -77,11 +77,6 @@ public record Schedule(
         return faults.stream().filter(fault -> fault.kind() == SimFault.Kind.UPGRADE_MASTER);
     }
 
-    /** Returns whether workers probe their links. Only a permanent split lasts long enough for probes to confirm it. */
-    public boolean hasProbes() {
-        return faults.stream().anyMatch(fault -> fault.kind() == SimFault.Kind.SPLIT_WORKERS);
-    }
-
     /** Returns whether the schedule has no faults at all. */
     public boolean isFaultFree() {
         return faults.isEmpty() && rates.isEmpty() && choices.isEmpty();

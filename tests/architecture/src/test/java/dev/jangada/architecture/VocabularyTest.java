@@ -17,8 +17,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 class VocabularyTest {
     private static final Path RETIRED_WORDS = Path.of("src/test/resources/retired-words.txt");
 
-    private static final Pattern CHECKED =
-            Pattern.compile(".*\\.(java|proto|md|js|html|css|xml|ya?ml|sh|service)|(bin|docker)/[^.]+");
+    private static final Pattern CHECKED = Pattern.compile(".*\\.(java|proto|md|js|html|css|xml|ya?ml|sh|service|py|ts)"
+            + "|(bin|docker)/[^.]+|docs/reference/openapi\\.json");
 
     /** Build results, sample data and recorded bytes. */
     private static final Pattern EXEMPT = Pattern.compile(".*/(target|golden)/.*|examples/data/.*");
@@ -40,7 +40,11 @@ class VocabularyTest {
                         .forEach(paths::add);
             }
         }
-        assertThat(paths).hasSizeGreaterThan(1_000);
+        assertThat(paths)
+                .hasSizeGreaterThan(1_000)
+                .contains("docs/reference/openapi.json")
+                .anyMatch(path -> path.endsWith(".proto"))
+                .anyMatch(path -> path.endsWith(".js"));
 
         List<String> violations = new ArrayList<>();
         for (String path : paths) {

@@ -170,12 +170,9 @@ public final class Benchmarks implements Callable<Integer> {
                 : 1;
     }
 
-    /** Locates the programs of another build. Older builds have the benchmarks module at the top level. */
+    /** Locates the programs of another build. */
     private static Programs programsOfClone(Path clone) {
-        Path module = clone.resolve("tests/benchmarks");
-        return programs(
-                clone.resolve("bin/jangada").toString(),
-                Files.exists(module.resolve("pom.xml")) ? module : clone.resolve("benchmarks"));
+        return programs(clone.resolve("bin/jangada").toString(), clone.resolve("tests/benchmarks"));
     }
 
     private static Programs ownPrograms() {
@@ -193,7 +190,6 @@ public final class Benchmarks implements Callable<Integer> {
 
     @Command(
             name = "iterations",
-            aliases = "rounds",
             description = "Measure the time of 50 iterations on a tiny graph, and memory growth over 200 iterations.")
     int loops(@Option(names = "--dir", description = "working directory (default: a temporary one)") @Nullable Path dir)
             throws Exception {

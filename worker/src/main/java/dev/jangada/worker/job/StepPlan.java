@@ -16,8 +16,8 @@ import java.util.Arrays;
  */
 public record StepPlan(KeyRanges ranges, PlanCursor position, boolean isWhole) {
 
-    /** Followed by the length of the ranges, the ranges, and the position. Ranges alone start with a different byte. */
-    private static final byte WITH_POSITION = 'P';
+    /** The first byte of a plan. It is followed by the length of the ranges, the ranges, and the position. */
+    private static final byte ONE_STEP = 'P';
 
     private static final byte ALL_STEPS = 'A';
 
@@ -39,18 +39,12 @@ public record StepPlan(KeyRanges ranges, PlanCursor position, boolean isWhole) {
         return decode(plan.getShared().toByteArray()).ranges().partitions() > 1;
     }
 
-    /**
-     * Encodes the plan. A single-step job with fixed reduce tasks has only its ranges, for compatibility with earlier
-     * releases.
-     */
+    /** Encodes the plan. */
     public byte[] encode() {
         byte[] keys = ranges.encode();
-        if (position.equals(PlanCursor.START)) {
-            return keys;
-        }
         byte[] at = position.encode();
         return ByteBuffer.allocate(HEADER + keys.length + at.length)
-                .put(isWhole ? ALL_STEPS : WITH_POSITION)
+                .put(isWhole ? ALL_STEPS : ONE_STEP)
                 .putInt(keys.length)
                 .put(keys)
                 .put(at)
@@ -58,15 +52,18 @@ public record StepPlan(KeyRanges ranges, PlanCursor position, boolean isWhole) {
     }
 
     /**
-     * Decodes a plan.
+     * Decodes a plan. An empty array decodes to a plan without ranges at the start of the job.
      *
      * @throws IllegalArgumentException if the bytes are malformed
      */
     public static StepPlan decode(byte[] shared) {
         byte[] bytes = PathFingerprints.skip(shared);
-        boolean isWhole = bytes.length > 0 && bytes[0] == ALL_STEPS;
-        if (bytes.length == 0 || (bytes[0] != WITH_POSITION && !isWhole)) {
-            return new StepPlan(KeyRanges.decode(bytes), PlanCursor.START);
+        if (bytes.length == 0) {
+            return new StepPlan(KeyRanges.NONE, PlanCursor.START);
+        }
+        boolean isWhole = bytes[0] == ALL_STEPS;
+        if (!isWhole && bytes[0] != ONE_STEP) {
+            throw new IllegalArgumentException("the plan of a step starts with the unknown byte " + bytes[0]);
         }
         int length = bytes.length < HEADER
                 ? -1

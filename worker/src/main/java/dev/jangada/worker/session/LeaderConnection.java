@@ -294,7 +294,7 @@ public final class LeaderConnection {
     }
 
     private boolean mayPing() {
-        return welcome.getAnswersPings() && pongDue == NEVER;
+        return pongDue == NEVER;
     }
 
     private long reportDue() {

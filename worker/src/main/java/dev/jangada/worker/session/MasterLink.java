@@ -23,8 +23,8 @@ import org.jspecify.annotations.Nullable;
 final class MasterLink implements MasterStream {
 
     /**
-     * Detects an unresponsive leader of an older release that does not answer pings. gRPC raises any shorter interval
-     * to 10 s, so {@link LeaderConnection} does not rely on this.
+     * Detects a dead connection that carries no pings, such as that of an artifact download. gRPC raises any shorter
+     * interval to 10 s, so {@link LeaderConnection} does not rely on this.
      */
     private static final int KEEPALIVE_MILLIS = 10_000;
 

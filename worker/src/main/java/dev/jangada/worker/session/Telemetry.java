@@ -155,7 +155,7 @@ public final class Telemetry implements AutoCloseable {
 
     WorkerMessage withHealth(WorkerMessage hello) {
         return hello.toBuilder()
-                .setHello(hello.getHello().toBuilder().setAnswersProbes(true).setResources(resources))
+                .setHello(hello.getHello().toBuilder().setResources(resources))
                 .build();
     }
 

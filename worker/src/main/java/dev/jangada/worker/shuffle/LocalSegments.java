@@ -65,7 +65,7 @@ public final class LocalSegments {
                         new Segment.InFile(place.attempt().getIndex(), file, extent.offset(), extent.length()));
             }
         } catch (IOException | IllegalArgumentException e) {
-            // Fetch it instead. Its worker gives a better error message, and may run a release with another format.
+            // Fetch it instead. Its worker gives a better error message.
             return Optional.empty();
         }
     }

@@ -84,8 +84,7 @@ class LeaderConnectionTest {
                 .setClusterId("c1")
                 .setEpoch(1)
                 .setHeartbeatMillis(1_000)
-                .setLeaderId(leader)
-                .setAnswersPings(true);
+                .setLeaderId(leader);
         MASTERS.forEach(
                 id -> welcome.addMasters(MasterAddress.newBuilder().setId(id).setApiAddress(id)));
         return welcome;
@@ -186,15 +185,6 @@ class LeaderConnectionTest {
         pass(3_000);
         assertThat(to("m2").isClosed).isFalse();
         assertThat(to("m3").sent).hasSize(1);
-    }
-
-    @Test
-    void leaderOfAnOlderReleaseIsNotPinged() {
-        pass(0);
-        FakeStream leader = welcome("m1", 1, welcomeOf("m1").setAnswersPings(false));
-        pass(10_000);
-        assertThat(core.isAttached()).isTrue();
-        assertThat(leader.sent).noneMatch(WorkerMessage::getPing);
     }
 
     @Test

@@ -245,10 +245,15 @@ class PlanAttemptTest {
         JobRequest.Builder digits = TestJobs.request(TestJobs.Digits.class, Map.of())
                 .setOutput(JobRequests.files(root.resolve("out").toString(), false));
 
-        assertThat(plan(digits).getCommitted().getPlanned().getReduces()).isEqualTo(1);
+        // The masters choose the reduce tasks from the measured size of these partitions.
+        assertThat(plan(digits).getCommitted().getPlanned())
+                .returns(true, Plan::hasSizing)
+                .returns(16, Plan::getReduces);
         digits.setWorkerOptions(
                 WorkerOptions.newBuilder().setReducers(7).build().toByteString());
-        assertThat(plan(digits).getCommitted().getPlanned().getReduces()).isEqualTo(7);
+        assertThat(plan(digits).getCommitted().getPlanned())
+                .returns(false, Plan::hasSizing)
+                .returns(7, Plan::getReduces);
     }
 
     @Test

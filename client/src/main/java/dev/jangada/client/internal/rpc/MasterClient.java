@@ -131,10 +131,7 @@ public final class MasterClient implements AutoCloseable {
                                     stub.listJobs(next.clone().setHeader(header).build()),
                             response -> response.getHeader())
                     .getJobsList();
-            // An older master does not support paging and returns the first page again.
-            if (page.isEmpty()
-                    || (!jobs.isEmpty()
-                            && page.get(0).getId().equals(jobs.get(0).getId()))) {
+            if (page.isEmpty()) {
                 return jobs;
             }
             jobs.addAll(page);

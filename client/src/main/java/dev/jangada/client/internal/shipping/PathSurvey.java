@@ -168,7 +168,7 @@ final class PathSurvey {
         try {
             return leader.apply(request);
         } catch (RefusedException e) {
-            // Older masters do not support this call. Any other refusal will recur on the caller's real request.
+            // The check is advisory. A refusal that matters will recur on the caller's real request.
             return QueryStorageResponse.getDefaultInstance();
         }
     }

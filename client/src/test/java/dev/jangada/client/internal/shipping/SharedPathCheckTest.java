@@ -148,9 +148,9 @@ class SharedPathCheckTest {
     }
 
     @Test
-    void mastersOfAnEarlierReleaseStillGetTheJob() {
+    void refusedQueryDoesNotStopTheSubmission() {
         leader = request -> {
-            throw new RefusedException(RefusedException.Reason.INTERNAL, "unimplemented", null);
+            throw new RefusedException(RefusedException.Reason.INTERNAL, "the query failed", null);
         };
 
         assertUnchanged(job());

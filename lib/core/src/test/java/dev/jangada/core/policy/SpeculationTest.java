@@ -86,16 +86,16 @@ class SpeculationTest {
         running(map(job, 5), w1, 0.1, 6_000);
         running(map(job, 6), w2, 0.9, 3_600);
         List<Command.AssignAttempt> chosen = speculative(0, Set.of(), places(w1, 1), places(w3, 1));
-        assertThat(chosen).singleElement().satisfies(backup -> {
-            assertThat(backup.isSpeculative()).isTrue();
-            assertThat(backup.worker()).isEqualTo(w3);
-            assertThat(backup.reason())
+        assertThat(chosen).singleElement().satisfies(speculative -> {
+            assertThat(speculative.isSpeculative()).isTrue();
+            assertThat(speculative.worker()).isEqualTo(w3);
+            assertThat(speculative.reason())
                     .isEqualTo("job-1/map/5/0 on w1@1 is slow: 10 % after 6.0 s, about 54.0 s left, where others take"
                             + " 4.0 s");
         });
         chosen.forEach(world::apply);
         assertThat(speculative(places(w1, 1), places(w3, 1)))
-                .as("one backup is enough")
+                .as("one speculative attempt is enough")
                 .isEmpty();
     }
 
@@ -125,7 +125,7 @@ class SpeculationTest {
     }
 
     @Test
-    void mostTimeLeftComesFirstUpToTheCap() {
+    void longestTimeLeftComesFirstUpToTheCap() {
         JobId job = world.planned(w1, 40, 1);
         for (int i = 0; i < 5; i++) {
             done(map(job, i), w2, 4_000);
@@ -240,9 +240,10 @@ class SpeculationTest {
         List<List<String>> rounds = new ArrayList<>();
         for (int round = 0; round < 5; round++) {
             rounds.add(speculative(places(w2, 1)));
-            speculative(0, Set.of(), places(w2, 1)).forEach(backup -> {
-                world.apply(backup);
-                world.apply(new Command.ReleaseAttempt(backup.task().attempt(worldStarted(backup.task()) - 1), w2, ""));
+            speculative(0, Set.of(), places(w2, 1)).forEach(speculative -> {
+                world.apply(speculative);
+                world.apply(new Command.ReleaseAttempt(
+                        speculative.task().attempt(worldStarted(speculative.task()) - 1), w2, ""));
             });
         }
         assertThat(rounds.stream().filter(round -> !round.isEmpty())).hasSize(3);

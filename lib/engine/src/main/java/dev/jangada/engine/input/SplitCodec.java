@@ -16,23 +16,17 @@ import java.util.List;
 /**
  * The binary encoding of a {@link Split}. Numbers are varints unless stated otherwise.
  *
- * <p>A file split has the version byte 3, the split number, the branch and the range count. Each range has a path, a
- * display name, an offset, a length, a first line number and an 8-byte file version. Paths and names are front-coded:
- * the length of the prefix shared with the previous one, then the remaining bytes with their length.
+ * <p>A file split has the version byte 1, the split number, the branch and the range count. Each range has a path, a
+ * display name, an offset, a length, a first line number, an 8-byte file version and a byte that is 1 for a part of a
+ * bzip2 file. Paths and names are front-coded: the length of the prefix shared with the previous one, then the remaining
+ * bytes with their length.
  *
  * <p>A split of named data sets has a {@link SplitAffinity} in place of the version byte. Each of its ranges has a
  * warehouse, a name, a version, a partition, a partition count and a size.
  */
 final class SplitCodec {
 
-    private static final byte VERSION = 3;
-    /** Version 4 ends each range with a byte that is 1 for part of a bzip2 file. Only splits with such a range use it. */
-    private static final byte VERSION_4 = 4;
-
-    /** Version 2 has no branch index, and its file versions are incompatible and ignored. */
-    private static final byte VERSION_2 = 2;
-    /** Version 1 has neither a branch index nor file versions. */
-    private static final byte VERSION_1 = 1;
+    private static final byte VERSION = 1;
 
     private static final VarHandle LONG = MethodHandles.byteArrayViewVarHandle(long[].class, ByteOrder.BIG_ENDIAN);
 
@@ -45,9 +39,8 @@ final class SplitCodec {
 
     static byte[] encode(Split split) {
         ByteSink out = new ByteSink(256);
-        boolean hasBzip2 = split.ranges().stream().anyMatch(FileRange::isBzip2Part);
         if (split.data().isEmpty()) {
-            out.write(hasBzip2 ? VERSION_4 : VERSION);
+            out.write(VERSION);
         } else {
             out.write(SplitAffinity.MARK);
             out.writeLong(split.data().get(0).partition().start());
@@ -72,9 +65,7 @@ final class SplitCodec {
             writeNumber(out, range.length());
             writeNumber(out, range.firstLine());
             out.writeLong(range.version());
-            if (hasBzip2) {
-                writeNumber(out, range.isBzip2Part() ? 1 : 0);
-            }
+            writeNumber(out, range.isBzip2Part() ? 1 : 0);
         }
         return Arrays.copyOf(out.bytes(), out.length());
     }
@@ -94,11 +85,11 @@ final class SplitCodec {
 
     private Split read() {
         byte version = bytes[at++];
-        if (version < VERSION_1 || version > VERSION_4) {
+        if (version != VERSION) {
             throw new IllegalArgumentException("not a split of version " + VERSION + ": the version is " + version);
         }
         int number = (int) readNumber();
-        int source = version >= VERSION ? (int) readNumber() : 0;
+        int source = (int) readNumber();
         int count = (int) readNumber();
         List<FileRange> ranges = new ArrayList<>();
         byte[] path = new byte[0];
@@ -107,13 +98,7 @@ final class SplitCodec {
             path = readFront(path);
             name = readFront(name);
             ranges.add(new FileRange(
-                    text(path),
-                    text(name),
-                    readNumber(),
-                    readNumber(),
-                    readNumber(),
-                    readFileVersion(version),
-                    version == VERSION_4 && readNumber() == 1));
+                    text(path), text(name), readNumber(), readNumber(), readNumber(), readLong(), readNumber() == 1));
         }
 
         return new Split(number, source, ranges);
@@ -135,14 +120,6 @@ final class SplitCodec {
                     address, readNumber(), new HashPartition((int) readNumber(), (int) readNumber()), readNumber()));
         }
         return new Split(number, source, List.of(), data);
-    }
-
-    private long readFileVersion(byte version) {
-        if (version == VERSION_1) {
-            return FileRange.ANY_VERSION;
-        }
-        long found = readLong();
-        return version == VERSION_2 ? FileRange.ANY_VERSION : found;
     }
 
     private static String text(byte[] utf8) {

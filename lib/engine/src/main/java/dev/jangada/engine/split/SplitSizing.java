@@ -43,7 +43,7 @@ public final class SplitSizing {
             return request.splitBytes();
         }
         long slots = Math.max(1, request.slots());
-        long splits = Math.min(divideUp(bytes, usualBytes(plan)), mostTasks(bytes, slots));
+        long splits = Math.min(divideUp(bytes, usualBytes(plan)), maxTasks(bytes, slots));
         if (splits < 2 * slots) {
             splits = bytes / (2 * slots) >= PREFERRED_MIN_BYTES
                     ? 2 * slots
@@ -56,11 +56,11 @@ public final class SplitSizing {
 
     /** Returns the default number of reduce tasks for a shuffle of about {@code bytes}, at least 1. */
     public static int reduces(long bytes, int slots) {
-        return (int) Math.max(1, Math.min(divideUp(bytes, TASK_BYTES), mostTasks(bytes, Math.max(1, slots))));
+        return (int) Math.max(1, Math.min(divideUp(bytes, TASK_BYTES), maxTasks(bytes, Math.max(1, slots))));
     }
 
     /** Returns the number of tasks per stage that gives segments of the preferred size, rounded up to fill all slots. */
-    private static long mostTasks(long bytes, long slots) {
+    private static long maxTasks(long bytes, long slots) {
         long tasks = (long) Math.ceil(Math.sqrt((double) bytes / SEGMENT_BYTES));
         return Math.min(MAX_TASKS, divideUp(tasks, slots) * slots);
     }

@@ -304,20 +304,6 @@ class SplitReadingTest {
                 .withMessageContaining("version is 9");
     }
 
-    /**
-     * A job that an older worker planned continues during an upgrade. Its file versions have another meaning and are
-     * ignored.
-     */
-    @Test
-    void splitsFromOlderWorkersAreDecoded() {
-        byte[] ofBefore = {2, 5, 1, 0, 1, 'f', 0, 1, 'f', 3, 9, 0, 1, 2, 3, 4, 5, 6, 7, 8};
-        byte[] first = {1, 5, 1, 0, 1, 'f', 0, 1, 'f', 3, 9, 0};
-        Split expected = new Split(5, List.of(new FileRange("f", "f", 3, 9, 0, 0)));
-
-        assertThat(Split.decode(ofBefore)).isEqualTo(expected);
-        assertThat(Split.decode(first)).isEqualTo(expected);
-    }
-
     @Test
     void filesWithSimilarNamesAreEncodedCompactly() {
         List<FileRange> ranges = new ArrayList<>();

@@ -57,12 +57,6 @@ public record PlanCursor(
 
     private static final byte VERSION = 1;
 
-    /**
-     * Adds the slots. A release that would ignore the ranges of reduce tasks cannot decode it, so it runs no task of
-     * such a job.
-     */
-    private static final byte ADAPTIVE_VERSION = 2;
-
     /** Leaves room for workers that join later, and gives all small clusters the same partitions. */
     private static final int MIN_PARALLELISM = 16;
 
@@ -212,10 +206,8 @@ public record PlanCursor(
     public byte[] encode() {
         ByteArrayOutputStream bytes = new ByteArrayOutputStream();
         try (DataOutputStream out = new DataOutputStream(bytes)) {
-            out.writeByte(isAdaptive() ? ADAPTIVE_VERSION : VERSION);
-            if (isAdaptive()) {
-                out.writeInt(slots);
-            }
+            out.writeByte(VERSION);
+            out.writeInt(slots);
             out.writeInt(partitions);
             out.writeLong(inputFingerprint);
             out.writeInt(fingerprint);
@@ -235,9 +227,8 @@ public record PlanCursor(
                 }
             }
             write(counters, out);
-            if (!versions.isEmpty() || !joins.isEmpty()) {
-                write(versions, out); // Optional, so that older workers can decode the cursors of other jobs.
-            }
+            write(versions, out);
+            out.writeInt(joins.size());
             for (var each : joins.entrySet()) {
                 out.writeInt(each.getKey());
                 each.getValue().write(out);
@@ -259,10 +250,10 @@ public record PlanCursor(
         }
         try (DataInputStream in = new DataInputStream(new ByteArrayInputStream(bytes))) {
             byte version = in.readByte();
-            if (version != VERSION && version != ADAPTIVE_VERSION) {
+            if (version != VERSION) {
                 throw new IllegalArgumentException("the plan cursor has unknown version " + version);
             }
-            int slots = version == ADAPTIVE_VERSION ? in.readInt() : 0;
+            int slots = in.readInt();
             int partitions = in.readInt();
             long inputs = in.readLong();
             int fingerprint = in.readInt();
@@ -281,10 +272,13 @@ public record PlanCursor(
                 }
             }
             SortedMap<String, Long> counts = read(in);
-            SortedMap<String, Long> versions = in.available() > 0 ? read(in) : new TreeMap<>();
+            SortedMap<String, Long> versions = read(in);
             SortedMap<Integer, JoinChoice> joins = new TreeMap<>();
-            while (in.available() > 0) {
+            for (int left = in.readInt(); left > 0; left--) {
                 joins.put(in.readInt(), JoinChoice.read(in));
+            }
+            if (in.available() > 0) {
+                throw new IllegalArgumentException("the plan cursor has " + in.available() + " bytes too many");
             }
             return new PlanCursor(
                     partitions,

@@ -92,7 +92,7 @@ record CommittedFile(PartSummary part, Optional<String> list) {
                     && now.size() == part.bytes()
                     && now.lastModifiedTime().compareTo(verified) <= 0;
         } catch (NoSuchFileException e) {
-            return false; // A worker of an earlier release wrote it.
+            return false; // Without the marker, the file must be read and verified.
         }
     }
 

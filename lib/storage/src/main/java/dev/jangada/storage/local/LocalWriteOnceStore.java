@@ -31,7 +31,7 @@ final class LocalWriteOnceStore {
 
     LocalWriteOnceStore(OutputLayout layout) {
         this.layout = layout;
-        this.directory = layout.staging().notes();
+        this.directory = layout.staging().writeOnceStore();
     }
 
     Optional<byte[]> read(String name) throws StorageException {

@@ -34,8 +34,8 @@ record StagingLayout(Path directory) {
     }
 
     /** Returns the directory of the job's write-once store. */
-    Path notes() {
-        return directory.resolve("notes");
+    Path writeOnceStore() {
+        return directory.resolve("write-once");
     }
 
     /** Returns the directory of the job's stored outputs. */

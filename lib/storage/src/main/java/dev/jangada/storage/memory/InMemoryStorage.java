@@ -112,7 +112,7 @@ public final class InMemoryStorage implements Storage {
 
     /** Returns an output area whose parts appear in {@link #parts}. */
     public OutputArea area() {
-        return output("out", new JobIdentity("test", "", "job"));
+        return output("out", new JobIdentity("test", "life", "job"));
     }
 
     @Override

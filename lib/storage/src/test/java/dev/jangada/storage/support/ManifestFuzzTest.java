@@ -20,7 +20,7 @@ class ManifestFuzzTest {
         PartSummary part = new PartSummary("part-r-00000", 0, 7, 1L << 40, -1);
         return Stream.of(
                 new byte[0],
-                ManifestJson.encode(new Manifest(new JobIdentity("c", "", "job-1"), "builtin:x", List.of())),
+                ManifestJson.encode(new Manifest(new JobIdentity("c", "life", "job-1"), "builtin:x", List.of())),
                 ManifestJson.encode(new Manifest(new JobIdentity("c", "x", "job-1"), "builtin:x", List.of(part))));
     }
 

@@ -24,8 +24,8 @@ public final class RaftSettings {
     private static final int LOG_BUFFER_BYTES = APPENDER_BYTES + (1 << 20);
     private static final int OUTSTANDING_APPENDS = 16;
     private static final int SNAPSHOT_CHUNK_BYTES = 4 << 20;
-    /** Masters of earlier versions send snapshots in chunks of 16 MB. */
-    private static final int MESSAGE_BYTES_MAX = 17 << 20;
+    /** Ratis needs room for a full append or snapshot chunk, and 1 MB more. */
+    private static final int MESSAGE_BYTES_MAX = 8 << 20;
 
     private RaftSettings() {}
 

@@ -42,7 +42,7 @@ public final class PlanningBenchmark {
     private final AtomicInteger reads = new AtomicInteger();
 
     private final AtomicInteger waiting = new AtomicInteger();
-    private final AtomicInteger mostWaiting = new AtomicInteger();
+    private final AtomicInteger maxWaiting = new AtomicInteger();
 
     /** Every object repeats these lines. */
     private final byte[] text = new byte[10_000 * LINE_BYTES];
@@ -93,13 +93,13 @@ public final class PlanningBenchmark {
         RealPlanner.Result plan = RealPlanner.plan(job, assignment, directory);
         out.printf(
                 "%s: %s; %,d list requests, %,d reads, up to %d at once%n",
-                name, plan.describe(), listings.getAndSet(0), reads.getAndSet(0), mostWaiting.getAndSet(0));
+                name, plan.describe(), listings.getAndSet(0), reads.getAndSet(0), maxWaiting.getAndSet(0));
         return plan.outcome().hasCommitted();
     }
 
     private void answer(HttpExchange exchange) throws IOException {
         try (exchange) {
-            mostWaiting.accumulateAndGet(waiting.incrementAndGet(), Math::max);
+            maxWaiting.accumulateAndGet(waiting.incrementAndGet(), Math::max);
             Thread.sleep(LATENCY_MILLIS);
             waiting.decrementAndGet();
             String query = String.valueOf(exchange.getRequestURI().getQuery());

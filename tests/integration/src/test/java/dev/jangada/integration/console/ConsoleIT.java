@@ -169,7 +169,7 @@ class ConsoleIT {
                 .isEqualTo(LongStream.rangeClosed(1, events.size()).boxed().toList());
         assertThat(logs.waitFor()).isZero();
         assertThat(Files.readString(printed)).containsOnlyOnce("task 0 waits").containsOnlyOnce("task 0 goes on");
-        assertThat(OPERATOR.jangada("events", "--since", "1h", "--about", job)
+        assertThat(OPERATOR.jangada("events", "--since", "1h", "--subject", job)
                         .out()
                         .lines())
                 .hasSizeGreaterThanOrEqualTo(2)

@@ -218,10 +218,9 @@ class IncidentsIT {
         browser.go("jobs/" + live + "/logs");
         browser.sees("pre", "task 2 waits <b>here</b>");
         browser.inspect("logs");
-        // The former names of the Events and Usage pages still work.
-        browser.go("night");
+        browser.go("events");
         browser.sees("h2", "Events, newest first");
-        browser.go("use?by=label");
+        browser.go("usage?by=label");
         browser.sees("td", "team=search");
         browser.type("g", "j");
         browser.sees("td", "crawl", "index");

@@ -192,7 +192,7 @@ class IsolationIT {
     }
 
     private static ExternalCommand removeDataSet(String user) {
-        return OPERATOR.jangada("data", "rm", "counts", "--home", home().location(), "--masters", masters(user));
+        return OPERATOR.jangada("data", "rm", "counts", "--warehouse", home().location(), "--masters", masters(user));
     }
 
     @Test

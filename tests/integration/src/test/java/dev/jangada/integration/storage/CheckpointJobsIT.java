@@ -59,7 +59,7 @@ class CheckpointJobsIT {
         String masters = commands.succeed(
                 "cluster", "start", "--dir", cluster, "--masters", "1", "--workers", "2", "--slots", "2");
         try (Jangada jangada = Jangada.connect(masters)) {
-            environment.put("JANGADA_MACHINE", "another");
+            environment.put("JANGADA_HOST_ID", "another");
             commands.succeed("cluster", "kill", "w2", "--dir", cluster);
             commands.succeed("cluster", "restart", "w2", "--dir", cluster);
             Job ranks = Job.builtIn("pagerank")

@@ -45,7 +45,8 @@ class DataSetsIT {
 
     @BeforeAll
     static void start() {
-        masters = succeed("cluster start --masters 1 --workers 1 --executor in-process --dir ~cluster --home ~home")
+        masters = succeed(
+                        "cluster start --masters 1 --workers 1 --executor in-process --dir ~cluster --warehouse ~home")
                 .strip();
         jangada = Jangada.connect(masters);
     }

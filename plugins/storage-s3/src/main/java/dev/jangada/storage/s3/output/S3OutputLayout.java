@@ -89,7 +89,7 @@ public record S3OutputLayout(S3Location output, String displayAs, JobIdentity jo
     }
 
     S3Location writeOnce(String name) {
-        return part(PRIVATE + job.tag() + "/notes/" + name);
+        return part(PRIVATE + job.tag() + "/write-once/" + name);
     }
 
     /** Returns the object that marks a removal in progress. An abort that finds it must finish the removal. */

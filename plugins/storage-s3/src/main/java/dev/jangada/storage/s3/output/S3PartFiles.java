@@ -38,7 +38,7 @@ final class S3PartFiles {
     private static final int READ_BYTES = 256 << 10;
 
     /** The job identity of the local temporary output. */
-    private static final JobIdentity SPOOL = new JobIdentity("spool", "", "files");
+    private static final JobIdentity SPOOL = new JobIdentity("spool", "spool", "files");
 
     private final S3OutputLayout layout;
     private final S3Uploads uploads;
