@@ -3,8 +3,10 @@ package dev.jangada.integration.program;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import dev.jangada.api.JobBuilder;
+import dev.jangada.api.JobDefinition;
 import dev.jangada.cli.TestTerminal;
-import dev.jangada.cli.cluster.LocalSecurity;
+import dev.jangada.cli.cluster.LocalCluster;
 import dev.jangada.cli.terminal.ExitCode;
 import dev.jangada.client.Jangada;
 import dev.jangada.client.Job;
@@ -14,58 +16,227 @@ import dev.jangada.client.JobStatus;
 import dev.jangada.client.MastersStatus;
 import dev.jangada.client.Stage;
 import dev.jangada.client.StageProgress;
+import dev.jangada.client.address.MasterAddresses;
 import dev.jangada.integration.jobs.ExitingJob;
 import dev.jangada.integration.jobs.GatedWordCount;
 import dev.jangada.integration.jobs.ThrowingJob;
+import dev.jangada.integration.support.ExternalCommand;
 import dev.jangada.integration.support.Outputs;
+import dev.jangada.integration.support.Parts;
 import dev.jangada.security.CertificateAuthority;
 import dev.jangada.testsupport.Timeouts;
 import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.lang.management.ManagementFactory;
+import java.lang.management.RuntimeMXBean;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.MethodOrderer;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Tests jobs on three masters and two workers, while some of these processes are killed. */
+/**
+ * Tests jobs on three masters and two workers, while some of these processes are killed.
+ *
+ * <p>Other clusters in tests trade some defaults for a fast start. This one is what a user gets from {@code jangada
+ * cluster start}: certificates, the sandbox, spare executors, and only the JVM options of the launcher.
+ */
 @Tag("processes")
+@TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class ClusterIT {
     private static final int MEBIBYTE = 1 << 20;
+
+    /** Parts of the options in the build's property {@code test.jvm} that the launcher never sets. */
+    private static final String[] OPTIONS_OF_THE_BUILD = {
+        "BytecodeVerification", "CompileThresholdScaling=", "ArchiveRelocationMode"
+    };
 
     @TempDir
     private static Path directory;
 
     private static String masters = "";
 
+    private static boolean hasSandbox;
+
+    /** Writes the start time and the options of its JVM, and whether it can see the file {@code secret}. */
+    public static final class Surroundings implements JobDefinition {
+        @Override
+        public void define(JobBuilder job) {
+            String secret = job.arguments().string("secret");
+            job.generate(1)
+                    .map(task -> {
+                        RuntimeMXBean jvm = ManagementFactory.getRuntimeMXBean();
+                        return jvm.getStartTime() + "\t" + Files.exists(Path.of(secret)) + "\t"
+                                + jvm.getInputArguments();
+                    })
+                    .writeText();
+        }
+    }
+
     @BeforeAll
     static void start() {
-        masters = TestTerminal.startCluster(Path.of(clusterDirectory()), 3, 2, 4);
+        String script = "bwrap --unshare-user --unshare-pid --ro-bind / / --proc /proc true";
+        hasSandbox = ExternalCommand.run(new ProcessBuilder("sh", "-c", script)).code() == 0;
+        if (!hasSandbox) {
+            System.err.println(
+                    "WARNING: THE SANDBOX IS NOT TESTED, because bubblewrap is missing or does not work here");
+        }
+        cluster("start", "--masters", "3", "--workers", "2", "--slots", "4");
+        masters = processes().masters();
     }
 
     @AfterAll
     static void stop() {
-        TestTerminal console = new TestTerminal();
-        assertThat(console.run("cluster", "stop", "--dir", clusterDirectory()))
-                .as(console.err())
-                .isZero();
+        processes().stop();
+    }
+
+    private static Jangada connect() {
+        return Jangada.connect(MasterAddresses.parse(masters), Timeouts.MEDIUM, Jangada.WAIT_TIMEOUT);
+    }
+
+    private static LocalCluster processes() {
+        return LocalCluster.open(Path.of(clusterDirectory()), line -> {});
+    }
+
+    /** Returns a file that only the masters and the cluster's owner may see. */
+    private static Path secret() {
+        return Path.of(clusterDirectory(), "security", "owner");
     }
 
     private static String clusterDirectory() {
         return directory.resolve("cluster").toString();
     }
 
-    private static TestTerminal cluster(String verb, String... more) {
-        TestTerminal console = new TestTerminal();
-        String[] line =
-                java.util.Arrays.copyOf(new String[] {"cluster", verb, "--dir", clusterDirectory()}, 4 + more.length);
-        System.arraycopy(more, 0, line, 4, more.length);
-        assertThat(console.run(line)).as(console.err()).isZero();
-        return console;
+    private static String cluster(String verb, String... more) {
+        return jangada(Stream.concat(Stream.of("cluster", verb, "--dir", clusterDirectory()), Stream.of(more))
+                .toArray(String[]::new));
+    }
+
+    /** Runs the launcher without the settings of the build, and returns its standard output. */
+    private static String jangada(String... arguments) {
+        List<String> line = new ArrayList<>(
+                List.of(ExternalCommand.PROJECT.resolve("bin/jangada").toString()));
+        line.addAll(List.of(arguments));
+        Path errors = directory.resolve("errors");
+        ProcessBuilder command = new ProcessBuilder(line).redirectError(errors.toFile());
+        command.environment()
+                .keySet()
+                .removeIf(name -> name.startsWith("JANGADA_") && !name.equals("JANGADA_JAVA_HOME"));
+        try {
+            Process process = command.start();
+            String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+            assertThat(process.onExit().join().exitValue())
+                    .as(Files.readString(errors))
+                    .isZero();
+            return output;
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    private static ProcessHandle process(String node) {
+        return processes().pid(node).flatMap(ProcessHandle::of).orElseThrow();
+    }
+
+    /** A JVM records its start time within its first milliseconds of CPU time. */
+    private static boolean isStartedJvm(ProcessHandle process) {
+        return process.info().command().orElse("").endsWith("/java")
+                && process.info().totalCpuDuration().orElse(Duration.ZERO).toMillis() > 200;
+    }
+
+    /** Checks the defaults of each node, including those that a test has restarted. */
+    private static void assertNodesHaveTheDefaults() {
+        assertThat(MasterAddresses.parse(masters).security().credentials()).isPresent();
+        for (String node : processes().layout().names()) {
+            assertThat(process(node).info().commandLine().orElseThrow())
+                    .contains("-Djangada.launcher=", "--security " + Path.of(clusterDirectory(), "security"))
+                    .doesNotContain(OPTIONS_OF_THE_BUILD);
+        }
+    }
+
+    /** Comes first, because the only children of a new worker are its spare executors. */
+    @Test
+    @Order(1)
+    void jobRunsInASpareExecutorWithTheDefaults() throws IOException {
+        assertNodesHaveTheDefaults();
+        for (String worker : processes().layout().workers()) {
+            await().atMost(Timeouts.MEDIUM)
+                    .until(() -> process(worker).descendants().anyMatch(ClusterIT::isStartedJvm));
+        }
+        long submitted = System.currentTimeMillis();
+        Path output = directory.resolve("surroundings");
+        try (Jangada jangada = connect()) {
+            jangada.submit(Job.of(Surroundings.class)
+                            .arg("secret", secret().toString())
+                            .output(output))
+                    .await(Timeouts.LONG);
+        }
+
+        List<String> seen =
+                List.of(Files.readString(output.resolve("part-m-00000")).split("\t"));
+        assertThat(Long.parseLong(seen.get(0))).as("the start of the executor").isLessThan(submitted);
+        assertThat(secret()).exists();
+        assertThat(seen.get(1)).as("whether the job sees the cluster's keys").isEqualTo(String.valueOf(!hasSandbox));
+        assertThat(seen.get(2))
+                .contains("-Xmx")
+                .doesNotContain(OPTIONS_OF_THE_BUILD)
+                .doesNotContain("TieredStopAtLevel");
+    }
+
+    @Test
+    void jobWithSeveralStepsMatchesItsReference() throws IOException {
+        Path examples = ExternalCommand.PROJECT.resolve("examples");
+        Path output = directory.resolve("top-urls");
+        try (Jangada jangada = connect()) {
+            JobStatus end = jangada.submit(Job.builtIn("top-urls")
+                            .input(examples.resolve("data/visits.tsv"))
+                            .arg("top", "3")
+                            .reducers(2) // Such a small input would otherwise run as one task.
+                            .output(output))
+                    .await(Timeouts.LONG);
+
+            assertThat(end.steps().orElseThrow().number()).isGreaterThan(1);
+            assertThat(end.attempts().failed()).isZero();
+        }
+        assertThat(Parts.of(output).values().stream().flatMap(String::lines))
+                .containsExactlyInAnyOrderElementsOf(
+                        Files.readAllLines(examples.resolve("reference/expected/top-urls")));
+    }
+
+    /** The commands need only a shell, so that the test runs on every machine. */
+    @Test
+    void scriptJobRunsInTheSandbox() throws IOException {
+        Path text = Files.writeString(directory.resolve("script.txt"), "b\na\nb\n");
+        Path output = directory.resolve("script");
+        String mapper = "cat; if [ -e '" + secret() + "' ]; then echo visible; else echo hidden; fi";
+
+        jangada(
+                "run",
+                text.toString(),
+                "--mapper",
+                mapper,
+                "--reducer",
+                "uniq",
+                "--reducers",
+                "2",
+                "--output",
+                output.toString(),
+                "--masters",
+                masters);
+
+        assertThat(Parts.of(output).values().stream().flatMap(String::lines).map(String::strip))
+                .containsExactlyInAnyOrder("a", "b", hasSandbox ? "hidden" : "visible");
     }
 
     /** Writes about 4 MiB of text, enough for four map tasks. The last line waits at the gate. */
@@ -102,7 +273,7 @@ class ClusterIT {
         Path text = text("text.txt");
         Path open = Files.createFile(directory.resolve("open"));
         Path gate = directory.resolve("gate");
-        try (Jangada jangada = Jangada.connect(masters)) {
+        try (Jangada jangada = connect()) {
             JobStatus undisturbed = jangada.run(count(text, "undisturbed", open));
             assertThat(Outputs.counts(directory.resolve("undisturbed")))
                     .isEqualTo(Outputs.countsOf(Files.readAllBytes(text)));
@@ -123,7 +294,8 @@ class ClusterIT {
                     .isEqualTo(undisturbed.attempts().started());
             assertThat(job.explain().findings()).anyMatch(finding -> finding.contains(leader));
             cluster("restart", leader);
-            assertThat(cluster("status").out()).doesNotContain("STOPPED");
+            assertThat(cluster("status")).doesNotContain("STOPPED");
+            assertNodesHaveTheDefaults();
             assertThat(jangada.masters().masters()).allSatisfy(master -> {
                 assertThat(master.role()).isIn("LEADER", "FOLLOWER");
                 assertThat(master.appliedIndex()).isNotNegative();
@@ -136,7 +308,7 @@ class ClusterIT {
     void onlyTheOutputsOfALostWorkerAreRecomputed() throws IOException {
         Path text = text("text2.txt");
         Path gate = directory.resolve("gate2");
-        try (Jangada jangada = Jangada.connect(masters)) {
+        try (Jangada jangada = connect()) {
             JobHandle job = jangada.submit(count(text, "worker-lost", gate));
             await().atMost(Timeouts.LONG).until(() -> committed(job.status(), Stage.MAP) == 3);
             cluster("kill", "w1");
@@ -153,7 +325,7 @@ class ClusterIT {
     @Tag("scenario:code-exits")
     void codeThatEndsItsJvmFailsItsJobAlone() throws IOException {
         Path text = Files.writeString(directory.resolve("short.txt"), "1\n");
-        try (Jangada jangada = Jangada.connect(masters)) {
+        try (Jangada jangada = connect()) {
             JobStatus end = jangada.submit(Job.of(ExitingJob.class)
                             .input(text)
                             .output(directory.resolve("exited"))
@@ -172,7 +344,7 @@ class ClusterIT {
     @Tag("scenario:code-throws")
     void failureReportsInputOffsetAndLog() throws IOException {
         Path text = Files.writeString(directory.resolve("numbers.txt"), "1\n2\nthree\n");
-        try (Jangada jangada = Jangada.connect(masters)) {
+        try (Jangada jangada = connect()) {
             JobHandle job = jangada.submit(Job.of(ThrowingJob.class)
                     .input(text)
                     .output(directory.resolve("thrown"))
@@ -207,14 +379,12 @@ class ClusterIT {
         assertThat(console.run(
                         "worker",
                         "--security="
-                                + (LocalSecurity.isSecureByDefault()
-                                        ? new CertificateAuthority(Path.of(clusterDirectory(), "security"))
-                                                .issue(
-                                                        "worker/w9",
-                                                        List.of(),
-                                                        Duration.ofDays(1),
-                                                        directory.resolve("w9.keys"))
-                                        : "none"),
+                                + new CertificateAuthority(Path.of(clusterDirectory(), "security"))
+                                        .issue(
+                                                "worker/w9",
+                                                List.of(),
+                                                Duration.ofDays(1),
+                                                directory.resolve("w9.keys")),
                         "--id",
                         "w9",
                         "--directory",
@@ -252,7 +422,10 @@ class ClusterIT {
 
     @Test
     void startOfARunningClusterChangesNothing() {
-        TestTerminal console = cluster("start");
+        TestTerminal console = new TestTerminal();
+        assertThat(console.run("cluster", "start", "--dir", clusterDirectory()))
+                .as(console.err())
+                .isZero();
         assertThat(console.out().strip()).isEqualTo(masters);
         assertThat(console.err()).contains("is already running");
         TestTerminal other = new TestTerminal();
