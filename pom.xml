@@ -143,7 +143,8 @@
     <!-- Defaults for clusters in tests, which start faster this way. -Pnightly uses the defaults that users get. -->
     <test.security>none</test.security>
     <test.sandbox>none</test.sandbox>
-    <!-- The number of JVMs that run integration tests in parallel. They mostly wait. -->
+    <!-- The number of JVMs that run integration tests in parallel. One cluster keeps a core busy, so on 2 cores a
+         third JVM saves no time and causes timeouts. -->
     <test.processes>2</test.processes>
     <!-- A fixed order makes runs repeatable across machines. -->
     <failsafe.runOrder>alphabetical</failsafe.runOrder>
@@ -876,6 +877,7 @@
       <properties>
         <excludedGroups></excludedGroups>
         <test.nightly>true</test.nightly>
+        <test.jvm.timeout.seconds>10800</test.jvm.timeout.seconds>
         <checks.errorprone.tests>${checks.errorprone} -XepDisableAllWarnings</checks.errorprone.tests>
         <test.security>certificates</test.security>
         <test.sandbox>auto</test.sandbox>

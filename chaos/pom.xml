@@ -15,7 +15,8 @@
   <properties>
     <!-- The launcher halves the startup time, and users run it too. -->
     <test.launcher>${maven.multiModuleProjectDirectory}/bin/jangada</test.launcher>
-    <test.processes>3</test.processes>
+    <!-- Starts the longest tests, those on the test bed, first. -->
+    <failsafe.runOrder>reversealphabetical</failsafe.runOrder>
   </properties>
 
   <dependencies>

@@ -15,7 +15,6 @@
   <properties>
     <!-- Tests start processes with the launcher, whose class data archive halves the startup time. -->
     <test.launcher>${maven.multiModuleProjectDirectory}/bin/jangada</test.launcher>
-    <test.processes>3</test.processes>
     <!-- This order leaves the short tests for the end, when fewer tests can run in parallel. -->
     <failsafe.runOrder>reversealphabetical</failsafe.runOrder>
   </properties>

@@ -12,11 +12,6 @@
   <name>Jangada Worker</name>
   <description>Runs tasks and serves the shuffle</description>
 
-  <properties>
-    <!-- No other module can be built beside it, and its tests wait for children. -->
-    <test.processes>3</test.processes>
-  </properties>
-
   <dependencies>
     <dependency>
       <groupId>dev.jangada</groupId>

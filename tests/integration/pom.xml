@@ -15,7 +15,6 @@
 
   <properties>
     <test.launcher>${maven.multiModuleProjectDirectory}/bin/jangada</test.launcher>
-    <test.processes>3</test.processes>
     <!-- Starts the longest tests early. -->
     <failsafe.runOrder>reversealphabetical</failsafe.runOrder>
     <hadoop.home>${project.build.directory}/hadoop</hadoop.home>

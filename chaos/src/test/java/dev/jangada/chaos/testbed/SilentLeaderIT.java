@@ -28,7 +28,8 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Tests a leader whose host fails without closing its connections. */
 class SilentLeaderIT {
-    private static final int FAILURES = 20;
+    /** Each kind of failure occurs twice. {@code -Dleader.failures=20} gives a median that is worth quoting. */
+    private static final int FAILURES = Integer.getInteger("leader.failures", 4);
 
     @TempDir(cleanup = CleanupMode.ON_SUCCESS)
     private Path directory;

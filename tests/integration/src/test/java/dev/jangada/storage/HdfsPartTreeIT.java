@@ -7,30 +7,14 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.concurrent.atomic.AtomicInteger;
-import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.io.TempDir;
 
 /** Runs the tests of trees and of outputs with other files against HDFS. */
 @Tag("nightly")
 class HdfsPartTreeIT extends LocalPartTreeTest {
 
-    @TempDir
-    private static Path files;
-
     private static final AtomicInteger DIRECTORIES = new AtomicInteger();
-    private static HdfsServer server;
-
-    @BeforeAll
-    static void start() throws IOException {
-        server = HdfsServer.start(files);
-    }
-
-    @AfterAll
-    static void stop() {
-        server.close();
-    }
+    private final HdfsServer server = HdfsServer.shared();
 
     @Override
     protected Path directory(Path onThisMachine) throws IOException {

@@ -13,31 +13,15 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
-import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 
 /** Runs the file system publication tests against HDFS. */
 @Tag("nightly")
 class HdfsPublicationIT extends LocalPublicationTest {
 
-    @TempDir
-    private static Path files;
-
     private static final AtomicInteger DIRECTORIES = new AtomicInteger();
-    private static HdfsServer server;
-
-    @BeforeAll
-    static void start() throws IOException {
-        server = HdfsServer.start(files);
-    }
-
-    @AfterAll
-    static void stop() {
-        server.close();
-    }
+    private final HdfsServer server = HdfsServer.shared();
 
     @Test
     void anyAnswerMayBeLostWhileAnOutputIsReplaced() throws IOException {

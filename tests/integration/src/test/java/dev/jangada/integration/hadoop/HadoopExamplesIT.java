@@ -26,8 +26,12 @@ class HadoopExamplesIT {
         assertThat(Program.WORD_COUNT.result(shell, printed)).isEqualTo(expected);
     }
 
+    /**
+     * {@link HadoopFaultIT} runs all programs on a cluster. Here they only need to differ in how they use the embedded
+     * cluster: with several jobs, with a job that fails, and with a main class that is not in a jar argument.
+     */
     @ParameterizedTest
-    @EnumSource
+    @EnumSource(names = {"GREP", "FAIL", "MR_BENCH"})
     @Tag("nightly")
     void resultEqualsThatOfTheLocalRunner(Program program) throws IOException {
         HadoopShell shell = new HadoopShell(directory);

@@ -42,7 +42,7 @@ class HadoopFaultIT {
 
     @BeforeEach
     void createShell() throws IOException {
-        shell = new HadoopShell(directory);
+        shell = new HadoopShell(directory).withFastTasks();
         shell.succeed("mkdir lines; echo a b > lines/0; echo b c > lines/1");
     }
 
@@ -58,7 +58,8 @@ class HadoopFaultIT {
         Path gate = directory.resolve("gate");
         shell.set(
                 program.endsInMaps() ? "mapreduce.map.java.opts" : "mapreduce.reduce.java.opts",
-                "-XX:+UnlockDiagnosticVMOptions -XX:+PauseAtStartup -XX:PauseAtStartupFile=" + gate);
+                HadoopShell.FAST_START + " -XX:+UnlockDiagnosticVMOptions -XX:+PauseAtStartup -XX:PauseAtStartupFile="
+                        + gate);
         Process driver = shell.start(program.script(hadoop));
         CLUSTER.awaitThat("a task waits", () -> Files.exists(gate) || !driver.isAlive());
         assertThat(driver.isAlive()).as(shell.files().read("log")).isTrue();
@@ -100,7 +101,8 @@ class HadoopFaultIT {
         Path gate = directory.resolve("gate");
         shell.set(
                 "mapreduce.reduce.java.opts",
-                "-XX:+UnlockDiagnosticVMOptions -XX:+PauseAtStartup -XX:PauseAtStartupFile=" + gate);
+                HadoopShell.FAST_START + " -XX:+UnlockDiagnosticVMOptions -XX:+PauseAtStartup -XX:PauseAtStartupFile="
+                        + gate);
         Process driver = shell.start(hadoop + " jar $PROGRAMS_JAR ManyOutputs lines/0 lines/1 ours");
         CLUSTER.awaitThat("a reduce task waits", () -> Files.exists(gate));
         assertThat(directory.resolve("ours")).doesNotExist();

@@ -37,7 +37,7 @@ class HadoopFeaturesIT {
 
     @BeforeEach
     void writeInput() throws IOException {
-        shell = new HadoopShell(directory);
+        shell = new HadoopShell(directory).withFastTasks();
         shell.succeed("mkdir in; for i in 0 1 2 3 4 5; do echo a$i b c$((i % 2)) > in/$i; done");
     }
 

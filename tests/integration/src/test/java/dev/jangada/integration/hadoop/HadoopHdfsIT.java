@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.jangada.integration.storage.HdfsServer;
 import java.io.IOException;
 import java.nio.file.Path;
-import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -23,21 +22,14 @@ class HadoopHdfsIT {
     @TempDir
     private static Path directory;
 
-    private static HdfsServer hdfs;
     private static HadoopShell shell;
 
     @BeforeAll
     static void start() throws IOException {
         HadoopShell.buildPrograms();
-        hdfs = HdfsServer.start(directory.resolve("hdfs"));
         shell = new HadoopShell(directory.resolve("user"))
-                .set("fs.defaultFS", hdfs.root())
+                .set("fs.defaultFS", HdfsServer.shared().root())
                 .set("dfs.replication", "1");
-    }
-
-    @AfterAll
-    static void stop() {
-        hdfs.close();
     }
 
     @Test

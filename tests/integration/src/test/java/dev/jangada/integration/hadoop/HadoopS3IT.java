@@ -27,6 +27,7 @@ class HadoopS3IT {
         try (S3Server server = S3Server.start(directory.resolve("s3"))) {
             Map<String, String> variables = server.environment();
             HadoopShell shell = new HadoopShell(directory)
+                    .withFastTasks()
                     .set("fs.s3a.endpoint", "http://127.0.0.1:" + server.port())
                     .set("fs.s3a.endpoint.region", "us-east-1")
                     .set("fs.s3a.access.key", String.valueOf(variables.get("AWS_ACCESS_KEY_ID")))

@@ -33,12 +33,15 @@ final class HadoopShell {
             hadoop() {
               case $1 in jar) main=util.RunJar ;; fs) main=fs.FsShell ;; job) main=mapred.JobClient ;; *) main=${1#org.apache.hadoop.} ;; esac
               shift
-              '%2$s/java' -XX:TieredStopAtLevel=1 -XX:+UseSerialGC -cp "conf:%3$s:${HADOOP_CLASSPATH:-}" "org.apache.hadoop.$main" "$@"
+              '%2$s/java' ${JANGADA_JAVA_OPTS:-} -XX:+UseSerialGC -cp "conf:%3$s:${HADOOP_CLASSPATH:-}" "org.apache.hadoop.$main" "$@"
             }
             """;
 
     private static final Path BUILT =
             Path.of("target/hadoop-programs-" + ProcessHandle.current().pid()).toAbsolutePath();
+
+    /** The build's options for short-lived JVMs. */
+    static final String FAST_START = System.getenv().getOrDefault("JANGADA_JAVA_OPTS", "");
 
     private final UserShell shell;
     private final Map<String, String> settings = new TreeMap<>();
@@ -76,6 +79,11 @@ final class HadoopShell {
         shell.write("conf/core-site.xml", xml);
         shell.write("conf/mapred-site.xml", xml);
         return this;
+    }
+
+    /** Makes task JVMs start faster. Each attempt has its own JVM, and most do little more than load Hadoop. */
+    HadoopShell withFastTasks() throws IOException {
+        return FAST_START.isEmpty() ? this : set("mapred.child.java.opts", FAST_START);
     }
 
     Path directory() {

@@ -11,6 +11,7 @@ import dev.jangada.client.RefusedException;
 import dev.jangada.client.internal.classpath.SourceFileCompiler;
 import dev.jangada.integration.support.CommandProcess;
 import dev.jangada.integration.support.JobJar;
+import dev.jangada.integration.support.SharedCluster;
 import dev.jangada.integration.support.SignedJar;
 import java.io.File;
 import java.io.IOException;
@@ -33,10 +34,10 @@ import org.example.jobs.EverydayJobs.RegistersHandler;
 import org.example.jobs.EverydayJobs.RemembersLines;
 import org.example.jobs.EverydayJobs.SortsWhatItRemembers;
 import org.example.jobs.EverydayJobs.StartsProcess;
-import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -46,6 +47,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * {@code jangada run}.
  */
 @Tag("processes")
+@ExtendWith(SharedCluster.class)
 class EverydayJobsIT {
     @TempDir
     private static Path directory;
@@ -55,15 +57,9 @@ class EverydayJobsIT {
 
     @BeforeAll
     static void start() throws IOException {
-        masters = TestTerminal.startCluster(directory.resolve("cluster"), 1, 1, 2);
+        masters = SharedCluster.masters();
         Files.writeString(directory.resolve("abc.txt"), "b a\na\n");
         Files.writeString(directory.resolve("abcd.txt"), "a\nb\nc\nd\n");
-    }
-
-    @AfterAll
-    static void stop() {
-        new TestTerminal()
-                .run("cluster", "stop", "--dir", directory.resolve("cluster").toString());
     }
 
     private static Path jar(Class<?> type, Map<String, String> files) {

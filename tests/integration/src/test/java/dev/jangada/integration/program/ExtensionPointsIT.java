@@ -6,6 +6,7 @@ import dev.jangada.cli.TestTerminal;
 import dev.jangada.cli.terminal.ExitCode;
 import dev.jangada.integration.jobs.StationTotals;
 import dev.jangada.integration.support.JobJar;
+import dev.jangada.integration.support.SharedCluster;
 import dev.jangada.testing.LocalResult;
 import dev.jangada.testing.LocalRun;
 import java.io.IOException;
@@ -16,14 +17,15 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
-import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Runs a job that defines its own formats and operator, in {@link LocalRun} and from a jar on a cluster. */
 @Tag("processes")
+@ExtendWith(SharedCluster.class)
 class ExtensionPointsIT {
 
     private static final int STATIONS = 3;
@@ -37,13 +39,7 @@ class ExtensionPointsIT {
     @BeforeAll
     static void start() throws IOException {
         jar = JobJar.of(directory.resolve("job.jar"), StationTotals.class).toString();
-        masters = TestTerminal.startCluster(directory.resolve("cluster"), 1, 1, 2);
-    }
-
-    @AfterAll
-    static void stop() {
-        new TestTerminal()
-                .run("cluster", "stop", "--dir", directory.resolve("cluster").toString());
+        masters = SharedCluster.masters();
     }
 
     /** Returns readings in which the station {@code s} always has the value {@code s + 1}. */

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.jangada.cli.TestTerminal;
 import dev.jangada.cli.terminal.ExitCode;
 import dev.jangada.integration.support.Outputs;
+import dev.jangada.integration.support.SharedCluster;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -13,17 +14,18 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
-import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.AnnotatedElementContext;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.extension.ExtensionContext;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.io.TempDirFactory;
 
 /** Tests unusual and invalid input files on a real worker. */
 @Tag("processes")
+@ExtendWith(SharedCluster.class)
 class InputIT {
     private static final int MEBIBYTE = 1 << 20;
     private static final int MANY = 100_000;
@@ -36,16 +38,7 @@ class InputIT {
 
     @BeforeAll
     static void start() {
-        masters = TestTerminal.startCluster(Path.of(cluster()), 1, 1, 2);
-    }
-
-    @AfterAll
-    static void stop() {
-        new TestTerminal().run("cluster", "stop", "--dir", cluster());
-    }
-
-    private static String cluster() {
-        return directory.resolve("cluster").toString();
+        masters = SharedCluster.masters();
     }
 
     private static TestTerminal run(Path input, Path output) {

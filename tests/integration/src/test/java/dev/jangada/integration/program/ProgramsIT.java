@@ -9,6 +9,7 @@ import dev.jangada.client.Jangada;
 import dev.jangada.client.Job;
 import dev.jangada.client.JobHandle;
 import dev.jangada.client.JobStatus;
+import dev.jangada.client.Stage;
 import dev.jangada.client.WorkerStatus;
 import dev.jangada.integration.support.Parts;
 import dev.jangada.integration.support.WebSite;
@@ -16,10 +17,12 @@ import dev.jangada.testsupport.Timeouts;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -30,7 +33,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * Runs each built-in job twice: embedded, and on a cluster whose leader and one worker are killed during the job. Both
+ * Runs each built-in job twice: embedded, and on a cluster whose leader and workers are killed during the job. Both
  * runs must write the same parts, and the parts must match the reference implementations.
  */
 @Tag("processes")
@@ -40,6 +43,12 @@ class ProgramsIT {
             Path.of("../../examples").toAbsolutePath().normalize();
     private static final String DATA = EXAMPLES.resolve("data") + "/";
     private static final int PAGES = 200;
+
+    /** The number of jobs that share one fault. */
+    private static final int BATCH = 4;
+
+    /** The slots of a worker. The paused reduce tasks of a batch leave some free for its remaining map tasks. */
+    private static final int SLOTS = BATCH + 1;
 
     /** Pauses a master after a step has begun and before any of its tasks is assigned. */
     private static final Hook STEP_BEGINS = Hook.pause("dev.jangada.core.state.EventApplier#stepBegan", Position.EXIT);
@@ -73,7 +82,7 @@ class ProgramsIT {
             "kmeans", Moment.IN_SECOND_ITERATION);
 
     @RegisterExtension
-    static final JangadaCluster cluster = JangadaCluster.of(3, 2).inProcess();
+    static final JangadaCluster cluster = JangadaCluster.of(3, 2).slots(SLOTS).inProcess();
 
     private static Jangada embedded;
 
@@ -87,8 +96,30 @@ class ProgramsIT {
         embedded.close();
     }
 
-    static List<String> programs() throws IOException {
-        return Files.readAllLines(EXAMPLES.resolve("reference/cases.txt"));
+    private static List<String> programs(Predicate<Moment> isWanted) throws IOException {
+        return Files.readAllLines(EXAMPLES.resolve("reference/cases.txt")).stream()
+                .filter(line -> isWanted.test(moment(job(line))))
+                .toList();
+    }
+
+    static List<String> programsWithSeveralSteps() throws IOException {
+        return programs(moment -> moment.step() > 1);
+    }
+
+    /** Returns the programs with a single step, in batches that are paused at the same point. */
+    static List<List<String>> batches() throws IOException {
+        List<List<String>> batches = new ArrayList<>();
+        for (Moment moment : List.of(Moment.IN_MAPS, Moment.IN_REDUCES)) {
+            List<String> lines = programs(moment::equals);
+            for (int first = 0; first < lines.size(); first += BATCH) {
+                batches.add(lines.subList(first, Math.min(first + BATCH, lines.size())));
+            }
+        }
+        return batches;
+    }
+
+    private static Moment moment(Job job) {
+        return MOMENTS.getOrDefault(job.name(), Moment.IN_REDUCES);
     }
 
     /**
@@ -109,43 +140,72 @@ class ProgramsIT {
         return job;
     }
 
+    /** Both workers are killed, because each job must lose an attempt. */
     @ParameterizedTest
-    @MethodSource("programs")
+    @MethodSource("batches")
+    void jobsWithOneStepMatchTheirReferencesAlthoughProcessesAreKilled(List<String> lines) throws IOException {
+        List<Job> jobs = lines.stream().map(ProgramsIT::job).toList();
+        Moment moment = moment(jobs.get(0));
+        Stage stage = moment.equals(Moment.IN_MAPS) ? Stage.MAP : Stage.REDUCE;
+        hold(moment);
+        List<JobHandle> disturbed = jobs.stream()
+                .map(job -> cluster.submit(job.output(output(job))))
+                .toList();
+        for (JobHandle job : disturbed) {
+            cluster.awaitThat(
+                    job.id() + " has a paused task",
+                    () -> job.status().stages().stream().anyMatch(each -> each.stage() == stage && each.running() > 0));
+        }
+        cluster.awaitThat("a task is about to begin", () -> !holding(moment).isEmpty());
+
+        killAndRestart(cluster.workers());
+
+        disturbed.forEach(job -> assertWasDisturbed(job.await(Timeouts.LONG)));
+        for (Job job : jobs) {
+            assertOutput(job);
+        }
+    }
+
+    @ParameterizedTest
+    @MethodSource("programsWithSeveralSteps")
     void jobsMatchTheirReferencesAlthoughProcessesAreKilled(String line) throws IOException {
         Job job = job(line);
-        Path undisturbed = cluster.data().resolve(job.name() + "-undisturbed");
-        embedded.run(job.output(undisturbed));
-        Path output = cluster.data().resolve(job.name());
+        Moment moment = moment(job);
 
-        Moment moment = MOMENTS.getOrDefault(job.name(), Moment.IN_REDUCES);
-        JobHandle disturbed = submitAndHold(job.output(output), moment);
+        JobHandle disturbed = submitAndHold(job.output(output(job)), moment);
         JobStatus held = disturbed.status();
         assertThat(held.steps().map(JobStatus.Steps::number).orElse(1)).isEqualTo(moment.step());
         assertThat(iteration(held)).isEqualTo(moment.iteration());
-        killAndRestart(holding(moment).get(0));
+        killAndRestart(holding(moment).subList(0, 1));
 
         assertWasDisturbed(disturbed.await(Timeouts.LONG));
-        assertThat(Parts.of(output)).isEqualTo(Parts.of(undisturbed));
-        assertThat(lines(Parts.of(output).values()))
+        assertOutput(job);
+    }
+
+    private static Path output(Job job) {
+        return cluster.data().resolve(job.name());
+    }
+
+    /** Compares a job's output with that of an embedded run, and with its reference. */
+    private static void assertOutput(Job job) throws IOException {
+        Path undisturbed = cluster.data().resolve(job.name() + "-undisturbed");
+        embedded.run(job.output(undisturbed));
+        assertThat(Parts.of(output(job))).as(job.name()).isEqualTo(Parts.of(undisturbed));
+        assertThat(lines(Parts.of(output(job)).values()))
+                .as(job.name())
                 .isEqualTo(lines(List.of(
                         Files.readString(EXAMPLES.resolve("reference/expected").resolve(job.name())))));
     }
 
-    /** Submits the job, and returns when a task is paused at the given point. */
+    /** Submits the job, and returns when a task of a later step is paused at the given point. */
     private static JobHandle submitAndHold(Job job, Moment moment) {
-        JobHandle submitted;
-        if (moment.step() == 1) {
-            hold(moment);
-            submitted = cluster.submit(job);
-        } else {
-            // All masters pause. Otherwise a new leader could finish the step before the workers have their hooks.
-            Hook begins = STEP_BEGINS.onTime(moment.step() - 1);
-            cluster.masters().forEach(master -> cluster.hook(master, begins));
-            submitted = cluster.submit(job);
-            cluster.masters().forEach(master -> cluster.awaitReached(master, begins));
-            hold(moment);
-            cluster.masters().forEach(master -> cluster.release(master, begins));
-        }
+        // All masters pause. Otherwise a new leader could finish the step before the workers have their hooks.
+        Hook begins = STEP_BEGINS.onTime(moment.step() - 1);
+        cluster.masters().forEach(master -> cluster.hook(master, begins));
+        JobHandle submitted = cluster.submit(job);
+        cluster.masters().forEach(master -> cluster.awaitReached(master, begins));
+        hold(moment);
+        cluster.masters().forEach(master -> cluster.release(master, begins));
         cluster.awaitThat("a task is about to begin", () -> !holding(moment).isEmpty());
         return submitted;
     }
@@ -169,14 +229,14 @@ class ProgramsIT {
                 .orElse(0);
     }
 
-    /** Kills a worker together with the leader, and releases the other paused processes. */
-    private static void killAndRestart(String worker) {
+    /** Kills workers together with the leader, and releases the other paused processes. */
+    private static void killAndRestart(List<String> workers) {
         String leader = cluster.leader();
         cluster.kill(leader);
-        cluster.kill(worker);
+        workers.forEach(cluster::kill);
         cluster.cluster().nodes().forEach(cluster::unhook);
         cluster.start(leader);
-        cluster.start(worker);
+        workers.forEach(cluster::start);
     }
 
     private static void assertWasDisturbed(JobStatus job) {
@@ -216,7 +276,7 @@ class ProgramsIT {
             cluster.awaitThat(
                     "the page is asked for, and nothing else runs", () -> site.isHolding() && busy().size() == 1);
             assertThat(iteration(crawl.status())).isGreaterThan(1);
-            killAndRestart(busy().get(0));
+            killAndRestart(busy().subList(0, 1));
 
             assertWasDisturbed(crawl.await(Timeouts.LONG));
             assertThat(lines(Parts.of(output.resolve("urls")).values()))

@@ -20,7 +20,8 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("processes")
 class HadoopStreamingIT {
     private static final String HADOOP = "'" + Path.of(System.getProperty("java.home"), "bin", "java")
-            + "' -XX:TieredStopAtLevel=1 -cp '" + classPath() + "' org.apache.hadoop.streaming.HadoopStreaming"
+            + "' ${JANGADA_JAVA_OPTS:-} -XX:+UseSerialGC -cp '" + classPath()
+            + "' org.apache.hadoop.streaming.HadoopStreaming"
             + " -Dhadoop.tmp.dir=$PWD/hadoop-tmp -Dmapreduce.client.completion.pollinterval=100 ";
 
     @TempDir

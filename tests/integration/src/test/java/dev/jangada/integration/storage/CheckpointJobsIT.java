@@ -47,9 +47,8 @@ class CheckpointJobsIT {
 
     @Test
     void jobContinuesFromStoredResultsInHdfs() throws Exception {
-        try (HdfsServer server = HdfsServer.start(directory.resolve("hdfs"))) {
-            loseWorker(Map.of(), server.root() + "/results/ranks");
-        }
+        HdfsServer server = HdfsServer.shared();
+        loseWorker(Map.of(), server.root() + "/results/ranks");
     }
 
     private void loseWorker(Map<String, String> ofStorage, String output) throws Exception {

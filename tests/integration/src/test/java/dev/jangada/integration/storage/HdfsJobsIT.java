@@ -8,7 +8,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
-import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -24,17 +23,15 @@ class HdfsJobsIT {
     @TempDir
     private static Path directory;
 
-    private static HdfsServer server;
     private static Commands commands;
     private static String here;
     private static String there;
 
     @BeforeAll
     static void start() throws IOException {
-        server = HdfsServer.start(directory.resolve("hdfs"));
         commands = new Commands(directory, Map.of());
         here = Files.createDirectories(directory.resolve("files")).toString();
-        there = server.root() + "/files";
+        there = HdfsServer.shared().root() + "/files";
         Files.createDirectories(Path.of(here, "in"));
         Files.createDirectories(HdfsPaths.of(there + "/in"));
         List<byte[]> texts = Commands.texts();
@@ -42,11 +39,6 @@ class HdfsJobsIT {
             Files.write(Path.of(here, "in", "f" + file), texts.get(file));
             Files.write(HdfsPaths.of(there + "/in/f" + file), texts.get(file));
         }
-    }
-
-    @AfterAll
-    static void stop() {
-        server.close();
     }
 
     @Test

@@ -2,6 +2,7 @@ package dev.jangada.integration.storage;
 
 import static org.awaitility.Awaitility.await;
 
+import dev.jangada.testsupport.TestProcesses;
 import dev.jangada.testsupport.Timeouts;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -9,11 +10,14 @@ import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /** Runs HDFS in a separate process. */
 public final class HdfsServer implements AutoCloseable {
 
     private static final Path HOME = Path.of(System.getenv("HADOOP_HOME"));
+
+    private static @Nullable HdfsServer shared;
 
     private final Process process;
     private final Path directory;
@@ -25,7 +29,16 @@ public final class HdfsServer implements AutoCloseable {
         this.port = port;
     }
 
-    /** Starts HDFS in an empty directory, and waits until it is ready. */
+    /** Returns the server that all tests of this JVM share. A test must use its own paths, and must not stop it. */
+    public static synchronized HdfsServer shared() {
+        if (shared == null) {
+            shared = TestProcesses.startShared(
+                    () -> start(Files.createTempDirectory(Path.of("target").toAbsolutePath(), "hdfs-")));
+        }
+        return shared;
+    }
+
+    /** Starts HDFS in an empty directory, and waits until it is ready. Only a test that breaks it needs its own. */
     public static HdfsServer start(Path directory) throws IOException {
         int port;
         try (ServerSocket socket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {

@@ -79,11 +79,10 @@ class StoredOutputsIT {
 
     @Test
     void drainInMidReduceRepeatsNoMapInHdfs() throws Exception {
-        try (HdfsServer server = HdfsServer.start(directory.resolve("hdfs"))) {
-            storage = Files.createDirectories(HdfsPaths.of(server.root() + "/files"));
-            assertThat(mapsRepeatedAfterDrain(server.root() + "/files/counts", files -> {}))
-                    .isZero();
-        }
+        HdfsServer server = HdfsServer.shared();
+        storage = Files.createDirectories(HdfsPaths.of(server.root() + "/drained"));
+        assertThat(mapsRepeatedAfterDrain(server.root() + "/drained/counts", files -> {}))
+                .isZero();
     }
 
     @Test

@@ -63,9 +63,8 @@ class TablesOnStorageIT {
 
     @Test
     void hdfs() throws Exception {
-        try (HdfsServer server = HdfsServer.start(directory.resolve("hdfs"))) {
-            writeReplaceAndRead(new Commands(directory, Map.of()), server.root() + "/tables");
-        }
+        HdfsServer server = HdfsServer.shared();
+        writeReplaceAndRead(new Commands(directory, Map.of()), server.root() + "/tables");
     }
 
     private void writeReplaceAndRead(Commands commands, String output) throws Exception {

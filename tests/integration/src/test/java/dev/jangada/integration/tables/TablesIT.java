@@ -8,6 +8,7 @@ import dev.jangada.cli.TestTerminal;
 import dev.jangada.client.InvalidJobException;
 import dev.jangada.client.Jangada;
 import dev.jangada.client.Job;
+import dev.jangada.integration.support.SharedCluster;
 import dev.jangada.testsupport.Timeouts;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -17,16 +18,17 @@ import java.util.Objects;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Source files, results on the screen and in a program, and table outputs, in an embedded and in a remote cluster. */
 @Tag("processes")
+@ExtendWith(SharedCluster.class)
 class TablesIT {
 
     record Count(String word, long count) {}
@@ -60,15 +62,9 @@ class TablesIT {
 
     @BeforeAll
     static void start() throws IOException {
-        masters = TestTerminal.startCluster(directory.resolve("cluster"), 1, 1, 2);
+        masters = SharedCluster.masters();
         String text = IntStream.range(10, 40).mapToObj(i -> "w" + i + " the").collect(Collectors.joining("\n"));
         words = Files.writeString(directory.resolve("words"), text).toString();
-    }
-
-    @AfterAll
-    static void stop() {
-        new TestTerminal()
-                .run("cluster", "stop", "--dir", directory.resolve("cluster").toString());
     }
 
     private static TestTerminal succeed(String... arguments) {
