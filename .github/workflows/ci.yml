@@ -4,18 +4,22 @@ on:
   push:
     branches: [main]
   pull_request:
+  # Scheduled and manual runs include the nightly tests.
+  schedule:
+    - cron: '17 3 * * *'
+  workflow_dispatch:
 
 permissions:
   contents: read
 
 concurrency:
-  group: ${{ github.workflow }}-${{ github.ref }}
+  group: ${{ github.workflow }}-${{ github.event_name }}-${{ github.ref }}
   cancel-in-progress: ${{ github.event_name == 'pull_request' }}
 
 jobs:
   verify:
     runs-on: ubuntu-24.04
-    timeout-minutes: 90
+    timeout-minutes: ${{ (github.event_name == 'schedule' || github.event_name == 'workflow_dispatch') && 240 || 90 }}
     strategy:
       fail-fast: false
       matrix:
@@ -27,8 +31,10 @@ jobs:
           distribution: temurin
           java-version: ${{ matrix.java }}
           cache: maven
+      - name: Allow the user namespaces that the sandbox needs
+        run: sudo sysctl -w kernel.apparmor_restrict_unprivileged_userns=0
       - name: Build and test
-        run: JANGADA_JAVA_HOME=$JAVA_HOME .ci/run
+        run: JANGADA_JAVA_HOME=$JAVA_HOME .ci/run ${{ (github.event_name == 'schedule' || github.event_name == 'workflow_dispatch') && '-Pnightly' || '' }}
       - name: Keep the test reports of a failed build
         if: failure()
         uses: actions/upload-artifact@v4

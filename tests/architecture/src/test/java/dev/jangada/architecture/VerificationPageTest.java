@@ -40,7 +40,7 @@ class VerificationPageTest {
         assertThat(withoutResults(lines.subList(begin + 1, end)))
                 .as(
                         "the scenarios in docs/internals/verification.md are stale; after a full test run, regenerate them with"
-                                + " mvn -pl tests/architecture test -Dtest=VerificationPageTest -Dverification.update=true")
+                                + " tests/run VerificationPageTest -Dverification.update=true")
                 .isEqualTo(withoutResults(table.lines(test -> "")));
     }
 

@@ -17,7 +17,7 @@ class StatesPageTest {
         }
         assertThat(Files.exists(PAGE) ? Files.readString(PAGE) : "")
                 .as("docs/internals/states.md is out of date; regenerate it with"
-                        + " mvn -pl lib/core test -Dtest=StatesPageTest -Dstates.update=true")
+                        + " tests/run StatesPageTest -Dstates.update=true")
                 .isEqualTo(StatesPage.markdown());
     }
 
