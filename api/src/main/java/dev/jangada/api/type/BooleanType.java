@@ -2,6 +2,7 @@ package dev.jangada.api.type;
 
 import dev.jangada.api.text.ByteSink;
 import dev.jangada.api.text.Utf8;
+import java.util.Locale;
 
 /** The type of {@code Boolean}, encoded as the byte 0 or 1. */
 final class BooleanType extends ScalarType<Boolean> {
@@ -24,14 +25,13 @@ final class BooleanType extends ScalarType<Boolean> {
         out.writeAscii(String.valueOf(bytes[offset] != 0));
     }
 
-    /** Ignores case like {@link Boolean#parseBoolean}, but rejects other words instead of reading them as false. */
+    /** Ignores case, and accepts the short forms that databases write. Rejects other words instead of reading false. */
     @Override
     Boolean parse(Utf8 column) {
-        String text = column.toString();
-        boolean isTrue = text.equalsIgnoreCase("true");
-        if (!isTrue && !text.equalsIgnoreCase("false")) {
-            throw new IllegalArgumentException("is neither true nor false");
-        }
-        return isTrue;
+        return switch (column.toString().toLowerCase(Locale.ROOT)) {
+            case "true", "t", "1" -> true;
+            case "false", "f", "0" -> false;
+            default -> throw new IllegalArgumentException("is neither true nor false");
+        };
     }
 }

@@ -156,6 +156,10 @@ final class DecimalType extends ScalarType<BigDecimal> {
 
     @Override
     BigDecimal parse(Utf8 column) {
+        return parseDecimal(column);
+    }
+
+    static BigDecimal parseDecimal(Utf8 column) {
         BigDecimal number = ShortNumbers.decimal(column.bytes(), column.offset(), column.length());
         return number != null ? number : parseDigitByDigit(column);
     }

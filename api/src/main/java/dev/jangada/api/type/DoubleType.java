@@ -4,6 +4,7 @@ import dev.jangada.api.internal.codec.DoubleParser;
 import dev.jangada.api.internal.codec.OrderedNumbers;
 import dev.jangada.api.text.ByteSink;
 import dev.jangada.api.text.Utf8;
+import java.util.Locale;
 import java.util.regex.Pattern;
 
 /** Implements {@link Type#DOUBLE}. */
@@ -12,8 +13,7 @@ final class DoubleType extends ScalarType<Double> {
      * Stricter than {@link Double#parseDouble}, which also accepts spaces and Java literals such as {@code 1d} and
      * {@code 0x1p3}.
      */
-    private static final Pattern DECIMAL =
-            Pattern.compile("[+-]?(NaN|Infinity|([0-9]++(\\.[0-9]*+)?|\\.[0-9]++)([eE][+-]?[0-9]++)?)");
+    private static final Pattern DECIMAL = Pattern.compile("[+-]?([0-9]++(\\.[0-9]*+)?|\\.[0-9]++)([eE][+-]?[0-9]++)?");
 
     DoubleType() {
         super("DOUBLE", Double.BYTES);
@@ -56,12 +56,22 @@ final class DoubleType extends ScalarType<Double> {
         }
         String text = column.toString();
         if (!DECIMAL.matcher(text).matches()) {
-            throw new IllegalArgumentException("is not a number");
+            return parseWord(text);
         }
         number = Double.parseDouble(text);
-        if (Double.isInfinite(number) && !text.endsWith("Infinity")) {
+        if (Double.isInfinite(number)) {
             throw new IllegalArgumentException("is too large for a double");
         }
         return number;
+    }
+
+    /** Accepts the spellings of NaN and infinity that Java, C and Python use. */
+    private static double parseWord(String text) {
+        return switch (text.toLowerCase(Locale.ROOT)) {
+            case "nan", "+nan", "-nan" -> Double.NaN;
+            case "inf", "+inf", "infinity", "+infinity" -> Double.POSITIVE_INFINITY;
+            case "-inf", "-infinity" -> Double.NEGATIVE_INFINITY;
+            default -> throw new IllegalArgumentException("is not a number");
+        };
     }
 }

@@ -35,7 +35,7 @@ final class FloatType extends ScalarType<Float> {
     @Override
     Float parse(Utf8 column) {
         double wide = DoubleType.parseDouble(column);
-        float number = Float.parseFloat(column.toString());
+        float number = Double.isFinite(wide) ? Float.parseFloat(column.toString()) : (float) wide;
         if (Float.isInfinite(number) && !Double.isInfinite(wide)) {
             throw new IllegalArgumentException("is too large for a float");
         }

@@ -1,11 +1,11 @@
 package dev.jangada.api.type;
 
 import dev.jangada.api.internal.codec.OrderedNumbers;
+import dev.jangada.api.internal.codec.TimeParser;
 import dev.jangada.api.text.ByteSink;
 import dev.jangada.api.text.Utf8;
 import java.time.DateTimeException;
 import java.time.Instant;
-import java.time.format.DateTimeParseException;
 
 /**
  * The type of {@link Instant}: the epoch second, encoded like {@link Type#LONG}, followed by the nanosecond of
@@ -51,10 +51,6 @@ final class InstantType extends ScalarType<Instant> {
 
     @Override
     Instant parse(Utf8 column) {
-        try {
-            return Instant.parse(column.toString());
-        } catch (DateTimeParseException e) {
-            throw new IllegalArgumentException("is not a time like 2026-01-31T23:59:59Z", e);
-        }
+        return TimeParser.instant(column, null);
     }
 }

@@ -1,6 +1,7 @@
 package dev.jangada.api.type;
 
 import dev.jangada.api.internal.codec.OrderedNumbers;
+import dev.jangada.api.internal.codec.TimeParser;
 import dev.jangada.api.text.ByteSink;
 import dev.jangada.api.text.Utf8;
 import java.time.DateTimeException;
@@ -162,7 +163,7 @@ abstract class LocalType<T extends TemporalAccessor> extends ScalarType<T> {
 
         @Override
         LocalDateTime parseText(Utf8 column) {
-            return LocalDateTime.parse(column.toString().replace(' ', 'T'));
+            return TimeParser.dateTime(column);
         }
     }
 }

@@ -1,8 +1,10 @@
 package dev.jangada.api.type;
 
 import dev.jangada.api.internal.codec.OrderedNumbers;
+import dev.jangada.api.internal.text.ShortNumbers;
 import dev.jangada.api.text.ByteSink;
 import dev.jangada.api.text.Utf8;
+import java.math.BigDecimal;
 
 /** Implements {@link Type#LONG}. */
 final class LongType extends ScalarType<Long> {
@@ -40,13 +42,37 @@ final class LongType extends ScalarType<Long> {
         return parseLong(column);
     }
 
+    /**
+     * Also accepts another notation of exactly a whole number. For example, pandas writes 1.0 in a column of whole
+     * numbers that has missing values.
+     */
     static long parseLong(Utf8 column) {
+        long number = ShortNumbers.whole(column.bytes(), column.offset(), column.length());
+        return number >= 0 ? number : parseGeneral(column);
+    }
+
+    private static long parseGeneral(Utf8 column) {
+        int point = column.length() - 2;
+        boolean endsWithPointZero = point > 0 && column.byteAt(point) == '.' && column.byteAt(point + 1) == '0';
         try {
-            return column.parseLong();
+            return (endsWithPointZero ? column.slice(0, point) : column).parseLong();
         } catch (NumberFormatException e) {
-            boolean isTooLarge = column.toString().matches("[+-]?[0-9]+");
-            throw new IllegalArgumentException(
-                    isTooLarge ? "is beyond the range of a long" : "is not a whole number", e);
+            return parseDecimal(column);
+        }
+    }
+
+    private static long parseDecimal(Utf8 column) {
+        BigDecimal number;
+        try {
+            number = DecimalType.parseDecimal(column);
+        } catch (IllegalArgumentException e) {
+            throw new IllegalArgumentException("is not a whole number", e);
+        }
+        try {
+            return number.longValueExact();
+        } catch (ArithmeticException e) {
+            boolean isWhole = number.stripTrailingZeros().scale() <= 0;
+            throw new IllegalArgumentException(isWhole ? "is beyond the range of a long" : "is not a whole number", e);
         }
     }
 }

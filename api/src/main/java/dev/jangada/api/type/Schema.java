@@ -139,7 +139,7 @@ public sealed interface Schema {
         }
 
         /**
-         * Parses a value from its text form, as {@code readTsv} does for one column.
+         * Parses a value from its text form, as {@code readTsv} and the table formats do for one column.
          *
          * @param text the text, which is not retained
          * @return an instance of {@link #valueClass()}

@@ -88,7 +88,7 @@ class TsvLineTest {
         return Stream.of(
                 Arguments.of("zoe|1|abc", "column 3 (time) of a Visit is not a whole number: 'abc'"),
                 Arguments.of("zoe|1| 5", "column 3 (time) of a Visit is not a whole number: ' 5'"),
-                Arguments.of("zoe|1|1.0", "column 3 (time) of a Visit is not a whole number: '1.0'"),
+                Arguments.of("zoe|1|1.5", "column 3 (time) of a Visit is not a whole number: '1.5'"),
                 Arguments.of("zoe|1|", "column 3 (time) of a Visit is not a whole number: ''"),
                 Arguments.of(
                         "zoe|1|9223372036854775808",
@@ -128,7 +128,7 @@ class TsvLineTest {
     static Stream<Arguments> columns() {
         return Stream.of(
                 Arguments.of(new Real(-1500), "-1.5e3", List.of("", " 1", "1 ", "1,5", "one")),
-                Arguments.of(new Flag(true), "TRUE", List.of("", "1", "yes")),
+                Arguments.of(new Flag(true), "TRUE", List.of("", "2", "yes")),
                 Arguments.of(new Time(Instant.EPOCH), "1970-01-01T01:00:00+01:00", List.of("", "1970-01-01", "0")),
                 Arguments.of(new Verb(Method.GET), "GET", List.of("", "get", "PUT")),
                 Arguments.of(new Name("\ufffd"), "\ufffd", List.of()));

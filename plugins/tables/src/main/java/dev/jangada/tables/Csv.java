@@ -120,6 +120,16 @@ public final class Csv<R extends Record> extends TableFormat<R, Csv<R>> {
     }
 
     /**
+     * Reads {@code byte[]} components from Base64, which {@link #output()} writes. Without this option they are refused,
+     * because a field such as {@code abcd} could also be hexadecimal or plain text.
+     *
+     * @return the changed format
+     */
+    public Csv<R> base64() {
+        return change(CsvDialect::withBase64);
+    }
+
+    /**
      * Sets the encoding of the files. A file in UTF-16 with a byte order mark needs no option.
      *
      * @param charset an encoding with one byte for each character, such as windows-1252

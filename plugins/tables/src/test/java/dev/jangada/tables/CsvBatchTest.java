@@ -99,7 +99,7 @@ class CsvBatchTest {
     void recordsShareNoArray() throws IOException {
         @SuppressWarnings("ArrayRecordComponent")
         record Blob(byte[] bytes) {}
-        List<Blob> blobs = TableFiles.read(Csv.of(Blob.class).columns(), "AA==\nAA==\nAA==\n");
+        List<Blob> blobs = TableFiles.read(Csv.of(Blob.class).base64().columns(), "AA==\nAA==\nAA==\n");
 
         assertThat(blobs.get(1).bytes()).isNotSameAs(blobs.get(2).bytes());
     }

@@ -21,6 +21,7 @@ import java.util.List;
  *
  * @param separator the ASCII character between fields
  * @param hasBackslashEscapes whether a backslash in a quoted field escapes a quote or a backslash
+ * @param hasBase64 whether the user has declared that bytes are in Base64
  * @param columns the names of the columns of a file without a header; empty if the first record has them
  * @param nulls the texts that stand for a missing value
  * @param charset UTF-8, or an encoding with one byte for each character
@@ -29,13 +30,14 @@ import java.util.List;
 public record CsvDialect(
         char separator,
         boolean hasBackslashEscapes,
+        boolean hasBase64,
         List<String> columns,
         List<String> nulls,
         Charset charset,
         int maxRecordBytes)
         implements FileFormat {
 
-    public static final CsvDialect DEFAULT = new CsvDialect(',', false, List.of(), List.of(), UTF_8, 1 << 20);
+    public static final CsvDialect DEFAULT = new CsvDialect(',', false, false, List.of(), List.of(), UTF_8, 1 << 20);
 
     /** Rejects a separator that is not one byte, or that has another meaning. */
     public CsvDialect {
@@ -46,19 +48,23 @@ public record CsvDialect(
     }
 
     public CsvDialect withSeparator(char other) {
-        return new CsvDialect(other, hasBackslashEscapes, columns, nulls, charset, maxRecordBytes);
+        return new CsvDialect(other, hasBackslashEscapes, hasBase64, columns, nulls, charset, maxRecordBytes);
     }
 
     public CsvDialect withBackslashEscapes() {
-        return new CsvDialect(separator, true, columns, nulls, charset, maxRecordBytes);
+        return new CsvDialect(separator, true, hasBase64, columns, nulls, charset, maxRecordBytes);
+    }
+
+    public CsvDialect withBase64() {
+        return new CsvDialect(separator, hasBackslashEscapes, true, columns, nulls, charset, maxRecordBytes);
     }
 
     public CsvDialect withColumns(List<String> names) {
-        return new CsvDialect(separator, hasBackslashEscapes, names, nulls, charset, maxRecordBytes);
+        return new CsvDialect(separator, hasBackslashEscapes, hasBase64, names, nulls, charset, maxRecordBytes);
     }
 
     public CsvDialect withNulls(List<String> texts) {
-        return new CsvDialect(separator, hasBackslashEscapes, columns, texts, charset, maxRecordBytes);
+        return new CsvDialect(separator, hasBackslashEscapes, hasBase64, columns, texts, charset, maxRecordBytes);
     }
 
     /** Returns this dialect with another encoding, whose first 128 characters must be those of ASCII. */
@@ -69,11 +75,11 @@ public record CsvDialect(
             throw new JobDefinitionException("CSV cannot be read in " + other + ": use UTF-8 or an encoding such as"
                     + " windows-1252, or convert the file with iconv. UTF-16 with a byte order mark needs no option");
         }
-        return new CsvDialect(separator, hasBackslashEscapes, columns, nulls, other, maxRecordBytes);
+        return new CsvDialect(separator, hasBackslashEscapes, hasBase64, columns, nulls, other, maxRecordBytes);
     }
 
     public CsvDialect withMaxRecordBytes(int bytes) {
-        return new CsvDialect(separator, hasBackslashEscapes, columns, nulls, charset, bytes);
+        return new CsvDialect(separator, hasBackslashEscapes, hasBase64, columns, nulls, charset, bytes);
     }
 
     @Override

@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import dev.jangada.api.format.FormatException;
 import dev.jangada.api.format.InputRange;
 import dev.jangada.api.text.Utf8;
+import dev.jangada.api.type.Schema.Primitive;
 import dev.jangada.tables.model.ColumnNames;
 import dev.jangada.tables.model.RowReader;
 import dev.jangada.tables.model.Scan;
@@ -59,8 +60,12 @@ final class CsvRowReader extends RowReader implements FieldSplitter.Fields {
         for (int i = 0; i < found.length; i++) {
             Shape.Field field = scan.shape().fields().get(i);
             if (found[i] != ColumnNames.MISSING) {
-                if (!(field.shape().content() instanceof Shape.Scalar)) {
+                if (!(field.shape().content() instanceof Shape.Scalar scalar)) {
                     throw scan.mismatch(field.column(), "text", field.shape().content());
+                } else if (scalar.kind() == Primitive.BYTES && !dialect.hasBase64()) {
+                    throw new FormatException("column " + TextValues.quote(field.column())
+                            + " is read as a byte[], but CSV has no standard notation for bytes:"
+                            + " call Csv.base64() if it is Base64, or use a Utf8 to get the bytes of the text");
                 }
                 targets[found[i]] = new ColumnConverter(dialect, scan, found[i], i, batch.capacity());
             }

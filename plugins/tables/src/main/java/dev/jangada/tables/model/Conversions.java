@@ -1,6 +1,7 @@
 package dev.jangada.tables.model;
 
 import com.fasterxml.jackson.core.io.NumberOutput;
+import dev.jangada.api.internal.codec.TimeParser;
 import dev.jangada.api.text.Utf8;
 import dev.jangada.api.type.ExactSum;
 import dev.jangada.api.type.Schema.Primitive;
@@ -58,7 +59,7 @@ public final class Conversions {
         } else if (stored == Primitive.UUID && wanted == Primitive.STRING && target.isText()) {
             return Optional.of(Object::toString);
         } else if (stored == Primitive.DATE_TIME && wanted == Primitive.INSTANT) {
-            return zone.map(given -> value -> Times.inZone((LocalDateTime) value, given));
+            return zone.map(given -> value -> TimeParser.inZone((LocalDateTime) value, given));
         } else if (stored == Primitive.INSTANT && wanted == Primitive.DATE_TIME) {
             return zone.map(given -> value -> LocalDateTime.ofInstant((Instant) value, given));
         }

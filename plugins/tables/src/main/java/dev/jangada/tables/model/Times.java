@@ -5,7 +5,6 @@ import java.time.Instant;
 import java.time.LocalDate;
 import java.time.LocalDateTime;
 import java.time.LocalTime;
-import java.time.ZoneId;
 import java.time.ZoneOffset;
 import java.util.List;
 import java.util.Map;
@@ -26,14 +25,6 @@ public final class Times {
     private static final long YEAR_1900_SECONDS = -2_208_988_800L;
 
     private Times() {}
-
-    /** Returns the instant of a local time. Of a time that occurs twice, it returns the earlier. */
-    static Instant inZone(LocalDateTime time, ZoneId zone) {
-        if (zone.getRules().getValidOffsets(time).isEmpty()) {
-            throw new IllegalArgumentException("does not exist in the time zone " + zone);
-        }
-        return time.atZone(zone).toInstant();
-    }
 
     /**
      * Returns the function that converts a stored number.
