@@ -118,9 +118,7 @@ final class ProcessTree {
     /** Kills all processes that remain, and waits until that is done. */
     void kill() throws InterruptedException {
         if (supervisor.isAlive()) { // Without /proc and setsid, this is the only way to find them.
-            List<ProcessHandle> descendants = supervisor.descendants().toList();
-            supervisor.toHandle().destroyForcibly();
-            descendants.forEach(ProcessHandle::destroyForcibly);
+            StartedProcesses.killTree(supervisor.toHandle());
         }
         try {
             guard.getOutputStream().close();

@@ -21,9 +21,9 @@ import java.util.stream.Stream;
  * @param path the directory
  */
 record WorkingDirectory(Path path) {
-    /** {@code JANGADA_EXECUTOR} lets a worker find the processes of a dead executor. */
+    /** The mark lets a worker find the processes of a dead executor. */
     private static final List<String> INHERITED =
-            List.of("HOME", "USER", "LOGNAME", "TZ", "LD_LIBRARY_PATH", "JANGADA_EXECUTOR");
+            List.of("HOME", "USER", "LOGNAME", "TZ", "LD_LIBRARY_PATH", StartedProcesses.MARK_VARIABLE);
 
     /** These make a command behave in the same way on every worker and in every attempt. */
     private static final Map<String, String> FIXED = Map.of(

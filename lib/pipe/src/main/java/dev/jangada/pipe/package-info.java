@@ -1,5 +1,6 @@
 /**
- * Runs external commands inside tasks, and ships the files that they need.
+ * Runs external commands inside tasks, and ships the files that they need. It also finds and kills the processes that
+ * any user code has started.
  *
  * <p>The package keeps two invariants. A command's output counts only if the command has read all of its input, has ended
  * its output and has exited successfully. No process that a command starts outlives its attempt, even if the JVM is killed.

@@ -42,7 +42,7 @@ final class ArchitectureRules {
             console:    api core master protocol security
             worker:     api formats pipe planner data engine protocol security storage
             client:     api pipe planner data protocol security storage
-            hadoop:     api planner client engine protocol storage
+            hadoop:     api pipe planner client engine protocol storage
             embedded:   client console master security storage worker
             cli:        api formats pipe planner client console data embedded engine hadoop master protocol scripts security storage tables worker
             simulator:  api core master protocol worker

@@ -3,6 +3,7 @@ package dev.jangada.worker.job;
 import dev.jangada.api.Arguments;
 import dev.jangada.api.error.JobDefinitionException;
 import dev.jangada.api.format.Codec;
+import dev.jangada.pipe.StartedProcesses;
 import dev.jangada.planner.JobGraph;
 import dev.jangada.planner.graph.OutputOptions;
 import dev.jangada.planner.loader.ClassLoaderHandoff;

@@ -6,6 +6,7 @@ import dev.jangada.engine.task.TaskCancelledException;
 import dev.jangada.hadoop.launch.Installation;
 import dev.jangada.hadoop.protocol.Field;
 import dev.jangada.hadoop.protocol.Message;
+import dev.jangada.pipe.StartedProcesses;
 import dev.jangada.storage.fs.FileTrees;
 import java.io.DataInputStream;
 import java.io.DataOutputStream;
@@ -172,9 +173,8 @@ final class TaskJvm {
 
     /** Kills the JVM and the processes that it has started, and deletes its working directory. */
     void kill() {
-        List<ProcessHandle> descendants = process.descendants().toList();
-        process.destroyForcibly();
-        descendants.forEach(ProcessHandle::destroyForcibly);
+        StartedProcesses.killTree(process.toHandle());
+        process.destroyForcibly(); // Closes the pipes.
         try {
             // The JVM must not create files in the attempt's directories after they have been deleted.
             process.onExit()

@@ -1,5 +1,6 @@
 package dev.jangada.worker.executor.child;
 
+import dev.jangada.pipe.StartedProcesses;
 import dev.jangada.protocol.ResourceUse;
 import dev.jangada.protocol.v1.AttemptProfile;
 import dev.jangada.protocol.v1.AttemptProgress;
@@ -91,7 +92,7 @@ public final class ExecutorMain {
 
     /** Kills the processes that user code started, because the worker may no longer be there to do it, and exits. */
     private static void end(int exitCode) {
-        DescendantProcesses.ofThisProcess().end();
+        StartedProcesses.killMarked(System.getenv());
         Profiler.beforeHalt();
         Runtime.getRuntime().halt(exitCode);
     }

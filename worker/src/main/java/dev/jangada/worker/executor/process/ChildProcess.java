@@ -1,9 +1,9 @@
 package dev.jangada.worker.executor.process;
 
+import dev.jangada.pipe.StartedProcesses;
 import dev.jangada.protocol.v1.ExecutorCommand;
 import dev.jangada.protocol.v1.ExecutorEvent;
 import dev.jangada.worker.executor.DaemonThreads;
-import dev.jangada.worker.executor.child.DescendantProcesses;
 import dev.jangada.worker.executor.child.EventFrames;
 import dev.jangada.worker.local.SandboxDirectory;
 import java.io.BufferedInputStream;
@@ -67,13 +67,13 @@ final class ChildProcess {
         void ended(ChildProcess child, int exitCode, @Nullable String stray);
     }
 
-    private ChildProcess(Process process, Path log, DescendantProcesses childProcesses, boolean isWrapped) {
+    private ChildProcess(Process process, Path log, Map<String, String> environment, boolean isWrapped) {
         this.isWrapped = isWrapped;
         this.process = process;
         this.log = log;
         // Kill descendants immediately. They may hold the child's output pipe open, so the reader would never see its
         // end.
-        this.allEnded = process.onExit().thenRunAsync(childProcesses::end);
+        this.allEnded = process.onExit().thenRunAsync(() -> StartedProcesses.killMarked(environment));
     }
 
     /**
@@ -93,11 +93,13 @@ final class ChildProcess {
         Path randomName = log.resolveSibling(UUID.randomUUID() + ".new");
         ProcessBuilder builder =
                 new ProcessBuilder(command).redirectError(ProcessBuilder.Redirect.appendTo(randomName.toFile()));
-        DescendantProcesses childProcesses = DescendantProcesses.ofNewChild();
         ChildEnvironment.filter(builder.environment(), environment);
-        childProcesses.mark(builder.environment());
+        StartedProcesses.mark(builder.environment());
         ChildProcess child = new ChildProcess(
-                builder.start(), randomName, childProcesses, command.get(0).endsWith("/bwrap"));
+                builder.start(),
+                randomName,
+                builder.environment(),
+                command.get(0).endsWith("/bwrap"));
         try {
             child.moveLog(log);
             return child;
