@@ -9,7 +9,7 @@ import dev.jangada.client.Jangada;
 import dev.jangada.client.address.MasterAddresses;
 import dev.jangada.embedded.EmbeddedCluster;
 import dev.jangada.hadoop.gateway.Gateway;
-import dev.jangada.hadoop.launch.Installation;
+import dev.jangada.hadoop.launch.HadoopJvm;
 import java.io.BufferedInputStream;
 import java.io.BufferedOutputStream;
 import java.io.DataInputStream;
@@ -74,7 +74,7 @@ public final class HadoopCommand implements Callable<Integer> {
         try {
             return switch (words.get(0)) {
                 case "classpath" -> {
-                    terminal.out().println(Installation.pluginJar());
+                    terminal.out().println(HadoopJvm.pluginJar());
                     yield ExitCode.SUCCEEDED;
                 }
                 case "gateway" -> serveDriver();
@@ -98,7 +98,7 @@ public final class HadoopCommand implements Callable<Integer> {
                 .filter(name -> System.getProperty(name) != null)
                 .forEach(name -> options.add(0, "-D" + name + "=" + System.getProperty(name)));
         List<String> command =
-                new ArrayList<>(Installation.find(terminal.environment()).driverCommand(options));
+                new ArrayList<>(HadoopJvm.find(terminal.environment()).driverCommand(options));
         command.addAll(List.of(DRIVER, mainClass));
         command.addAll(words.subList(1, words.size()));
         ProcessBuilder builder = new ProcessBuilder(command).inheritIO();

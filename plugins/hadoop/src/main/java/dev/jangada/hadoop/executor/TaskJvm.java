@@ -3,7 +3,7 @@ package dev.jangada.hadoop.executor;
 import dev.jangada.engine.runtime.RuntimeAttempt;
 import dev.jangada.engine.runtime.TaskRuntime;
 import dev.jangada.engine.task.TaskCancelledException;
-import dev.jangada.hadoop.launch.Installation;
+import dev.jangada.hadoop.launch.HadoopJvm;
 import dev.jangada.hadoop.protocol.Field;
 import dev.jangada.hadoop.protocol.Message;
 import dev.jangada.pipe.StartedProcesses;
@@ -77,7 +77,7 @@ final class TaskJvm {
         this.out = new DataOutputStream(process.getOutputStream());
     }
 
-    static TaskJvm start(Installation hadoop, TaskRuntime.JobFiles files, Settings settings) throws IOException {
+    static TaskJvm start(HadoopJvm hadoop, TaskRuntime.JobFiles files, Settings settings) throws IOException {
         Path directory = Files.createTempDirectory(files.directory(), "jvm-").toAbsolutePath();
         ProcessBuilder builder = new ProcessBuilder().directory(directory.toFile());
         Map<String, String> environment = builder.environment();

@@ -4,7 +4,7 @@ import dev.jangada.engine.runtime.RuntimeAttempt;
 import dev.jangada.engine.runtime.TaskRuntime;
 import dev.jangada.engine.task.JobContractException;
 import dev.jangada.engine.task.TaskException;
-import dev.jangada.hadoop.launch.Installation;
+import dev.jangada.hadoop.launch.HadoopJvm;
 import dev.jangada.hadoop.protocol.Field;
 import dev.jangada.hadoop.protocol.Message;
 import java.io.IOException;
@@ -23,7 +23,7 @@ final class TaskJvmPool {
     private final TaskRuntime.JobFiles files;
     private final Set<TaskJvm> all = new HashSet<>();
     private final Deque<TaskJvm> idle = new ArrayDeque<>();
-    private @Nullable Installation installation;
+    private @Nullable HadoopJvm installation;
     private boolean reuses = true;
 
     TaskJvmPool(TaskRuntime.JobFiles files) {
@@ -76,13 +76,13 @@ final class TaskJvmPool {
         return jvm;
     }
 
-    private Installation installation() throws JobContractException {
-        Installation found;
+    private HadoopJvm installation() throws JobContractException {
+        HadoopJvm found;
         synchronized (this) {
             found = installation;
         }
         try {
-            found = found == null ? Installation.find(System.getenv()) : found;
+            found = found == null ? HadoopJvm.find(System.getenv()) : found;
         } catch (IOException e) {
             throw new JobContractException("Hadoop jobs cannot run on " + files.host() + ", because " + e.getMessage());
         }

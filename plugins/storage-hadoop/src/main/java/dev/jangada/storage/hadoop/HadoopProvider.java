@@ -3,7 +3,7 @@ package dev.jangada.storage.hadoop;
 import dev.jangada.storage.Storage;
 import dev.jangada.storage.StorageException;
 import dev.jangada.storage.StorageProvider;
-import java.util.Map;
+import dev.jangada.storage.support.HadoopInstallation;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class HadoopProvider implements StorageProvider {
 
-    private final Map<String, String> environment = System.getenv();
+    private final HadoopInstallation installation = new HadoopInstallation(System.getenv());
     private @Nullable Storage storage;
 
     @Override
@@ -24,13 +24,13 @@ public final class HadoopProvider implements StorageProvider {
     /** Returns true only if Hadoop is installed. Otherwise the error about an unknown scheme is more helpful. */
     @Override
     public boolean servesOtherSchemes() {
-        return HadoopInstallation.isNamed(environment);
+        return installation.isNamed();
     }
 
     @Override
     public synchronized Storage storage() throws StorageException {
         if (storage == null) {
-            storage = new HadoopStorage(HadoopInstallation.of(environment).paths());
+            storage = new HadoopStorage(HadoopClassLoader.paths(installation));
         }
         return storage;
     }

@@ -2,6 +2,7 @@ package dev.jangada.storage.hadoop;
 
 import dev.jangada.storage.StorageException;
 import dev.jangada.storage.fs.PathResolver;
+import dev.jangada.storage.support.HadoopInstallation;
 import java.nio.file.Path;
 
 /** Gives tests access to the HDFS paths that the storage uses. */
@@ -13,7 +14,7 @@ public final class HdfsPaths {
 
     private static PathResolver resolver() {
         try {
-            return HadoopInstallation.of(System.getenv()).paths();
+            return HadoopClassLoader.paths(new HadoopInstallation(System.getenv()));
         } catch (StorageException e) {
             throw new IllegalStateException(e);
         }

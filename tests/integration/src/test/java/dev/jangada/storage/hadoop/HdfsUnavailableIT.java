@@ -6,6 +6,7 @@ import dev.jangada.storage.JobIdentity;
 import dev.jangada.storage.Manifest;
 import dev.jangada.storage.OutputArea;
 import dev.jangada.storage.StorageException;
+import dev.jangada.storage.support.HadoopInstallation;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -28,8 +29,8 @@ class HdfsUnavailableIT {
         Map<String, String> environment = new HashMap<>(System.getenv());
         environment.put("HADOOP_CONF_DIR", settings.toString());
         JobIdentity job = new JobIdentity("c", "life", "job-1");
-        OutputArea area =
-                new HadoopStorage(HadoopInstallation.of(environment).paths()).output("hdfs://localhost:1/out", job);
+        OutputArea area = new HadoopStorage(HadoopClassLoader.paths(new HadoopInstallation(environment)))
+                .output("hdfs://localhost:1/out", job);
         assertThatThrownBy(() -> area.publish(new Manifest(job, "test", List.of())))
                 .hasMessageContainingAll("Cannot publish", "connection refused")
                 .matches(e -> ((StorageException) e).retryable());

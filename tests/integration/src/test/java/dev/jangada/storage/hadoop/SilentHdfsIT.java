@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.jangada.integration.storage.HdfsServer;
 import dev.jangada.storage.StorageException;
 import dev.jangada.storage.fs.PathResolver;
+import dev.jangada.storage.support.HadoopInstallation;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -36,7 +37,7 @@ class SilentHdfsIT {
         Files.writeString(directory.resolve("hdfs-site.xml"), "<configuration>" + xml + "</configuration>");
         Map<String, String> environment = new HashMap<>(System.getenv());
         environment.put("HADOOP_CONF_DIR", directory.toString());
-        return HadoopInstallation.of(environment).paths();
+        return HadoopClassLoader.paths(new HadoopInstallation(environment));
     }
 
     @Test

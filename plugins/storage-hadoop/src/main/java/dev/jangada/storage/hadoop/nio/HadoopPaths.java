@@ -59,7 +59,7 @@ public final class HadoopPaths implements Function<String, Path> {
 
     private final Map<String, HadoopFileSystem> fileSystems = new ConcurrentHashMap<>();
 
-    /** Called by reflection from {@code HadoopInstallation}. */
+    /** Called by reflection from {@code HadoopClassLoader}. */
     public HadoopPaths() {
         configuration = withOwnClasses(HdfsConfiguration::new);
         configuration.setClassLoader(HadoopPaths.class.getClassLoader());

@@ -13,7 +13,7 @@ import java.util.zip.ZipOutputStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-class InstallationTest {
+class HadoopJvmTest {
     @TempDir
     private Path directory;
 
@@ -45,8 +45,8 @@ class InstallationTest {
         Path named = hadoopJar("named", "3.5.0");
         script("bin", "hadoop", "echo WARNING >&2; echo '" + directory + "/asked/*'");
         String path = directory + "/bin";
-        assertThat(Installation.find(Map.of("PATH", path)).classPath()).containsExactly(asked);
-        assertThat(Installation.find(Map.of("PATH", path, "HADOOP_CLASSPATH", directory + "/named/*"))
+        assertThat(HadoopJvm.find(Map.of("PATH", path)).classPath()).containsExactly(asked);
+        assertThat(HadoopJvm.find(Map.of("PATH", path, "HADOOP_CLASSPATH", directory + "/named/*"))
                         .classPath())
                 .containsExactly(named);
     }
@@ -54,11 +54,11 @@ class InstallationTest {
     @Test
     void olderHadoopNeedsAnOlderJava() throws IOException {
         String jar = hadoopJar("old", "3.3.6").toString();
-        assertThat(Installation.find(Map.of("HADOOP_CLASSPATH", jar, "HADOOP_JAVA_HOME", java(21)))
+        assertThat(HadoopJvm.find(Map.of("HADOOP_CLASSPATH", jar, "HADOOP_JAVA_HOME", java(21)))
                         .javaHome())
                 .hasFileName("21");
         assertThatIOException()
-                .isThrownBy(() -> Installation.find(Map.of("HADOOP_CLASSPATH", jar, "HADOOP_JAVA_HOME", java(25))))
+                .isThrownBy(() -> HadoopJvm.find(Map.of("HADOOP_CLASSPATH", jar, "HADOOP_JAVA_HOME", java(25))))
                 .withMessageContaining("Hadoop 3.3.6 needs Java 17 to 22");
     }
 }

@@ -1,11 +1,7 @@
-package dev.jangada.hadoop.launch;
+package dev.jangada.storage.support;
 
-import dev.jangada.api.Arguments;
-import dev.jangada.engine.run.RunFile;
-import dev.jangada.planner.shuffle.Shuffle;
 import java.io.File;
 import java.io.IOException;
-import java.net.URISyntaxException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -15,22 +11,18 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Properties;
 import java.util.concurrent.TimeUnit;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipException;
 import java.util.zip.ZipFile;
-import org.apache.commons.cli.Options;
-import org.slf4j.Logger;
 
 /**
- * A Hadoop installation on this host, and a Java that can run it. Immutable.
+ * Finds Hadoop on this host through its standard environment variables, for HDFS and for Hadoop jobs. A blank variable
+ * counts as unset. Immutable.
  *
- * @param classPath the absolute paths of Hadoop's configuration directory and jars
- * @param javaHome the Java installation
- * @param nativeLibraries the directory of Hadoop's native libraries, if there is one
+ * @param environment the environment variables
  */
-public record Installation(List<Path> classPath, Path javaHome, Optional<Path> nativeLibraries) {
+public record HadoopInstallation(Map<String, String> environment) {
     private static final String HOME = "HADOOP_HOME";
     private static final String CLASS_PATH = "HADOOP_CLASSPATH";
     private static final String MAPREDUCE = "org/apache/hadoop/mapred/MapTask.class";
@@ -40,25 +32,49 @@ public record Installation(List<Path> classPath, Path javaHome, Optional<Path> n
     private static final List<String> JAR_DIRECTORIES = List.of("client", "common", "common/lib", "mapreduce");
 
     /**
-     * Finds the installation. It uses {@code HADOOP_CLASSPATH} if that has Hadoop's classes, otherwise the output of
-     * {@code hadoop classpath}, and otherwise the jars below {@code HADOOP_HOME}.
+     * The jars that run Hadoop jobs.
+     *
+     * @param classPath the absolute paths of the configuration directory and the jars
+     * @param version Hadoop's version
+     */
+    public record MapReduce(List<Path> classPath, String version) {}
+
+    /** Returns whether a variable says where Hadoop is. */
+    public boolean isNamed() {
+        return home().isPresent() || variable(CLASS_PATH).isPresent();
+    }
+
+    /** Returns the directory of Hadoop's native libraries, if there is one. */
+    public Optional<Path> nativeLibraries() {
+        return home().map(directory -> directory.resolve("lib/native").toAbsolutePath())
+                .filter(Files::isDirectory);
+    }
+
+    /**
+     * Returns the class path of the file system client: the configuration, {@code HADOOP_CLASSPATH} and the client jars
+     * below {@code HADOOP_HOME}. It runs no command, because each executor that uses HDFS calls it.
+     */
+    public List<Path> clientClassPath() throws IOException {
+        List<String> entries = namedEntries();
+        home().ifPresent(directory -> entries.add(directory + "/share/hadoop/client/*"));
+        return expand(entries);
+    }
+
+    /**
+     * Finds MapReduce. It uses {@code HADOOP_CLASSPATH} if that has Hadoop's classes, otherwise the output of {@code
+     * hadoop classpath}, and otherwise the jars below {@code HADOOP_HOME}.
      *
      * @throws IOException if there is no usable installation; the message says what to do
      */
-    public static Installation find(Map<String, String> environment) throws IOException {
-        Optional<Path> home = variable(environment, HOME).map(Path::of);
-        List<String> entries = new ArrayList<>();
-        variable(environment, "HADOOP_CONF_DIR")
-                .or(() -> home.map(directory -> directory + "/etc/hadoop"))
-                .ifPresent(entries::add);
-        entries.addAll(split(environment.getOrDefault(CLASS_PATH, "")));
+    public MapReduce mapReduce() throws IOException {
+        List<String> entries = namedEntries();
         Optional<String> version = version(expand(entries));
         if (version.isEmpty()) {
-            Optional<Path> command = command(home, environment);
+            Optional<Path> command = command();
             if (command.isPresent()) {
                 entries.addAll(0, split(askClassPath(command.get())));
-            } else if (home.isPresent()) {
-                JAR_DIRECTORIES.forEach(directory -> entries.add(home.get() + "/share/hadoop/" + directory + "/*"));
+            } else if (home().isPresent()) {
+                JAR_DIRECTORIES.forEach(directory -> entries.add(home().get() + "/share/hadoop/" + directory + "/*"));
             }
             version = version(expand(entries));
         }
@@ -66,14 +82,23 @@ public record Installation(List<Path> classPath, Path javaHome, Optional<Path> n
             throw new IOException("no Hadoop installation was found: put the command hadoop on the PATH, set " + HOME
                     + ", or set " + CLASS_PATH + " to the output of \"hadoop classpath\"");
         }
-        return new Installation(
-                expand(entries),
-                JavaChoice.forHadoop(version.get(), environment),
-                home.map(directory -> directory.resolve("lib/native").toAbsolutePath())
-                        .filter(Files::isDirectory));
+        return new MapReduce(expand(entries), version.get());
     }
 
-    private static Optional<String> variable(Map<String, String> environment, String name) {
+    private List<String> namedEntries() {
+        List<String> entries = new ArrayList<>();
+        variable("HADOOP_CONF_DIR")
+                .or(() -> home().map(directory -> directory + "/etc/hadoop"))
+                .ifPresent(entries::add);
+        entries.addAll(split(environment.getOrDefault(CLASS_PATH, "")));
+        return entries;
+    }
+
+    private Optional<Path> home() {
+        return variable(HOME).map(Path::of);
+    }
+
+    private Optional<String> variable(String name) {
         return Optional.ofNullable(environment.get(name)).filter(value -> !value.isBlank());
     }
 
@@ -83,8 +108,8 @@ public record Installation(List<Path> classPath, Path javaHome, Optional<Path> n
                 .toList();
     }
 
-    private static Optional<Path> command(Optional<Path> home, Map<String, String> environment) {
-        return home
+    private Optional<Path> command() {
+        return home()
                 .map(directory -> List.of(directory + "/bin"))
                 .orElseGet(() -> split(environment.getOrDefault("PATH", "")))
                 .stream()
@@ -154,59 +179,5 @@ public record Installation(List<Path> classPath, Path javaHome, Optional<Path> n
             }
         }
         return Optional.ofNullable(hasMapReduce ? info.getProperty("version") : null);
-    }
-
-    /** Returns a copy with further entries on the class path, before or after Hadoop's. */
-    public Installation with(List<Path> entries, boolean areFirst) {
-        List<Path> all = new ArrayList<>(classPath);
-        all.addAll(areFirst ? 0 : all.size(), entries);
-        return new Installation(all, javaHome, nativeLibraries);
-    }
-
-    /** Returns the jar of this plugin, which is all that a driver needs of Jangada. */
-    public static Path pluginJar() {
-        return locationOf(Installation.class);
-    }
-
-    private static Path locationOf(Class<?> type) {
-        try {
-            return Path.of(
-                    type.getProtectionDomain().getCodeSource().getLocation().toURI());
-        } catch (URISyntaxException e) {
-            throw new IllegalStateException("the location of " + type + " is not a file", e);
-        }
-    }
-
-    /** Returns the command line of a driver, up to its main class. */
-    public List<String> driverCommand(List<String> options) {
-        return command(options, List.of());
-    }
-
-    /** Returns the command line of a task JVM, up to its main class. It also has the engine, which uses no library. */
-    public List<String> taskCommand(List<String> options) {
-        return command(options, List.of(Arguments.class, Shuffle.class, RunFile.class));
-    }
-
-    private List<String> command(List<String> options, List<Class<?>> modules) {
-        List<String> command = new ArrayList<>();
-        command.add(javaHome.resolve("bin/java").toString());
-        // Options for Java 8, such as those of the CMS collector, must not keep the JVM from starting.
-        command.add("-XX:+IgnoreUnrecognizedVMOptions");
-        command.add("-Dslf4j.internal.verbosity=ERROR");
-        command.addAll(JavaChoice.compatibilityOptions(javaHome));
-        nativeLibraries.ifPresent(directory -> command.add("-Djava.library.path=" + directory
-                + variable(System.getenv(), "LD_LIBRARY_PATH")
-                        .map(more -> File.pathSeparator + more)
-                        .orElse("")));
-        command.addAll(options);
-        // The last two are for an installation that has only Hadoop's client jars.
-        Stream<Class<?>> ours =
-                Stream.concat(modules.stream(), Stream.of(Installation.class, Logger.class, Options.class));
-        command.add("-cp");
-        command.add(Stream.concat(classPath.stream(), ours.map(Installation::locationOf))
-                .map(Path::toString)
-                .distinct()
-                .collect(Collectors.joining(File.pathSeparator)));
-        return command;
     }
 }
