@@ -99,7 +99,8 @@ public interface Jangada extends AutoCloseable {
      * }</pre>
      *
      * <p>The arguments are a subset of those of {@code jangada run}: {@code INPUT... --output DIR}, and optionally
-     * {@code --overwrite}, {@code --append}, {@code --warehouse LOCATION}, {@code --reducers N}, {@code --split-size SIZE},
+     * {@code --overwrite}, {@code --append}, {@code --compress gzip|zstd},
+     * {@code --warehouse LOCATION}, {@code --reducers N}, {@code --split-size SIZE},
      * {@code --arg KEY=VALUE}, {@code --library FILE} and {@code --masters PROFILE}. Without {@code --masters}, the
      * cluster is chosen as in {@link #connect()}. The libraries on the class path are uploaded with the job.
      *
@@ -112,7 +113,7 @@ public interface Jangada extends AutoCloseable {
     @SuppressWarnings("SystemExitOutsideMain") // this method acts as the program's main method
     static void launch(Class<? extends JobDefinition> program, String... args) {
         try {
-            JobStatus end = MainLauncher.launch(program, List.of(args));
+            JobStatus end = JangadaProvider.load().launch(program, List.of(args));
             System.err.println(end.id() + " has succeeded"
                     + end.output().map(output -> ": " + output).orElse(""));
         } catch (IllegalArgumentException e) {

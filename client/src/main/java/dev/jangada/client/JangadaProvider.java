@@ -1,5 +1,6 @@
 package dev.jangada.client;
 
+import dev.jangada.api.JobDefinition;
 import dev.jangada.client.address.MasterAddresses;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -43,6 +44,16 @@ public interface JangadaProvider {
      * @return a client for a new embedded cluster
      */
     Jangada embedded();
+
+    /**
+     * Implements {@link Jangada#launch}, but throws instead of exiting.
+     *
+     * @param program the class that defines the job
+     * @param arguments the command-line arguments
+     * @return the final status of the successful job
+     * @throws IllegalArgumentException if the arguments are malformed
+     */
+    JobStatus launch(Class<? extends JobDefinition> program, List<String> arguments);
 
     /**
      * Compiles the source file from which a class was launched, as in {@code java WordCount.java}.

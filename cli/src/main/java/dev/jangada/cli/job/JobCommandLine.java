@@ -1,16 +1,14 @@
 package dev.jangada.cli.job;
 
-import dev.jangada.api.internal.text.ByteSizes;
 import dev.jangada.cli.terminal.CommandException;
 import dev.jangada.cli.terminal.Terminal;
 import dev.jangada.client.Job;
+import dev.jangada.client.internal.JobOption;
 import dev.jangada.client.internal.shipping.BuiltInJobs;
 import dev.jangada.client.internal.shipping.BuiltInJobs.BuiltInJob;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
@@ -30,32 +28,15 @@ final class JobCommandLine {
             })
     private List<String> positionals = new ArrayList<>();
 
-    @Option(
-            names = "--reducers",
-            paramLabel = "N",
-            description = "number of reduce tasks, and thus of output parts; 0 runs only the --mapper")
-    private @Nullable Integer reducers;
-
-    @Option(
-            names = "--split-size",
-            paramLabel = "SIZE",
-            description = "input size of a map task, such as 256MiB or 2GB (default: grows with the input)")
-    private @Nullable String splitSize;
-
-    @Option(names = "--arg", paramLabel = "KEY=VALUE", description = "an argument for the job; may be repeated")
-    private Map<String, String> arguments = new LinkedHashMap<>();
-
     @Option(names = "--jar", paramLabel = "FILE", description = "the jar that contains the job's classes")
     private @Nullable Path jar;
 
-    @Option(
-            names = "--library",
-            paramLabel = "FILE",
-            description = "an additional jar that the job needs; may be repeated")
-    private List<Path> libraries = new ArrayList<>();
-
     @Option(names = "--class", paramLabel = "NAME", description = "the job's class in the --jar file, instead of JOB")
     private @Nullable String className;
+
+    @Mixin
+    private JobOptions options =
+            new JobOptions(JobOption.REDUCERS, JobOption.SPLIT_SIZE, JobOption.ARG, JobOption.LIBRARY);
 
     @Mixin
     private ScriptOptions scripts = new ScriptOptions();
@@ -78,25 +59,26 @@ final class JobCommandLine {
         for (String input : namesJob ? positionals.subList(1, positionals.size()) : positionals) {
             job = job.input(input);
         }
-        for (Map.Entry<String, String> argument : arguments.entrySet()) {
-            job = job.arg(argument.getKey(), argument.getValue());
-        }
-        for (Path library : libraries) {
-            job = job.library(library);
-        }
-        if (splitSize != null) {
-            job = job.splitSize(ByteSizes.parse("--split-size", splitSize));
-        }
-        return reducers == null || (reducers == 0 && scripts.isStreaming())
-                ? job
-                : job.reducers(atLeastOne("--reducers", reducers));
+        boolean isMapOnly = scripts.isStreaming() && Integer.valueOf(0).equals(reducers());
+        return isMapOnly ? options.apply(job, JobOption.REDUCERS) : options.apply(job);
+    }
+
+    private @Nullable Integer reducers() {
+        return options.values(JobOption.REDUCERS).stream()
+                .map(Integer::valueOf)
+                .findFirst()
+                .orElse(null);
+    }
+
+    private List<Path> libraries() {
+        return options.values(JobOption.LIBRARY).stream().map(Path::of).toList();
     }
 
     private Job scriptJob(Function<String, Optional<List<String>>> schemas) {
-        if (jar != null || className != null || !libraries.isEmpty()) {
+        if (jar != null || className != null || !libraries().isEmpty()) {
             throw CommandException.usage("a job of scripts has no jar: remove --jar, --class and --library");
         }
-        return scripts.isStreaming() ? scripts.streamingJob(reducers) : scripts.planJob(schemas);
+        return scripts.isStreaming() ? scripts.streamingJob(reducers()) : scripts.planJob(schemas);
     }
 
     /** With {@code --class}, every positional argument is an input. Otherwise the first one names the job. */
@@ -114,7 +96,7 @@ final class JobCommandLine {
         }
         String job = positionals.get(0);
         if (jar == null && job.endsWith(".java")) {
-            return SourceJob.of(Path.of(job), libraries);
+            return SourceJob.of(Path.of(job), libraries());
         }
         return jar == null ? builtInJob(job) : Job.jar(jar, job);
     }

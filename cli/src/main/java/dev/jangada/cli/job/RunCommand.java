@@ -1,6 +1,5 @@
 package dev.jangada.cli.job;
 
-import dev.jangada.api.format.Codec;
 import dev.jangada.api.internal.ElementTypes;
 import dev.jangada.api.text.Utf8;
 import dev.jangada.api.type.Type;
@@ -19,6 +18,7 @@ import dev.jangada.client.Jangada;
 import dev.jangada.client.JangadaException;
 import dev.jangada.client.Job;
 import dev.jangada.client.address.MasterAddresses;
+import dev.jangada.client.internal.JobOption;
 import dev.jangada.client.internal.rpc.JobWatch;
 import dev.jangada.client.internal.rpc.MasterClient;
 import dev.jangada.client.internal.shipping.JobSubmission;
@@ -41,6 +41,7 @@ import java.util.OptionalInt;
 import java.util.UUID;
 import java.util.concurrent.Callable;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -76,32 +77,11 @@ public final class RunCommand implements Callable<Integer> {
     private @Nullable ReturnedOutput shown;
 
     @Option(
-            names = "--output",
-            paramLabel = "DIR",
-            description =
-                    "output directory or data:NAME; must not exist, unless you use --overwrite or --append. Without it, the first records are printed")
-    private @Nullable String output;
-
-    @Option(
             names = "--collect",
             paramLabel = "FILE",
             description =
                     "instead of --output, bring the records back and write them to this local file; at most 64 MiB")
     private @Nullable Path collected;
-
-    @Option(names = "--overwrite", description = "replace an existing output when the job succeeds")
-    private boolean overwrite;
-
-    @Option(
-            names = "--compress",
-            paramLabel = "gzip|zstd",
-            description = "compress the output; Parquet and Avro use the codec inside their files")
-    private @Nullable Codec compress;
-
-    @Option(
-            names = "--append",
-            description = "add to the data set given as --output data:NAME; existing keys get the new values")
-    private boolean append;
 
     @Option(
             names = "--attempts",
@@ -200,6 +180,10 @@ public final class RunCommand implements Callable<Integer> {
     private @Nullable Duration timeout;
 
     @Mixin
+    private JobOptions outputOptions =
+            new JobOptions(JobOption.OUTPUT, JobOption.OVERWRITE, JobOption.APPEND, JobOption.COMPRESS);
+
+    @Mixin
     private JobCommandLine jobCommandLine = new JobCommandLine();
 
     @Mixin
@@ -267,7 +251,7 @@ public final class RunCommand implements Callable<Integer> {
             submission =
                     shown == null ? JobSubmission.of(job, masters.isEmpty(), storage) : shown.submission(job, storage);
         } catch (InvalidJobException e) {
-            if (!JobSubmission.lacksOutputPath(e) || detach || form.json() || overwrite || append || compress != null) {
+            if (!JobSubmission.lacksOutputPath(e) || detach || form.json() || hasOutputOption()) {
                 throw e;
             }
             try (ReturnedOutput returned = ReturnedOutput.create(masters.isEmpty(), storage, SHOWN_RECORDS)) {
@@ -279,7 +263,7 @@ public final class RunCommand implements Callable<Integer> {
     }
 
     private int collect(Job job, Path file, boolean isEmbedded, Supplier<Warehouse> storage) throws Exception {
-        if (output != null || detach || overwrite || append || compress != null || stateDirectory != null) {
+        if (hasOutputOption() || detach || stateDirectory != null) {
             throw CommandException.usage("--collect waits for the records and writes no output: remove --output,"
                     + " --detach, --overwrite, --append, --compress and --state-dir");
         }
@@ -427,7 +411,15 @@ public final class RunCommand implements Callable<Integer> {
     }
 
     private String where() {
-        return output == null ? "" : " at " + output;
+        return outputOptions.values(JobOption.OUTPUT).stream()
+                .map(path -> " at " + path)
+                .findFirst()
+                .orElse("");
+    }
+
+    private boolean hasOutputOption() {
+        return Stream.of(JobOption.values())
+                .anyMatch(option -> !outputOptions.values(option).isEmpty());
     }
 
     /** Cancels the job with a new client, because the waiting thread closes its client when the job ends. */
@@ -447,18 +439,7 @@ public final class RunCommand implements Callable<Integer> {
     private Job job() {
         Job job = jobCommandLine.job(
                 "run", terminal, name -> warehouse.schemas(terminal, cluster.masters(terminal), name));
-        if (output != null) {
-            job = job.output(output);
-        }
-        if (compress != null) {
-            job = job.compress(compress);
-        }
-        if (overwrite) {
-            job = job.overwrite();
-        }
-        if (append) {
-            job = job.append();
-        }
+        job = outputOptions.apply(job);
         if (attempts != null) {
             job = job.attempts(JobCommandLine.atLeastOne("--attempts", attempts));
         }

@@ -1,7 +1,9 @@
 package dev.jangada.client.internal;
 
+import dev.jangada.api.JobDefinition;
 import dev.jangada.client.Jangada;
 import dev.jangada.client.JangadaProvider;
+import dev.jangada.client.JobStatus;
 import dev.jangada.client.address.MasterAddresses;
 import dev.jangada.client.internal.classpath.ClassPathLibraries;
 import dev.jangada.client.internal.classpath.SourceFileCompiler;
@@ -26,6 +28,11 @@ public final class DefaultProvider implements JangadaProvider {
         RunningCluster cluster = EmbeddedClusterProvider.find().start();
         MasterClient masters = new MasterClient(cluster.masters(), Jangada.CALL_TIMEOUT);
         return new ClusterClient(masters, Jangada.WAIT_TIMEOUT, cluster);
+    }
+
+    @Override
+    public JobStatus launch(Class<? extends JobDefinition> program, List<String> arguments) {
+        return MainLauncher.launch(program, arguments);
     }
 
     @Override

@@ -1,0 +1,102 @@
+package dev.jangada.client.internal;
+
+import dev.jangada.api.format.Codec;
+import dev.jangada.api.internal.text.ByteSizes;
+import dev.jangada.client.Job;
+import java.nio.file.Path;
+import java.util.Locale;
+
+/** The options that {@code jangada run} shares with {@link dev.jangada.client.Jangada#launch}. Each changes the job. */
+public enum JobOption {
+    OUTPUT(
+            String.class,
+            "DIR",
+            "output directory or data:NAME; must not exist, unless you use --overwrite or --append. Without it, the first records are printed"),
+    OVERWRITE(boolean.class, "", "replace an existing output when the job succeeds"),
+    APPEND(boolean.class, "", "add to the data set given as --output data:NAME; existing keys get the new values"),
+    COMPRESS(Codec.class, "gzip|zstd", "compress the output; Parquet and Avro use the codec inside their files"),
+    REDUCERS(Integer.class, "N", "number of reduce tasks, and thus of output parts; 0 runs only the --mapper"),
+    SPLIT_SIZE(String.class, "SIZE", "input size of a map task, such as 256MiB or 2GB (default: grows with the input)"),
+    ARG(String[].class, "KEY=VALUE", "an argument for the job; may be repeated"),
+    LIBRARY(Path[].class, "FILE", "an additional jar that the job needs; may be repeated");
+
+    private final Class<?> type;
+    private final String label;
+    private final String description;
+
+    JobOption(Class<?> type, String label, String description) {
+        this.type = type;
+        this.label = label;
+        this.description = description;
+    }
+
+    /** Returns the name on the command line, such as {@code --split-size}. */
+    public String option() {
+        return "--" + name().toLowerCase(Locale.ROOT).replace('_', '-');
+    }
+
+    /** Returns the class of the value: {@code boolean} for a flag, and an array for an option that may be repeated. */
+    public Class<?> type() {
+        return type;
+    }
+
+    /** Returns the placeholder for the value in a usage message; empty for a flag. */
+    public String label() {
+        return label;
+    }
+
+    public String description() {
+        return description;
+    }
+
+    /**
+     * Applies one occurrence of this option to a job.
+     *
+     * @param value the option's value; a flag ignores it
+     * @throws IllegalArgumentException if the value is invalid
+     */
+    public Job apply(Job job, String value) {
+        return switch (this) {
+            case OUTPUT -> job.output(value);
+            case OVERWRITE -> job.overwrite();
+            case APPEND -> job.append();
+            case COMPRESS -> job.compress(codec(value));
+            case REDUCERS -> job.reducers(atLeastOne(value));
+            case SPLIT_SIZE -> job.splitSize(ByteSizes.parse(option(), value));
+            case LIBRARY -> job.library(Path.of(value));
+            case ARG -> {
+                int equals = value.indexOf('=');
+                if (equals < 1) {
+                    throw invalid(label, value);
+                }
+                yield job.arg(value.substring(0, equals), value.substring(equals + 1));
+            }
+        };
+    }
+
+    private Codec codec(String value) {
+        for (Codec codec : Codec.values()) {
+            if (codec.name().equalsIgnoreCase(value)) {
+                return codec;
+            }
+        }
+        throw invalid("gzip or zstd", value);
+    }
+
+    private int atLeastOne(String value) {
+        int number;
+        try {
+            number = Integer.parseInt(value);
+        } catch (NumberFormatException e) {
+            throw invalid("a number", value);
+        }
+        if (number < 1) {
+            throw new IllegalArgumentException(option() + " must be at least 1, not " + number);
+        }
+        return number;
+    }
+
+    private IllegalArgumentException invalid(String expected, String value) {
+        return new IllegalArgumentException(option() + " takes " + expected + ", not '" + value + "'");
+    }
+}

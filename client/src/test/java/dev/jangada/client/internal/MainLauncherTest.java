@@ -1,0 +1,41 @@
+package dev.jangada.client.internal;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
+
+import dev.jangada.client.Job;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class MainLauncherTest {
+    private static Job read(String line) {
+        return new MainLauncher(Job.builtIn("wordcount"), List.of(line.split(" "))).read();
+    }
+
+    @Test
+    void valueFollowsASpaceOrAnEqualsSign() {
+        Job job = read("in --output /out --overwrite --reducers=3 --split-size 1KiB --arg=a=b=c more");
+        assertThat(job.inputs()).hasSize(2);
+        assertThat(job.outputPath()).contains("/out");
+        assertThat(job.overwrites()).isTrue();
+        assertThat(job.reducers()).isEqualTo(3);
+        assertThat(job.splitSize()).isEqualTo(1024);
+        assertThat(job.arguments()).containsEntry("a", "b=c");
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            --reducers many   | --reducers takes a number
+            --reducers 0      | --reducers must be at least 1
+            --arg =b          | --arg takes KEY=VALUE
+            --compress lz4    | --compress takes gzip or zstd
+            --output          | missing value for --output
+            --overwrite=false | there is no option --overwrite=
+            --detach          | there is no option --detach here: the arguments are INPUT... and the options --output DIR, --overwrite,
+            """)
+    void malformedArgumentIsRefused(String line, String message) {
+        assertThatIllegalArgumentException().isThrownBy(() -> read(line)).withMessageStartingWith(message);
+    }
+}
