@@ -1,5 +1,6 @@
 package dev.jangada.cli;
 
+import dev.jangada.api.internal.DaemonThreads;
 import dev.jangada.client.Jangada;
 import dev.jangada.client.JangadaException;
 import dev.jangada.client.address.MasterAddresses;
@@ -26,9 +27,7 @@ final class ConnectionWarmUp {
             return;
         }
         findMasters(arguments).filter(masters -> !masters.isBlank()).ifPresent(masters -> {
-            Thread thread = new Thread(() -> call(masters), "connection-warm-up");
-            thread.setDaemon(true);
-            thread.start();
+            DaemonThreads.start("connection-warm-up", () -> call(masters));
         });
     }
 

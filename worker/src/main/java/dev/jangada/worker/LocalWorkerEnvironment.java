@@ -1,5 +1,6 @@
 package dev.jangada.worker;
 
+import dev.jangada.api.internal.DaemonThreads;
 import dev.jangada.protocol.RefusalCounter;
 import dev.jangada.protocol.ResourceUse;
 import dev.jangada.protocol.Transport;
@@ -59,11 +60,8 @@ final class LocalWorkerEnvironment implements WorkerEnvironment, Closeable {
     private final ShuffleService shuffle;
     private final String hostId;
     private final Inspections inspections = new Inspections();
-    private final ScheduledExecutorService cleaning = Executors.newSingleThreadScheduledExecutor(task -> {
-        Thread thread = new Thread(task, "worker-cleaning");
-        thread.setDaemon(true);
-        return thread;
-    });
+    private final ScheduledExecutorService cleaning =
+            Executors.newSingleThreadScheduledExecutor(DaemonThreads.named("worker-cleaning"));
     private volatile ShuffleService.Identity identity;
     private volatile @Nullable InProcessExecutor inProcess;
     private volatile @Nullable LogTailWatcher logWatcher;

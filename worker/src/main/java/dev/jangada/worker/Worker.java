@@ -269,11 +269,6 @@ public final class Worker implements AutoCloseable {
         }
     }
 
-    /** Makes SIGTERM and Ctrl-C drain this worker before the process ends. */
-    public void drainOnShutdown() {
-        Runtime.getRuntime().addShutdownHook(new Thread(this::drain, "worker-drain"));
-    }
-
     /**
      * Waits until the worker is closed or refused.
      *

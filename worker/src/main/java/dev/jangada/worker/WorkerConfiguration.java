@@ -115,22 +115,6 @@ public record WorkerConfiguration(
                 isPreemptible);
     }
 
-    /** Returns a copy that stores each output as soon as it is committed. */
-    public WorkerConfiguration preemptible() {
-        return new WorkerConfiguration(
-                id,
-                masters,
-                directory,
-                slots,
-                dataPort,
-                executors,
-                drainGrace,
-                hostId,
-                keepsOutputsInMemory,
-                cacheBytes,
-                true);
-    }
-
     /** Returns the approximate heap that one attempt's buffers may use. The same amount is left for user code. */
     public long attemptMemoryBytes() {
         return Math.max(1 << 20, executors.memoryBytes() / 2 / slots);

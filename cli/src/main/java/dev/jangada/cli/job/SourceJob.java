@@ -5,6 +5,7 @@ import dev.jangada.cli.terminal.CommandException;
 import dev.jangada.cli.terminal.ExitCode;
 import dev.jangada.client.Jangada;
 import dev.jangada.client.Job;
+import dev.jangada.client.internal.classpath.ClassLocations;
 import dev.jangada.client.internal.classpath.SourceFileCompiler;
 import dev.jangada.data.Warehouse;
 import dev.jangada.planner.loader.UserClassLoader;
@@ -13,7 +14,6 @@ import dev.jangada.tables.Csv;
 import java.io.File;
 import java.io.IOException;
 import java.lang.reflect.Modifier;
-import java.net.URISyntaxException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -38,7 +38,7 @@ final class SourceJob {
         if (!Files.isRegularFile(source)) {
             throw CommandException.usage("the source file " + source + " does not exist");
         }
-        String classPath = Stream.concat(VISIBLE.stream().map(SourceJob::locationOf), libraries.stream())
+        String classPath = Stream.concat(VISIBLE.stream().map(ClassLocations::locationOf), libraries.stream())
                 .map(Path::toString)
                 .collect(Collectors.joining(File.pathSeparator));
         Path jar = SourceFileCompiler.compile(source, classPath);
@@ -54,15 +54,6 @@ final class SourceJob {
                             : source + " has several jobs, " + jobs + ": name one of them " + named);
         }
         return Job.jar(jar, preferred.get(0));
-    }
-
-    private static Path locationOf(Class<?> type) {
-        try {
-            return Path.of(
-                    type.getProtectionDomain().getCodeSource().getLocation().toURI());
-        } catch (URISyntaxException e) {
-            throw new IllegalStateException("the location of " + type + " is not a path", e);
-        }
     }
 
     /** Loads the classes without initializing them, so that no user code runs. */

@@ -18,7 +18,6 @@ import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.CountDownLatch;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import picocli.CommandLine.Command;
@@ -85,19 +84,7 @@ public final class ConsoleCommand extends ServerCommand {
             // log.
             terminal.out().println("Open " + link);
         }
-        CountDownLatch ended = new CountDownLatch(1);
-        return new Server() {
-            @Override
-            public void awaitEnd() throws InterruptedException {
-                ended.await();
-            }
-
-            @Override
-            public void stop() throws Exception {
-                server.close();
-                ended.countDown();
-            }
-        };
+        return Server.closing(server);
     }
 
     private void printLinks(MasterAddresses masters, String here, String login) {

@@ -20,7 +20,6 @@ import dev.jangada.master.replication.Leadership.MasterAddress;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.CountDownLatch;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 
@@ -94,19 +93,7 @@ public final class MasterCommand extends ServerCommand {
         HeapCheck.endWhenExhausted(configuration.fatal());
         Master master = Master.start(configuration, ConsoleExtension::new);
         SecuritySetting.warn(configuration.security());
-        CountDownLatch ended = new CountDownLatch(1);
-        return new Server() {
-            @Override
-            public void awaitEnd() throws InterruptedException {
-                ended.await();
-            }
-
-            @Override
-            public void stop() {
-                master.close();
-                ended.countDown();
-            }
-        };
+        return Server.closing(master);
     }
 
     private static MasterConfiguration configuration(Settings settings) {

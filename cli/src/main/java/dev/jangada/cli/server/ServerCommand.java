@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Callable;
+import java.util.concurrent.CountDownLatch;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine;
@@ -112,6 +113,23 @@ public abstract class ServerCommand implements Callable<Integer> {
             @Override
             public void stop() {}
         };
+
+        /** Returns a server that runs until it is stopped, which closes {@code resource}. */
+        static Server closing(AutoCloseable resource) {
+            CountDownLatch ended = new CountDownLatch(1);
+            return new Server() {
+                @Override
+                public void awaitEnd() throws InterruptedException {
+                    ended.await();
+                }
+
+                @Override
+                public void stop() throws Exception {
+                    resource.close();
+                    ended.countDown();
+                }
+            };
+        }
 
         /** Blocks until the server has stopped, for any reason. */
         void awaitEnd() throws Exception;

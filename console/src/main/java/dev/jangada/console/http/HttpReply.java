@@ -2,6 +2,7 @@ package dev.jangada.console.http;
 
 import dev.jangada.protocol.Errors;
 import dev.jangada.protocol.HealthProbe;
+import dev.jangada.protocol.ProtoJson;
 import dev.jangada.protocol.v1.ErrorCode;
 import dev.jangada.protocol.v1.ErrorDetail;
 import io.grpc.StatusRuntimeException;
@@ -36,7 +37,7 @@ record HttpReply(int status, String type, ByteBuffer body) {
     }
 
     static HttpReply error(int status, String code, String message, String remedy) {
-        return of(status, JSON, Json.pretty(Map.of("code", code, "message", message, "remedy", remedy)));
+        return of(status, JSON, ProtoJson.pretty(Map.of("code", code, "message", message, "remedy", remedy)));
     }
 
     static HttpReply error(StatusRuntimeException refusal) {

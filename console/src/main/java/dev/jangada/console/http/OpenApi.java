@@ -3,6 +3,7 @@ package dev.jangada.console.http;
 import com.google.protobuf.Descriptors.Descriptor;
 import com.google.protobuf.Descriptors.EnumValueDescriptor;
 import com.google.protobuf.Descriptors.FieldDescriptor;
+import dev.jangada.protocol.ProtoJson;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -19,7 +20,7 @@ final class OpenApi {
     private OpenApi() {}
 
     static String text() {
-        return Json.pretty(new OpenApi().document());
+        return ProtoJson.pretty(new OpenApi().document());
     }
 
     private Map<String, Object> document() {

@@ -86,8 +86,8 @@ public final class ReportPage {
     private void addSteps(String job) {
         String base = "jobs/" + job;
         JobGraphResponse graph = (JobGraphResponse) add(base + "/graph", Map.of());
-        responses.put(base + "/graph.svg", Json.pretty(GraphSvg.inConsole(graph, job, GraphSvg.DEFAULT_WIDTH)));
-        responses.put(base + "/graph.svg?narrow", Json.pretty(GraphSvg.inConsole(graph, job, NARROW_WIDTH)));
+        responses.put(base + "/graph.svg", ProtoJson.pretty(GraphSvg.inConsole(graph, job, GraphSvg.DEFAULT_WIDTH)));
+        responses.put(base + "/graph.svg?narrow", ProtoJson.pretty(GraphSvg.inConsole(graph, job, NARROW_WIDTH)));
         graph.getNodesList().stream()
                 .filter(node -> node.getIterations() > 0)
                 .sorted(Comparator.comparingLong(node -> -node.getActiveMillis()))
@@ -132,7 +132,7 @@ public final class ReportPage {
             String reason = e instanceof StatusRuntimeException refusal
                     ? Errors.detailOf(refusal).map(ErrorDetail::getMessage).orElse("the cluster did not answer")
                     : String.valueOf(e.getMessage());
-            responses.put(key(path, query), Json.pretty(Map.of("refusal", reason)));
+            responses.put(key(path, query), ProtoJson.pretty(Map.of("refusal", reason)));
         }
     }
 
@@ -147,14 +147,14 @@ public final class ReportPage {
         Map<String, String> modules = new TreeMap<>();
         addModule("/app.js", modules);
         String data = responses.entrySet().stream()
-                .map(each -> Json.pretty(each.getKey()) + ":" + each.getValue())
+                .map(each -> ProtoJson.pretty(each.getKey()) + ":" + each.getValue())
                 .collect(Collectors.joining(",", "{", "}"));
-        String report = "{\"job\":" + Json.pretty(job.getId()) + ",\"start\":" + Json.pretty(start) + ",\"atMillis\":"
-                + System.currentTimeMillis() + ",\"responses\":" + data + "}";
+        String report = "{\"job\":" + ProtoJson.pretty(job.getId()) + ",\"start\":" + ProtoJson.pretty(start)
+                + ",\"atMillis\":" + System.currentTimeMillis() + ",\"responses\":" + data + "}";
         Map<String, String> parts = Map.of(
                 "ICON", dataUrl("image/svg+xml", text("/icon.svg")),
                 "STYLE", text("/uplot.css") + text("/console.css") + text("/graph.css"),
-                "MODULES", Json.pretty(Map.of("imports", modules)),
+                "MODULES", ProtoJson.pretty(Map.of("imports", modules)),
                 "DATA", report.replace("<", "\\u003c")); // Text from a job must not be able to end the script element.
         return Pattern.compile("\\{\\{([A-Z]+)}}")
                 .matcher(text("/report.html"))

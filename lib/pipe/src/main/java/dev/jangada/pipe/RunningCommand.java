@@ -2,6 +2,7 @@ package dev.jangada.pipe;
 
 import dev.jangada.api.Command;
 import dev.jangada.api.function.TaskContext;
+import dev.jangada.api.internal.DaemonThreads;
 import dev.jangada.api.text.ByteSink;
 import dev.jangada.api.text.Utf8;
 import java.io.IOException;
@@ -90,10 +91,7 @@ public final class RunningCommand implements AutoCloseable {
     }
 
     private void startThread(String name, Runnable body) {
-        Thread thread = new Thread(body, name);
-        thread.setDaemon(true);
-        thread.start();
-        threads.add(thread);
+        threads.add(DaemonThreads.start(name, body));
     }
 
     /** Returns the buffer for the command's input. */

@@ -1,5 +1,6 @@
 package dev.jangada.protocol;
 
+import dev.jangada.api.internal.DaemonThreads;
 import dev.jangada.protocol.v1.Reachability;
 import io.grpc.Status;
 import io.netty.channel.ConnectTimeoutException;
@@ -32,9 +33,7 @@ public final class PortCheck {
      */
     public static CompletableFuture<Reachability> connect(String address) {
         CompletableFuture<Reachability> result = new CompletableFuture<>();
-        Thread thread = new Thread(() -> result.complete(tryToConnect(address)), "port-check");
-        thread.setDaemon(true);
-        thread.start();
+        DaemonThreads.start("port-check", () -> result.complete(tryToConnect(address)));
         return result.completeOnTimeout(
                 Reachability.UNKNOWN_NAME, LOOKUP_TIMEOUT_MILLIS + CONNECT_TIMEOUT_MILLIS, TimeUnit.MILLISECONDS);
     }

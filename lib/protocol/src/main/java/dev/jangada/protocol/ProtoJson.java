@@ -8,6 +8,7 @@ import com.google.protobuf.Descriptors.FieldDescriptor;
 import com.google.protobuf.Message;
 import java.io.IOException;
 import java.io.StringWriter;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -27,12 +28,21 @@ public final class ProtoJson {
 
     /** Returns the message as a JSON object, indented if {@code pretty}. */
     public static String print(Message message, boolean pretty) {
+        return text(message, pretty);
+    }
+
+    /** Returns indented JSON with a final newline for a map, list, string or boolean. Keys are sorted. */
+    public static String pretty(Object value) {
+        return text(value, true) + "\n";
+    }
+
+    private static String text(Object value, boolean pretty) {
         StringWriter text = new StringWriter();
         try (JsonGenerator json = JSON.createGenerator(text)) {
             if (pretty) {
                 json.useDefaultPrettyPrinter();
             }
-            write(message, json);
+            writeValue(value, json);
         } catch (IOException e) {
             throw new java.io.UncheckedIOException("writing JSON to memory failed", e);
         }
@@ -48,39 +58,37 @@ public final class ProtoJson {
             }
             json.writeFieldName(field.getJsonName());
             Object value = message.getField(field);
-            if (field.isMapField()) {
-                writeMap((List<?>) value, json);
-            } else if (field.isRepeated()) {
-                json.writeStartArray();
-                for (Object element : (List<?>) value) {
-                    writeValue(element, json);
-                }
-                json.writeEndArray();
-            } else {
-                writeValue(value, json);
-            }
+            writeValue(field.isMapField() ? toMap((List<?>) value) : value, json);
         }
         json.writeEndObject();
     }
 
-    private static void writeMap(List<?> entries, JsonGenerator json) throws IOException {
-        Map<String, Object> sorted = new TreeMap<>();
+    private static Map<String, Object> toMap(List<?> entries) {
+        Map<String, Object> map = new HashMap<>();
         for (Object entry : entries) {
             Message pair = (Message) entry;
             List<FieldDescriptor> keyAndValue = pair.getDescriptorForType().getFields();
-            sorted.put(String.valueOf(pair.getField(keyAndValue.get(0))), pair.getField(keyAndValue.get(1)));
+            map.put(String.valueOf(pair.getField(keyAndValue.get(0))), pair.getField(keyAndValue.get(1)));
         }
-        json.writeStartObject();
-        for (Map.Entry<String, Object> entry : sorted.entrySet()) {
-            json.writeFieldName(entry.getKey());
-            writeValue(entry.getValue(), json);
-        }
-        json.writeEndObject();
+        return map;
     }
 
     private static void writeValue(Object value, JsonGenerator json) throws IOException {
         if (value instanceof Message message) {
             write(message, json);
+        } else if (value instanceof Map<?, ?> map) {
+            json.writeStartObject();
+            for (Map.Entry<?, ?> entry : new TreeMap<Object, Object>(map).entrySet()) {
+                json.writeFieldName(entry.getKey().toString());
+                writeValue(entry.getValue(), json);
+            }
+            json.writeEndObject();
+        } else if (value instanceof List<?> list) {
+            json.writeStartArray();
+            for (Object element : list) {
+                writeValue(element, json);
+            }
+            json.writeEndArray();
         } else if (value instanceof EnumValueDescriptor name) {
             json.writeString(name.getName());
         } else if (value instanceof ByteString bytes) {

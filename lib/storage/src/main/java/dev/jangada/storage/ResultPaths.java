@@ -2,8 +2,6 @@ package dev.jangada.storage;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.security.SecureRandom;
 import java.util.HexFormat;
 import java.util.Optional;
@@ -32,12 +30,8 @@ public final class ResultPaths {
 
     /** Returns the output directory below a warehouse. */
     public static String output(String warehouse, String secret) {
-        try {
-            byte[] hash = MessageDigest.getInstance("SHA-256").digest(secret.getBytes(UTF_8));
-            return warehouse + DIRECTORY + HexFormat.of().formatHex(hash, 0, SECRET_BYTES);
-        } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException("SHA-256 is required of every JVM", e);
-        }
+        byte[] hash = Checksums.sha256().digest(secret.getBytes(UTF_8));
+        return warehouse + DIRECTORY + HexFormat.of().formatHex(hash, 0, SECRET_BYTES);
     }
 
     /** Returns the name by which a client asks a worker for a part. */

@@ -1,5 +1,6 @@
 package dev.jangada.worker.artifact;
 
+import dev.jangada.storage.Checksums;
 import dev.jangada.worker.local.UntrustedFiles;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -12,7 +13,6 @@ import java.nio.file.StandardOpenOption;
 import java.security.DigestInputStream;
 import java.security.DigestOutputStream;
 import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -85,7 +85,7 @@ public final class ArtifactCache {
      */
     private static boolean isIntact(String digest, Path file) throws ArtifactException {
         try (DigestInputStream in =
-                new DigestInputStream(Channels.newInputStream(UntrustedFiles.open(file)), sha256())) {
+                new DigestInputStream(Channels.newInputStream(UntrustedFiles.open(file)), Checksums.sha256())) {
             in.transferTo(OutputStream.nullOutputStream());
             boolean isIntact = hex(in.getMessageDigest()).equals(digest);
             if (!isIntact) {
@@ -100,14 +100,6 @@ public final class ArtifactCache {
         }
     }
 
-    private static MessageDigest sha256() {
-        try {
-            return MessageDigest.getInstance("SHA-256");
-        } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException("every JVM has SHA-256", e);
-        }
-    }
-
     private static String hex(MessageDigest digest) {
         return HexFormat.of().formatHex(digest.digest());
     }
@@ -115,7 +107,7 @@ public final class ArtifactCache {
     private void fetch(String digest, Path file) throws ArtifactException {
         Path draft = directory.resolve(digest + ".new");
         try {
-            MessageDigest sha256 = sha256();
+            MessageDigest sha256 = Checksums.sha256();
             try (OutputStream out = new DigestOutputStream(
                     Channels.newOutputStream(UntrustedFiles.open(
                             draft,

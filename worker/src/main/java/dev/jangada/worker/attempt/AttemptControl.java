@@ -1,5 +1,6 @@
 package dev.jangada.worker.attempt;
 
+import dev.jangada.api.internal.DaemonThreads;
 import dev.jangada.engine.task.CancellationCheck;
 import dev.jangada.engine.task.TaskCancelledException;
 import java.util.Optional;
@@ -42,9 +43,7 @@ public final class AttemptControl implements CancellationCheck {
     public void stop() {
         stopped = true;
         if (runner != null && isInterrupting.compareAndSet(false, true)) {
-            Thread interrupter = new Thread(this::interrupt, "attempt-stop");
-            interrupter.setDaemon(true);
-            interrupter.start();
+            DaemonThreads.start("attempt-stop", this::interrupt);
         }
     }
 

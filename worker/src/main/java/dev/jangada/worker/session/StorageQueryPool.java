@@ -1,9 +1,9 @@
 package dev.jangada.worker.session;
 
+import dev.jangada.api.internal.DaemonThreads;
 import dev.jangada.protocol.v1.Report;
 import dev.jangada.protocol.v1.StorageQuery;
 import dev.jangada.protocol.v1.WorkerMessage;
-import dev.jangada.worker.executor.DaemonThreads;
 import dev.jangada.worker.local.StorageQueryHandler;
 import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.ThreadPoolExecutor;

@@ -2,6 +2,7 @@ package dev.jangada.worker.session;
 
 import com.codahale.metrics.Counter;
 import com.codahale.metrics.MetricRegistry;
+import dev.jangada.api.internal.DaemonThreads;
 import dev.jangada.protocol.HealthProbe;
 import dev.jangada.protocol.RefusalCounter;
 import dev.jangada.protocol.ResourceUse;
@@ -18,7 +19,6 @@ import dev.jangada.protocol.v1.WorkerMessage;
 import dev.jangada.protocol.v1.WorkerMetrics;
 import dev.jangada.security.Security;
 import dev.jangada.worker.attempt.AttemptNames;
-import dev.jangada.worker.executor.DaemonThreads;
 import dev.jangada.worker.local.LogReader;
 import dev.jangada.worker.local.WorkerDirectory;
 import dev.jangada.worker.shuffle.LinkProber;

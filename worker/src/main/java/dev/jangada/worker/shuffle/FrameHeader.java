@@ -1,8 +1,8 @@
 package dev.jangada.worker.shuffle;
 
 import com.google.protobuf.MessageLite;
+import dev.jangada.storage.Checksums;
 import java.nio.ByteBuffer;
-import java.util.zip.CRC32C;
 
 /**
  * The header of each data port message (see {@code docs/internals/formats/data-port.md}). It has a checksum because a
@@ -27,7 +27,7 @@ record FrameHeader(int length, int crc32c) {
         return ByteBuffer.allocate(BYTES + content.length)
                 .putInt(MAGIC)
                 .putInt(content.length)
-                .putInt(checksum(content))
+                .putInt(Checksums.crc32c(content))
                 .put(content)
                 .array();
     }
@@ -52,15 +52,9 @@ record FrameHeader(int length, int crc32c) {
      * @throws FetchException if the checksum does not match
      */
     byte[] verify(byte[] message) throws FetchException {
-        if (checksum(message) != crc32c) {
+        if (Checksums.crc32c(message) != crc32c) {
             throw FetchException.broken("a message was damaged in transit", null);
         }
         return message;
-    }
-
-    private static int checksum(byte[] message) {
-        CRC32C crc = new CRC32C();
-        crc.update(message);
-        return (int) crc.getValue();
     }
 }

@@ -41,11 +41,6 @@ public final class MapOutputTracker {
         return table.departures();
     }
 
-    /** Returns the whole table as a change from version 0. */
-    public synchronized MapOutputs snapshot() {
-        return table.snapshot();
-    }
-
     /** Returns the table's version. */
     public synchronized long version() {
         return table.version();

@@ -5,6 +5,7 @@ import dev.jangada.engine.task.Segment;
 import dev.jangada.engine.task.SegmentSource;
 import dev.jangada.engine.task.SegmentUnavailableException;
 import dev.jangada.engine.task.TaskException;
+import dev.jangada.formats.BulkInputStream;
 import dev.jangada.protocol.HeldOutputsCodec;
 import dev.jangada.protocol.v1.AttemptRef;
 import dev.jangada.protocol.v1.FetchErrorKind;
@@ -381,7 +382,7 @@ public final class SegmentFetcher implements SegmentSource, Closeable {
     }
 
     /** A segment from a worker. It continues in the stored copy if that worker fails. */
-    private final class FailoverStream extends InputStream {
+    private final class FailoverStream extends BulkInputStream {
         private final WorkerLocation holder;
         private InputStream in;
         private long delivered;
@@ -390,12 +391,6 @@ public final class SegmentFetcher implements SegmentSource, Closeable {
         FailoverStream(WorkerLocation holder, InputStream in) {
             this.holder = holder;
             this.in = in;
-        }
-
-        @Override
-        public int read() throws IOException {
-            byte[] one = new byte[1];
-            return read(one, 0, 1) < 0 ? -1 : Byte.toUnsignedInt(one[0]);
         }
 
         @Override

@@ -2,12 +2,12 @@ package dev.jangada.worker.shuffle;
 
 import dev.jangada.engine.task.Segment;
 import dev.jangada.engine.task.SegmentUnavailableException;
+import dev.jangada.formats.BulkInputStream;
 import dev.jangada.protocol.v1.AttemptRef;
 import dev.jangada.protocol.v1.FetchAnswer;
 import dev.jangada.protocol.v1.FetchRequest;
 import java.io.Closeable;
 import java.io.IOException;
-import java.io.InputStream;
 import java.io.InterruptedIOException;
 import java.util.ArrayDeque;
 import java.util.Collection;
@@ -208,15 +208,9 @@ final class ShuffleClient implements Closeable {
     }
 
     /** The data of the current segment. */
-    private final class Content extends InputStream {
+    private final class Content extends BulkInputStream {
 
         private boolean isClosed;
-
-        @Override
-        public int read() throws IOException {
-            byte[] one = new byte[1];
-            return read(one, 0, 1) < 0 ? -1 : one[0] & 0xff;
-        }
 
         @Override
         public int read(byte[] target, int offset, int length) throws IOException {

@@ -1,10 +1,12 @@
 package dev.jangada.worker.shuffle;
 
+import dev.jangada.api.internal.DaemonThreads;
 import dev.jangada.engine.run.Extent;
 import dev.jangada.engine.run.RunIndex;
 import dev.jangada.engine.task.CorruptSegmentException;
 import dev.jangada.engine.task.Segment;
 import dev.jangada.engine.task.SegmentUnavailableException;
+import dev.jangada.formats.BulkInputStream;
 import dev.jangada.storage.ReadableFile;
 import dev.jangada.storage.StorageException;
 import dev.jangada.storage.StorageRetries;
@@ -41,12 +43,8 @@ public final class StoredSegments implements Closeable {
     private static final int MAX_RETRIES = 6;
 
     /** The slots of a worker and {@link #REQUESTS_AHEAD} bound the number of threads. */
-    private static final ExecutorService THREADS = Executors.newCachedThreadPool(work -> {
-        Thread thread = new Thread(null, work, "stored-read-ahead", 0, false);
-        thread.setContextClassLoader(StoredSegments.class.getClassLoader());
-        thread.setDaemon(true);
-        return thread;
-    });
+    private static final ExecutorService THREADS = Executors.newCachedThreadPool(
+            DaemonThreads.shared("stored-read-ahead", StoredSegments.class.getClassLoader()));
 
     private final Source source;
     private final int partition;
@@ -199,7 +197,7 @@ public final class StoredSegments implements Closeable {
     }
 
     /** Streams a long segment. */
-    private final class Range extends InputStream {
+    private final class Range extends BulkInputStream {
         private final String name;
         private final long end;
         private long position;
@@ -209,12 +207,6 @@ public final class StoredSegments implements Closeable {
             this.name = name;
             this.position = position;
             this.end = end;
-        }
-
-        @Override
-        public int read() throws IOException {
-            byte[] one = new byte[1];
-            return read(one, 0, 1) < 0 ? -1 : Byte.toUnsignedInt(one[0]);
         }
 
         @Override

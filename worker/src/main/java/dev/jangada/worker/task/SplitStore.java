@@ -2,14 +2,13 @@ package dev.jangada.worker.task;
 
 import dev.jangada.api.internal.SplitAffinity;
 import dev.jangada.engine.input.Split;
+import dev.jangada.storage.Checksums;
 import dev.jangada.storage.OutputArea;
 import dev.jangada.storage.StorageException;
 import dev.jangada.storage.support.ParallelRequests;
 import dev.jangada.worker.job.NoOutput;
 import java.io.ByteArrayOutputStream;
 import java.nio.ByteBuffer;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HexFormat;
@@ -120,10 +119,6 @@ final class SplitStore {
     }
 
     private static byte[] digest(byte[] page) {
-        try {
-            return Arrays.copyOf(MessageDigest.getInstance("SHA-256").digest(page), DIGEST_BYTES);
-        } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException("every JVM has SHA-256", e);
-        }
+        return Arrays.copyOf(Checksums.sha256().digest(page), DIGEST_BYTES);
     }
 }

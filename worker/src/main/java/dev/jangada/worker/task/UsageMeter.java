@@ -3,24 +3,18 @@ package dev.jangada.worker.task;
 import dev.jangada.engine.run.DiskTime;
 import dev.jangada.engine.run.RunFile;
 import dev.jangada.engine.runtime.RuntimeJob;
+import dev.jangada.engine.runtime.TaskJvms;
 import dev.jangada.protocol.v1.TaskUsage;
-import java.lang.management.GarbageCollectorMXBean;
 import java.lang.management.ManagementFactory;
 import java.lang.management.ThreadMXBean;
-import java.util.List;
 import java.util.concurrent.TimeUnit;
 
 /** Measures the CPU, garbage collection and disk time of one attempt. Owned by the attempt's thread. */
 final class UsageMeter {
     private static final ThreadMXBean THREADS = ManagementFactory.getThreadMXBean();
 
-    /** The other beans of concurrent collectors report time in which the job keeps running. */
-    private static final List<GarbageCollectorMXBean> PAUSES = ManagementFactory.getGarbageCollectorMXBeans().stream()
-            .filter(bean -> !bean.getName().endsWith("Cycles"))
-            .toList();
-
     private final long cpuNanos = cpuNanos();
-    private final long gcMillis = gcMillis();
+    private final long gcMillis = TaskJvms.gcMillis();
     private final long diskNanos = DiskTime.nanos();
     private long resultRecords;
     private long otherCpuMillis;
@@ -28,14 +22,6 @@ final class UsageMeter {
 
     private static long cpuNanos() {
         return THREADS.isCurrentThreadCpuTimeSupported() ? THREADS.getCurrentThreadCpuTime() : 0;
-    }
-
-    private static long gcMillis() {
-        long millis = 0;
-        for (GarbageCollectorMXBean bean : PAUSES) {
-            millis += bean.getCollectionTime();
-        }
-        return millis;
     }
 
     /** Notes the run file that the attempt keeps. */
@@ -53,7 +39,7 @@ final class UsageMeter {
     TaskUsage read() {
         return TaskUsage.newBuilder()
                 .setCpuMillis(TimeUnit.NANOSECONDS.toMillis(Math.max(0, cpuNanos() - cpuNanos)) + otherCpuMillis)
-                .setGcMillis(gcMillis() - gcMillis + otherGcMillis)
+                .setGcMillis(TaskJvms.gcMillis() - gcMillis + otherGcMillis)
                 .setDiskMillis(TimeUnit.NANOSECONDS.toMillis(DiskTime.nanos() - diskNanos))
                 .setResultRecords(resultRecords)
                 .build();

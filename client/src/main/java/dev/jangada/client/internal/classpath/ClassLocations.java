@@ -66,7 +66,8 @@ public final class ClassLocations {
         return List.copyOf(locations);
     }
 
-    private static Path locationOf(Class<?> type) {
+    /** Returns the jar or directory from which a class was loaded. */
+    public static Path locationOf(Class<?> type) {
         if (type.isHidden()) {
             throw new InvalidJobException(
                     Fault.DEFINITION,

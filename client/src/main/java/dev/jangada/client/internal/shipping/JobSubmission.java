@@ -24,11 +24,10 @@ import dev.jangada.protocol.v1.JobOptions;
 import dev.jangada.protocol.v1.JobProgram;
 import dev.jangada.protocol.v1.JobRequest;
 import dev.jangada.protocol.v1.WorkerOptions;
+import dev.jangada.storage.Checksums;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.time.Duration;
 import java.util.HexFormat;
 import java.util.LinkedHashMap;
@@ -229,11 +228,7 @@ public record JobSubmission(JobRequest request, Map<String, byte[]> artifacts, O
     }
 
     static String digest(byte[] bytes) {
-        try {
-            return HexFormat.of().formatHex(MessageDigest.getInstance("SHA-256").digest(bytes));
-        } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException("SHA-256 is required of every JVM", e);
-        }
+        return HexFormat.of().formatHex(Checksums.sha256().digest(bytes));
     }
 
     private static JobRequest.Builder request(Job job, Map<String, byte[]> artifacts, boolean embedded) {

@@ -17,6 +17,7 @@ import dev.jangada.client.internal.rpc.MasterClient;
 import dev.jangada.data.Warehouse;
 import dev.jangada.planner.graph.ResultFormat;
 import dev.jangada.protocol.JobRequests;
+import dev.jangada.storage.Checksums;
 import dev.jangada.storage.ReadableFile;
 import dev.jangada.storage.ResultPaths;
 import dev.jangada.storage.Storage;
@@ -36,7 +37,6 @@ import java.util.UUID;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
-import java.util.zip.CRC32C;
 import org.slf4j.LoggerFactory;
 
 /**
@@ -136,9 +136,7 @@ public final class ReturnedOutput implements AutoCloseable {
                 count = file.read(done, bytes, done, Math.min(1 << 20, bytes.length - done));
             }
         }
-        CRC32C crc = new CRC32C();
-        crc.update(bytes);
-        if ((int) crc.getValue() != (int) part.crc32c()) {
+        if (Checksums.crc32c(bytes) != (int) part.crc32c()) {
             throw StorageException.permanent(
                     part.name() + " has a wrong checksum: check the storage, and run the job again.");
         }

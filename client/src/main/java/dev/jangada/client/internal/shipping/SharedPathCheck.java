@@ -22,7 +22,6 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.stream.IntStream;
@@ -65,18 +64,6 @@ public final class SharedPathCheck {
         this.job = job;
         this.notices = notices;
         this.survey = new PathSurvey(leader);
-    }
-
-    /**
-     * Compares a local directory on this host and on all workers that respond.
-     *
-     * @return a description of what each host sees, or empty if no difference was found
-     */
-    public static Optional<String> checkDirectory(MasterClient masters, String path) {
-        HostViews<DirectoryFingerprint> views = new PathSurvey(PathSurvey.leaderOf(masters)).directory(path);
-        return Optional.of(views)
-                .filter(seen -> seen.isStable() && !seen.allAgree())
-                .map(seen -> describe(seen, true, path));
     }
 
     /**

@@ -2,10 +2,10 @@ package dev.jangada.engine.input;
 
 import dev.jangada.api.format.FormatException;
 import dev.jangada.engine.input.Bzip2File.Block;
+import dev.jangada.formats.BulkInputStream;
 import dev.jangada.formats.Compression;
 import dev.jangada.formats.Newlines;
 import java.io.IOException;
-import java.io.InputStream;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
  * checks that a search from there finds the block that really follows. The first range starts at the header. By induction, if
  * all ranges succeed, they have read each block exactly once.
  */
-final class Bzip2Lines extends InputStream {
+final class Bzip2Lines extends BulkInputStream {
     private final Bzip2File file;
     private final FileRange range;
     private final UnaryOperator<IOException> onFailure;
@@ -53,12 +53,6 @@ final class Bzip2Lines extends InputStream {
                 cursor.startAfter(block);
             }
         }
-    }
-
-    @Override
-    public int read() throws IOException {
-        byte[] one = new byte[1];
-        return read(one, 0, 1) < 0 ? -1 : one[0] & 0xff;
     }
 
     @Override

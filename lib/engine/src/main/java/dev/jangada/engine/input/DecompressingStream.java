@@ -4,6 +4,7 @@ import com.github.luben.zstd.Zstd;
 import com.github.luben.zstd.ZstdIOException;
 import com.github.luben.zstd.ZstdInputStreamNoFinalizer;
 import dev.jangada.api.format.FormatException;
+import dev.jangada.formats.BulkInputStream;
 import dev.jangada.formats.Compression;
 import dev.jangada.storage.StorageException;
 import java.io.BufferedInputStream;
@@ -22,7 +23,7 @@ import org.tukaani.xz.XZInputStream;
  * Decompresses a file, and reports corrupt data with a {@link FormatException} that names the file. The file may consist
  * of several compressed streams. Checksums are verified, and data after the last stream is an error. Not thread-safe.
  */
-final class DecompressingStream extends InputStream {
+final class DecompressingStream extends BulkInputStream {
 
     private static final int BUFFER_BYTES = 64 << 10;
 
@@ -43,12 +44,6 @@ final class DecompressingStream extends InputStream {
         this.fileName = fileName;
         this.compression = compression;
         this.compressed = compressed;
-    }
-
-    @Override
-    public int read() throws IOException {
-        byte[] one = new byte[1];
-        return read(one, 0, 1) < 0 ? -1 : one[0] & 0xff;
     }
 
     @Override

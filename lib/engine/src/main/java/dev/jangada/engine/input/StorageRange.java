@@ -9,6 +9,7 @@ import dev.jangada.engine.task.InputException;
 import dev.jangada.engine.task.TaskCancelledException;
 import dev.jangada.engine.task.TaskException;
 import dev.jangada.engine.task.UserCodeException;
+import dev.jangada.formats.BulkInputStream;
 import dev.jangada.formats.Compression;
 import dev.jangada.formats.ContentStream;
 import dev.jangada.formats.TextEncoding;
@@ -303,18 +304,12 @@ public final class StorageRange implements InputRange, Closeable {
     }
 
     /** The stored bytes from a position on. Reads go directly into the caller's array. */
-    private final class StoredStream extends InputStream {
+    private final class StoredStream extends BulkInputStream {
 
         private long position;
 
         StoredStream(long position) {
             this.position = position;
-        }
-
-        @Override
-        public int read() throws IOException {
-            byte[] one = new byte[1];
-            return read(one, 0, 1) < 0 ? -1 : one[0] & 0xff;
         }
 
         @Override

@@ -10,10 +10,9 @@ import dev.jangada.engine.task.TaskException;
 import dev.jangada.planner.graph.SortedSide;
 import dev.jangada.planner.graph.SourceKind;
 import dev.jangada.planner.graph.StepResults;
+import dev.jangada.storage.Checksums;
 import java.io.IOException;
 import java.nio.ByteBuffer;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HexFormat;
@@ -91,11 +90,7 @@ public final class BroadcastReader implements StepResults {
     private static String fileName(String name) {
         ByteBuffer chars = ByteBuffer.allocate(name.length() * Character.BYTES);
         chars.asCharBuffer().put(name);
-        try {
-            return HexFormat.of().formatHex(MessageDigest.getInstance("SHA-256").digest(chars.array()));
-        } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException("every Java has SHA-256", e);
-        }
+        return HexFormat.of().formatHex(Checksums.sha256().digest(chars.array()));
     }
 
     @Override

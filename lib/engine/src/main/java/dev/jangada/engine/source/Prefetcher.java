@@ -1,5 +1,6 @@
 package dev.jangada.engine.source;
 
+import dev.jangada.api.internal.DaemonThreads;
 import dev.jangada.engine.task.TaskCancelledException;
 import dev.jangada.engine.task.TaskException;
 import dev.jangada.storage.StorageRetries;
@@ -47,11 +48,7 @@ final class Prefetcher<T, R> implements AutoCloseable {
                 Math.min(
                         Math.min(MAX_THREADS, items.size()),
                         Runtime.getRuntime().maxMemory() / heapBytesPerItem));
-        this.threads = Executors.newFixedThreadPool(width, work -> {
-            Thread thread = new Thread(work, "plan-prefetch");
-            thread.setDaemon(true);
-            return thread;
-        });
+        this.threads = Executors.newFixedThreadPool(width, DaemonThreads.named("plan-prefetch"));
     }
 
     /** Returns the result for the next item, or throws the failure of its loader. */

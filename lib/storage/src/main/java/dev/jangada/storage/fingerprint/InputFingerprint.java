@@ -1,5 +1,6 @@
 package dev.jangada.storage.fingerprint;
 
+import dev.jangada.storage.Checksums;
 import dev.jangada.storage.InputFile;
 import dev.jangada.storage.StorageException;
 import dev.jangada.storage.StorageRetries;
@@ -13,7 +14,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
 import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
@@ -64,8 +64,8 @@ public record InputFingerprint(int files, long bytes, long listing, long changeT
 
     /** Computes the fingerprint of local files that were just listed. */
     public static InputFingerprint of(List<InputFile> files) throws StorageException {
-        MessageDigest listing = sha256();
-        MessageDigest changeTimes = sha256();
+        MessageDigest listing = Checksums.sha256();
+        MessageDigest changeTimes = Checksums.sha256();
         long newest = Long.MIN_VALUE;
         long bytes = 0;
         for (InputFile file : files) {
@@ -93,7 +93,7 @@ public record InputFingerprint(int files, long bytes, long listing, long changeT
     }
 
     private static long content(List<InputFile> files) throws StorageException {
-        MessageDigest digest = sha256();
+        MessageDigest digest = Checksums.sha256();
         for (InputFile file : files) {
             try (InputStream in = Files.newInputStream(Path.of(file.path()))) {
                 digest.update(in.readNBytes((int) file.length()));
@@ -110,14 +110,6 @@ public record InputFingerprint(int files, long bytes, long listing, long changeT
 
     private static long first(MessageDigest digest) {
         return ByteBuffer.wrap(digest.digest()).getLong();
-    }
-
-    private static MessageDigest sha256() {
-        try {
-            return MessageDigest.getInstance("SHA-256");
-        } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException("every JVM has SHA-256", e);
-        }
     }
 
     /** Returns whether both hosts would read the same bytes. */

@@ -1,5 +1,6 @@
 package dev.jangada.storage.fs;
 
+import dev.jangada.api.internal.DaemonThreads;
 import java.io.IOException;
 import java.nio.channels.ClosedByInterruptException;
 import java.nio.channels.FileChannel;
@@ -39,9 +40,7 @@ public final class WriteBehind {
                 channel.force(false);
                 return null;
             });
-            Thread thread = new Thread(sync, "write-behind");
-            thread.setDaemon(true);
-            thread.start();
+            DaemonThreads.start("write-behind", sync);
         }
     }
 

@@ -1,5 +1,6 @@
 package dev.jangada.storage.local;
 
+import dev.jangada.storage.Checksums;
 import dev.jangada.storage.Manifest;
 import dev.jangada.storage.PartFiles;
 import dev.jangada.storage.PartNames;
@@ -19,7 +20,6 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
-import java.util.zip.CRC32C;
 
 /**
  * A file that will be published, and the location in which its attempt wrote it.
@@ -104,9 +104,7 @@ record CommittedFile(PartSummary part, Optional<String> list) {
         } catch (NoSuchFileException e) {
             throw Files.isDirectory(layout.staging().attempts()) ? lost(layout, part, e) : e;
         }
-        CRC32C crc = new CRC32C();
-        crc.update(bytes);
-        if ((int) crc.getValue() != part.crc32c()) {
+        if (Checksums.crc32c(bytes) != part.crc32c()) {
             throw StorageException.permanent("Cannot publish the output " + layout.displayAs() + ": " + file
                     + " of attempt " + part.attempt() + " is damaged; check the disk, and run the job again.");
         }

@@ -1,5 +1,6 @@
 package dev.jangada.storage.memory;
 
+import dev.jangada.storage.Checksums;
 import dev.jangada.storage.InputFile;
 import dev.jangada.storage.JobIdentity;
 import dev.jangada.storage.Manifest;
@@ -19,7 +20,6 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.zip.CRC32C;
 
 /**
  * A storage in memory, for warming up executors and for tests. The pattern {@code *} lists all files. A part is visible
@@ -213,10 +213,8 @@ public final class InMemoryStorage implements Storage {
         @Override
         public PartSummary commit(long records) {
             byte[] bytes = content.toByteArray();
-            CRC32C crc = new CRC32C();
-            crc.update(bytes);
             parts.put(name, bytes);
-            return new PartSummary(name, attempt, records, bytes.length, (int) crc.getValue());
+            return new PartSummary(name, attempt, records, bytes.length, Checksums.crc32c(bytes));
         }
 
         @Override

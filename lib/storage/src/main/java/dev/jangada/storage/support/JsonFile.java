@@ -7,13 +7,13 @@ import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.core.JsonToken;
 import com.fasterxml.jackson.core.util.DefaultIndenter;
 import com.fasterxml.jackson.core.util.DefaultPrettyPrinter;
+import dev.jangada.storage.Checksums;
 import dev.jangada.storage.StorageException;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.time.DateTimeException;
 import java.util.Arrays;
 import java.util.HexFormat;
-import java.util.zip.CRC32C;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -55,9 +55,7 @@ public record JsonFile<T extends Record>(Class<T> type, Style style, String reme
             JsonMapper.of(type).writeFields(content, json);
             if (style == Style.CHECKSUMMED) {
                 json.flush();
-                CRC32C checksum = new CRC32C();
-                checksum.update(bytes.toByteArray());
-                json.writeStringField("crc32c", HexFormat.of().toHexDigits((int) checksum.getValue()));
+                json.writeStringField("crc32c", HexFormat.of().toHexDigits(Checksums.crc32c(bytes.toByteArray())));
             }
             json.writeEndObject();
             json.writeRaw('\n');

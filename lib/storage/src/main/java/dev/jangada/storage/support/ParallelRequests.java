@@ -1,5 +1,6 @@
 package dev.jangada.storage.support;
 
+import dev.jangada.api.internal.DaemonThreads;
 import dev.jangada.storage.StorageException;
 import dev.jangada.storage.StorageRetries;
 import java.util.ArrayList;
@@ -40,7 +41,7 @@ public final class ParallelRequests {
         }
         AtomicBoolean isOver = new AtomicBoolean();
         ExecutorService threads =
-                Executors.newFixedThreadPool(Math.min(atOnce, items.size()), ParallelRequests::daemon);
+                Executors.newFixedThreadPool(Math.min(atOnce, items.size()), DaemonThreads.named("storage-request"));
         try {
             List<Future<R>> running = new ArrayList<>();
             for (T item : items) {
@@ -54,13 +55,6 @@ public final class ParallelRequests {
             isOver.set(true);
             threads.shutdownNow();
         }
-    }
-
-    /** Creates a daemon thread, so that a hung request does not keep the process alive. */
-    private static Thread daemon(Runnable work) {
-        Thread thread = new Thread(work, "storage-request");
-        thread.setDaemon(true);
-        return thread;
     }
 
     private static <T, R> R run(T item, Action<T, R> action, AtomicBoolean isOver) throws StorageException {

@@ -1,15 +1,11 @@
 package dev.jangada.storage.upload;
 
-import dev.jangada.storage.Ancestor;
 import dev.jangada.storage.InputFile;
-import dev.jangada.storage.JobIdentity;
-import dev.jangada.storage.MetadataStore;
-import dev.jangada.storage.OutputArea;
-import dev.jangada.storage.OutputVerification;
 import dev.jangada.storage.ReadableFile;
 import dev.jangada.storage.Storage;
 import dev.jangada.storage.StorageException;
 import dev.jangada.storage.local.LocalReadableFile;
+import dev.jangada.storage.support.ForwardingStorage;
 import dev.jangada.storage.upload.InputUpload.Entry;
 import dev.jangada.storage.upload.InputUpload.Input;
 import java.io.BufferedInputStream;
@@ -27,7 +23,7 @@ import org.jspecify.annotations.Nullable;
  * Serves the inputs that were submitted with a job as an {@link InputUpload}, and forwards all other paths to another
  * storage. Thread-safe.
  */
-public final class UploadedFiles implements Storage {
+public final class UploadedFiles extends ForwardingStorage {
     /** Artifacts are content-addressed, so an uploaded file has only one version. */
     private static final long VERSION = 1L << Integer.SIZE;
 
@@ -121,28 +117,8 @@ public final class UploadedFiles implements Storage {
     }
 
     @Override
-    public OutputArea output(String outputPath, JobIdentity job) throws StorageException {
-        return others.output(outputPath, job);
-    }
-
-    @Override
-    public void checkDisjoint(List<String> inputs, List<InputFile> files, String output) throws StorageException {
-        others.checkDisjoint(inputs, files, output);
-    }
-
-    @Override
-    public OutputVerification verify(String output) throws StorageException {
-        return others.verify(output);
-    }
-
-    @Override
-    public List<Ancestor> ancestors(String path) throws StorageException {
-        return others.ancestors(path);
-    }
-
-    @Override
-    public MetadataStore metadata(String place) throws StorageException {
-        return others.metadata(place);
+    protected Storage storageFor(String path) {
+        return others;
     }
 
     private record Slice(ReadableFile whole, long start, long length) implements ReadableFile {

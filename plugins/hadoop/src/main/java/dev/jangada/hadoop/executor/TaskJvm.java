@@ -1,6 +1,7 @@
 package dev.jangada.hadoop.executor;
 
 import dev.jangada.engine.runtime.RuntimeAttempt;
+import dev.jangada.engine.runtime.TaskJvms;
 import dev.jangada.engine.runtime.TaskRuntime;
 import dev.jangada.engine.task.TaskCancelledException;
 import dev.jangada.hadoop.launch.HadoopJvm;
@@ -43,16 +44,6 @@ final class TaskJvm {
     private static final int KILLED = 137;
     private static final Pattern VARIABLE = Pattern.compile("\\$(?:\\{(\\w+)}|(\\w+))");
 
-    /**
-     * Keeps the optimizing compiler away from the code that only sets up a task. These are an executor's values. In single
-     * runs, they took TeraSort from 16.0 s to 13.2 s. The job's own options follow them, and so override them.
-     */
-    private static final List<String> COMPILER_THRESHOLDS = List.of(
-            "-XX:Tier4InvocationThreshold=60000",
-            "-XX:Tier4MinInvocationThreshold=6000",
-            "-XX:Tier4CompileThreshold=150000",
-            "-XX:Tier4BackEdgeThreshold=400000");
-
     private final Process process;
     private final Path directory;
     private final Settings settings;
@@ -84,7 +75,7 @@ final class TaskJvm {
         environment.put("PWD", directory.toString());
         settings.variables().forEach((name, value) -> environment.put(name, expand(value, environment)));
         List<String> options = new ArrayList<>(List.of("-XX:-UsePerfData", "-XX:+ExitOnOutOfMemoryError"));
-        options.addAll(COMPILER_THRESHOLDS);
+        options.addAll(TaskJvms.COMPILER_THRESHOLDS); // The job's own options follow, and so override them.
         options.add("-Djava.io.tmpdir=" + Files.createDirectory(directory.resolve("tmp")));
         if (settings.options().stream()
                 .noneMatch(option -> option.matches("-XX:\\+Use(G1|Parallel|Serial|Z|Shenandoah)GC"))) {

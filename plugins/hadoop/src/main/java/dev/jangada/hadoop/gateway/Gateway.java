@@ -1,5 +1,6 @@
 package dev.jangada.hadoop.gateway;
 
+import dev.jangada.api.internal.DaemonThreads;
 import dev.jangada.client.Jangada;
 import dev.jangada.client.JangadaException;
 import dev.jangada.client.JobStatus;
@@ -139,19 +140,15 @@ public final class Gateway implements AutoCloseable {
             return first;
         }
         watched.put(id, first);
-        Thread thread = new Thread(
-                () -> {
-                    try {
-                        await(id, Optional.empty());
-                    } catch (JangadaException e) {
-                        // The next request for the job contacts the masters, and reports the problem.
-                    } finally {
-                        watched.remove(id);
-                    }
-                },
-                "watch-" + id);
-        thread.setDaemon(true);
-        thread.start();
+        DaemonThreads.start("watch-" + id, () -> {
+            try {
+                await(id, Optional.empty());
+            } catch (JangadaException e) {
+                // The next request for the job contacts the masters, and reports the problem.
+            } finally {
+                watched.remove(id);
+            }
+        });
         return first;
     }
 

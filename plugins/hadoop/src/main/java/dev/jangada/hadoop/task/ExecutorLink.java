@@ -1,5 +1,6 @@
 package dev.jangada.hadoop.task;
 
+import dev.jangada.api.internal.DaemonThreads;
 import dev.jangada.hadoop.protocol.Message;
 import java.io.BufferedInputStream;
 import java.io.BufferedOutputStream;
@@ -26,19 +27,15 @@ final class ExecutorLink {
         ExecutorLink link =
                 new ExecutorLink(new DataOutputStream(new BufferedOutputStream(new FileOutputStream("/dev/fd/4"))));
         DataInputStream in = new DataInputStream(new BufferedInputStream(new FileInputStream("/dev/fd/3")));
-        Thread reader = new Thread(
-                () -> {
-                    try {
-                        while (true) {
-                            link.received.put(Message.readFrom(in));
-                        }
-                    } catch (IOException | InterruptedException e) {
-                        exit();
-                    }
-                },
-                "executor-link");
-        reader.setDaemon(true);
-        reader.start();
+        DaemonThreads.start("executor-link", () -> {
+            try {
+                while (true) {
+                    link.received.put(Message.readFrom(in));
+                }
+            } catch (IOException | InterruptedException e) {
+                exit();
+            }
+        });
         return link;
     }
 

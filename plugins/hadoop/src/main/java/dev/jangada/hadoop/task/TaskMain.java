@@ -1,10 +1,10 @@
 package dev.jangada.hadoop.task;
 
 import com.sun.management.OperatingSystemMXBean;
+import dev.jangada.engine.runtime.TaskJvms;
 import dev.jangada.hadoop.protocol.Field;
 import dev.jangada.hadoop.protocol.Message;
 import java.io.IOException;
-import java.lang.management.GarbageCollectorMXBean;
 import java.lang.management.ManagementFactory;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -42,7 +42,7 @@ public final class TaskMain {
             System.out.flush();
             System.err.flush();
             long cpu = cpuMillis();
-            long gc = gcMillis();
+            long gc = TaskJvms.gcMillis();
             executor.send(answer.add(Field.REUSABLE, isReusable)
                     .add(Field.CPU_MILLIS, cpu - cpuBefore)
                     .add(Field.GC_MILLIS, gc - gcBefore));
@@ -55,13 +55,5 @@ public final class TaskMain {
         return ManagementFactory.getOperatingSystemMXBean() instanceof OperatingSystemMXBean system
                 ? Duration.ofNanos(system.getProcessCpuTime()).toMillis()
                 : 0;
-    }
-
-    /** Leaves out the cycles of concurrent collectors, during which the task keeps running. */
-    private static long gcMillis() {
-        return ManagementFactory.getGarbageCollectorMXBeans().stream()
-                .filter(bean -> !bean.getName().endsWith("Cycles"))
-                .mapToLong(GarbageCollectorMXBean::getCollectionTime)
-                .sum();
     }
 }

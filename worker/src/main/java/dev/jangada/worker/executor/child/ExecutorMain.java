@@ -1,5 +1,6 @@
 package dev.jangada.worker.executor.child;
 
+import dev.jangada.api.internal.DaemonThreads;
 import dev.jangada.pipe.StartedProcesses;
 import dev.jangada.protocol.ResourceUse;
 import dev.jangada.protocol.v1.AttemptProfile;
@@ -17,7 +18,6 @@ import dev.jangada.protocol.v1.LostOutput;
 import dev.jangada.protocol.v1.Outcome;
 import dev.jangada.protocol.v1.PlanChunk;
 import dev.jangada.worker.attempt.AttemptListener;
-import dev.jangada.worker.executor.DaemonThreads;
 import dev.jangada.worker.executor.InProcessExecutor;
 import dev.jangada.worker.inspect.DataPreview;
 import dev.jangada.worker.inspect.Profiler;
@@ -100,22 +100,18 @@ public final class ExecutorMain {
     /** Exits when the parent dies. The command pipe normally closes then, unless another process holds it open. */
     private static void watchParent() {
         Optional<ProcessHandle> parent = ProcessHandle.current().parent();
-        Thread watch = new Thread(
-                () -> {
-                    while (parent.isPresent()
-                            && ProcessHandle.current().parent().equals(parent)
-                            && parent.get().isAlive()) {
-                        try {
-                            Thread.sleep(PARENT_CHECK_MILLIS);
-                        } catch (InterruptedException e) {
-                            return;
-                        }
-                    }
-                    end(0);
-                },
-                "parent-watch");
-        watch.setDaemon(true);
-        watch.start();
+        DaemonThreads.start("parent-watch", () -> {
+            while (parent.isPresent()
+                    && ProcessHandle.current().parent().equals(parent)
+                    && parent.get().isAlive()) {
+                try {
+                    Thread.sleep(PARENT_CHECK_MILLIS);
+                } catch (InterruptedException e) {
+                    return;
+                }
+            }
+            end(0);
+        });
     }
 
     private void serve(InputStream commands) throws IOException {

@@ -1,5 +1,6 @@
 package dev.jangada.worker.executor.process;
 
+import dev.jangada.engine.runtime.TaskJvms;
 import dev.jangada.storage.MountNamespace;
 import dev.jangada.worker.executor.child.CommonPoolThreadFactory;
 import dev.jangada.worker.executor.child.ExecutorMain;
@@ -40,18 +41,9 @@ public record ChildCommandBuilder(
     /** The system property that overrides the class-data archive of children. */
     public static final String ARCHIVE_PROPERTY = "jangada.executor.archive";
 
-    /**
-     * With the default thresholds, C2 spends a second on startup code that never becomes hot. These are about ten times as
-     * high, except for the ciphers, which use the processor's AES instructions only once C2 has compiled them. The launcher
-     * sets the same options.
-     */
-    private static final List<String> COMPILER_THRESHOLDS = List.of(
-            "-XX:Tier4InvocationThreshold=60000",
-            "-XX:Tier4MinInvocationThreshold=6000",
-            "-XX:Tier4CompileThreshold=150000",
-            "-XX:Tier4BackEdgeThreshold=400000",
-            "-XX:CompileCommand=quiet",
-            "-XX:CompileCommand=CompileThresholdScaling,com.sun.crypto.provider.*::*,0.02");
+    /** The ciphers use the processor's AES instructions only once C2 has compiled them. The launcher sets the same options. */
+    private static final List<String> EARLY_CIPHERS = List.of(
+            "-XX:CompileCommand=quiet", "-XX:CompileCommand=CompileThresholdScaling,com.sun.crypto.provider.*::*,0.02");
 
     private static final Path SHELL = Path.of("/bin/sh");
     private static final Path DESCRIPTORS = Path.of("/dev/fd");
@@ -177,7 +169,8 @@ public record ChildCommandBuilder(
         }
         // Larger compiled methods are not inlined, and on some processors emit() exceeds the default of 2,500 bytes.
         command.add("-XX:InlineSmallCode=5000");
-        command.addAll(COMPILER_THRESHOLDS);
+        command.addAll(TaskJvms.COMPILER_THRESHOLDS);
+        command.addAll(EARLY_CIPHERS);
         if (HAS_HUGE_PAGES) {
             command.add("-XX:+UseTransparentHugePages");
         }

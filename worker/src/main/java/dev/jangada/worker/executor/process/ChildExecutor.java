@@ -1,5 +1,6 @@
 package dev.jangada.worker.executor.process;
 
+import dev.jangada.api.internal.DaemonThreads;
 import dev.jangada.protocol.v1.Assignment;
 import dev.jangada.protocol.v1.AttemptRef;
 import dev.jangada.protocol.v1.FailureKind;
@@ -11,7 +12,6 @@ import dev.jangada.protocol.v1.Outcome;
 import dev.jangada.protocol.v1.TaskStage;
 import dev.jangada.worker.attempt.AttemptListener;
 import dev.jangada.worker.attempt.Outcomes;
-import dev.jangada.worker.executor.DaemonThreads;
 import dev.jangada.worker.executor.Executor;
 import dev.jangada.worker.executor.ForwardingListener;
 import dev.jangada.worker.executor.InProcessExecutor;

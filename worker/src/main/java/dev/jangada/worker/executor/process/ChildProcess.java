@@ -1,9 +1,9 @@
 package dev.jangada.worker.executor.process;
 
+import dev.jangada.api.internal.DaemonThreads;
 import dev.jangada.pipe.StartedProcesses;
 import dev.jangada.protocol.v1.ExecutorCommand;
 import dev.jangada.protocol.v1.ExecutorEvent;
-import dev.jangada.worker.executor.DaemonThreads;
 import dev.jangada.worker.executor.child.EventFrames;
 import dev.jangada.worker.local.SandboxDirectory;
 import java.io.BufferedInputStream;

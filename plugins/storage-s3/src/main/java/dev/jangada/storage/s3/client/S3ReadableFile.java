@@ -1,5 +1,6 @@
 package dev.jangada.storage.s3.client;
 
+import dev.jangada.api.internal.DaemonThreads;
 import dev.jangada.storage.ReadableFile;
 import dev.jangada.storage.StorageException;
 import dev.jangada.storage.StorageRetries;
@@ -38,12 +39,8 @@ public final class S3ReadableFile implements ReadableFile {
     private static final Pattern RANGE = Pattern.compile("bytes (\\d+)-(\\d+)/(\\d+)");
 
     /** Runs prefetch requests. Each task prefetches only a few files, which bounds the number of threads. */
-    private static final ExecutorService AHEAD = Executors.newCachedThreadPool(work -> {
-        Thread thread = new Thread(null, work, "s3-open-ahead", 0, false);
-        thread.setContextClassLoader(S3ReadableFile.class.getClassLoader());
-        thread.setDaemon(true);
-        return thread;
-    });
+    private static final ExecutorService AHEAD =
+            Executors.newCachedThreadPool(DaemonThreads.shared("s3-open-ahead", S3ReadableFile.class.getClassLoader()));
 
     private final S3Objects objects;
     private final S3Client client;

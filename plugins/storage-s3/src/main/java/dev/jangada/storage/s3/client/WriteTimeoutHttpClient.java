@@ -1,5 +1,6 @@
 package dev.jangada.storage.s3.client;
 
+import dev.jangada.api.internal.DaemonThreads;
 import dev.jangada.storage.StorageRetries;
 import java.io.FilterInputStream;
 import java.io.IOException;
@@ -34,13 +35,13 @@ final class WriteTimeoutHttpClient implements SdkHttpClient {
     /** The thread limit. It includes abandoned threads, which end when the kernel drops their connections. */
     private static final int MAX_THREADS = 1_024;
 
-    private static final ExecutorService THREADS =
-            new ThreadPoolExecutor(0, MAX_THREADS, 10, TimeUnit.SECONDS, new SynchronousQueue<>(), work -> {
-                Thread thread = new Thread(null, work, "s3-send", 0, false);
-                thread.setContextClassLoader(WriteTimeoutHttpClient.class.getClassLoader());
-                thread.setDaemon(true);
-                return thread;
-            });
+    private static final ExecutorService THREADS = new ThreadPoolExecutor(
+            0,
+            MAX_THREADS,
+            10,
+            TimeUnit.SECONDS,
+            new SynchronousQueue<>(),
+            DaemonThreads.shared("s3-send", WriteTimeoutHttpClient.class.getClassLoader()));
 
     private final SdkHttpClient client;
     private final Duration timeout;

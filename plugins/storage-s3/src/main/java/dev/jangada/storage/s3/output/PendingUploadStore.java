@@ -1,5 +1,6 @@
 package dev.jangada.storage.s3.output;
 
+import dev.jangada.storage.Checksums;
 import dev.jangada.storage.PartNames;
 import dev.jangada.storage.PartSummary;
 import dev.jangada.storage.StorageException;
@@ -14,7 +15,6 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.zip.CRC32C;
 import software.amazon.awssdk.core.exception.SdkException;
 import software.amazon.awssdk.services.s3.model.S3Object;
 
@@ -53,13 +53,7 @@ final class PendingUploadStore {
             objects.delete(location);
             throw layout.gone();
         }
-        return crc(pending);
-    }
-
-    private static int crc(byte[] bytes) {
-        CRC32C crc = new CRC32C();
-        crc.update(bytes);
-        return (int) crc.getValue();
+        return Checksums.crc32c(pending);
     }
 
     /**
@@ -89,7 +83,7 @@ final class PendingUploadStore {
                     upload));
         }
         if (length != part.bytes()
-                || part.crc32c() != (isFile ? uploads.get(0).content().crc32c() : crc(bytes))) {
+                || part.crc32c() != (isFile ? uploads.get(0).content().crc32c() : Checksums.crc32c(bytes))) {
             throw layout.failed(
                     location + " does not match the report of attempt " + part.attempt() + "; run the job again.");
         }
