@@ -12,9 +12,9 @@ import dev.jangada.core.command.Refusal;
 import dev.jangada.core.command.Reply;
 import dev.jangada.core.command.UploadResult;
 import dev.jangada.core.decide.Decision;
+import dev.jangada.core.value.StoredSplit;
 import dev.jangada.master.codec.AccountingCodec;
 import dev.jangada.master.codec.AttemptCodec;
-import dev.jangada.master.codec.BlobCodec;
 import dev.jangada.master.codec.IdCodec;
 import dev.jangada.master.codec.MalformedMessageException;
 import dev.jangada.protocol.v1.AttemptProgress;
@@ -24,12 +24,14 @@ import dev.jangada.protocol.v1.LostOutput;
 import dev.jangada.protocol.v1.Outcome;
 import dev.jangada.protocol.v1.PlanChunk;
 import dev.jangada.protocol.v1.Report;
+import dev.jangada.protocol.v1.SplitAffinity;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.IntStream;
 
 /**
  * Turns workers' reports into commands, and acknowledges each outcome once its command is decided. Owned by the leader
@@ -158,11 +160,25 @@ final class WorkerReports {
         if (pendingCommands.isEnding(attempt)) {
             return; // a duplicate, sent after the outcome
         }
-        List<Blob> splits =
-                chunk.getSplitsList().stream().map(BlobCodec::decode).toList();
+        List<Blob> splits = IntStream.range(0, chunk.getSplitsCount())
+                .mapToObj(i ->
+                        StoredSplit.of(affinity(chunk, i), chunk.getSplits(i).toByteArray()))
+                .toList();
         proposals.add(
                 new Command.AddSplits(attempt, worker, chunk.getFirstIndex(), splits),
                 (decision, applied) -> failIfImpossible(attempt, worker, decision));
+    }
+
+    private static Optional<StoredSplit.Affinity> affinity(PlanChunk chunk, int index) {
+        SplitAffinity affinity =
+                index < chunk.getAffinitiesCount() ? chunk.getAffinities(index) : SplitAffinity.getDefaultInstance();
+        return switch (affinity.getInputCase()) {
+            case CACHE_KEY -> Optional.of(new StoredSplit.Cached(affinity.getCacheKey()));
+            case PART ->
+                Optional.of(new StoredSplit.ResultPart(
+                        affinity.getPart().getStep(), affinity.getPart().getIndex()));
+            case INPUT_NOT_SET -> Optional.empty();
+        };
     }
 
     /** Proposes a request for the right to commit. The session derives the grant from the state. */

@@ -94,7 +94,7 @@ public final class JobRuntime implements Closeable {
     /** Applies a newer description, such as one that includes the plan. */
     public void describe(JobDescription newer) {
         if (newer.hasPlan() && !newer.getPlan().getShared().isEmpty()) {
-            stepPlan = StepPlan.decode(newer.getPlan().getShared().toByteArray());
+            stepPlan = StepPlan.decode(newer.getPlan().getShared());
         }
         if (newer.getVersion() != description.getVersion()) {
             paths = new JobPaths(newer.getRequest(), shared.artifacts());

@@ -1,7 +1,6 @@
 package dev.jangada.worker.job;
 
 import com.google.protobuf.ByteString;
-import com.google.protobuf.InvalidProtocolBufferException;
 import dev.jangada.engine.source.InputPattern;
 import dev.jangada.planner.GraphSignature;
 import dev.jangada.planner.JobGraph;
@@ -11,16 +10,15 @@ import dev.jangada.protocol.v1.InputState;
 import dev.jangada.protocol.v1.JobDescription;
 import dev.jangada.protocol.v1.JobRequest;
 import dev.jangada.protocol.v1.PlannerPaths;
+import dev.jangada.protocol.v1.PlannerState;
 import dev.jangada.storage.HostName;
 import dev.jangada.storage.InputFile;
 import dev.jangada.storage.StorageException;
 import dev.jangada.storage.fingerprint.InputFingerprint;
 import dev.jangada.storage.routing.Storages;
 import dev.jangada.worker.code.OperatorCode;
-import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.BitSet;
 import java.util.List;
 import java.util.Optional;
@@ -31,17 +29,9 @@ import java.util.zip.CRC32C;
  * The fingerprints of a job's paths, as the planning worker saw them. A worker on another host compares them with its
  * own before it runs the job's tasks, so that no result mixes the files of two hosts. Immutable.
  *
- * <p>The encoded fingerprints are prepended to the bytes that a planner passes to its tasks and to the next step.
+ * <p>The fingerprints are a field of the {@link PlannerState} that a planner passes to its tasks and to the next step.
  */
 public record PathFingerprints(PlannerPaths paths) {
-    /**
-     * The first byte of encoded fingerprints, followed by their length and content. No {@link StepPlan} or plan cursor
-     * starts with it.
-     */
-    private static final byte MARK = 'V';
-
-    private static final int HEADER = 1 + Integer.BYTES;
-
     /**
      * Bounds the encoded size. A task that cannot find a further data set's version still fails, but its message names
      * no hosts.
@@ -130,44 +120,10 @@ public record PathFingerprints(PlannerPaths paths) {
         return in(bytes);
     }
 
-    /** Returns the fingerprints at the start of a plan's shared data or of a step's position. */
+    /** Returns the fingerprints in a plan's shared data or in a step's position. */
     public static Optional<PathFingerprints> in(ByteString bytes) {
-        int end = end(bytes.substring(0, Math.min(HEADER, bytes.size())).toByteArray(), bytes.size());
-        try {
-            return end == 0
-                    ? Optional.empty()
-                    : Optional.of(new PathFingerprints(PlannerPaths.parseFrom(bytes.substring(HEADER, end))));
-        } catch (InvalidProtocolBufferException e) {
-            throw new IllegalArgumentException("the planner's path fingerprints are damaged", e);
-        }
-    }
-
-    /** Returns the bytes with these fingerprints prepended. */
-    public byte[] before(byte[] bytes) {
-        return ByteBuffer.allocate(HEADER + paths.getSerializedSize() + bytes.length)
-                .put(MARK)
-                .putInt(paths.getSerializedSize())
-                .put(paths.toByteArray())
-                .put(bytes)
-                .array();
-    }
-
-    /** Returns the bytes without their leading fingerprints, if they have any. */
-    public static byte[] skip(byte[] bytes) {
-        int end = end(bytes, bytes.length);
-        return end == 0 ? bytes : Arrays.copyOfRange(bytes, end, bytes.length);
-    }
-
-    private static int end(byte[] head, int total) {
-        if (total == 0 || head[0] != MARK) {
-            return 0;
-        }
-        int length =
-                total < HEADER ? -1 : ByteBuffer.wrap(head, 1, Integer.BYTES).getInt();
-        if (length < 0 || length > total - HEADER) {
-            throw new IllegalArgumentException("the planner's path fingerprints are truncated");
-        }
-        return HEADER + length;
+        PlannerState state = PlannerStates.decode(bytes);
+        return state.hasPaths() ? Optional.of(new PathFingerprints(state.getPaths())) : Optional.empty();
     }
 
     /** Returns whether a worker has the planner's mounts, so that there is nothing to compare. */

@@ -1,5 +1,6 @@
 package dev.jangada.worker.job;
 
+import com.google.protobuf.ByteString;
 import dev.jangada.engine.collect.KeyRanges;
 import dev.jangada.planner.physical.PlanCursor;
 import dev.jangada.protocol.v1.AttemptOutcome;
@@ -36,7 +37,7 @@ public record StepPlan(KeyRanges ranges, PlanCursor position, boolean isWhole) {
     /** Returns whether a step's planner passed sample records to user code in order to find key ranges. */
     public static boolean isSampled(AttemptOutcome outcome) {
         Plan plan = outcome.hasPlannedStep() ? outcome.getPlannedStep().getPlan() : outcome.getPlanned();
-        return decode(plan.getShared().toByteArray()).ranges().partitions() > 1;
+        return decode(plan.getShared()).ranges().partitions() > 1;
     }
 
     /** Encodes the plan. */
@@ -56,8 +57,8 @@ public record StepPlan(KeyRanges ranges, PlanCursor position, boolean isWhole) {
      *
      * @throws IllegalArgumentException if the bytes are malformed
      */
-    public static StepPlan decode(byte[] shared) {
-        byte[] bytes = PathFingerprints.skip(shared);
+    public static StepPlan decode(ByteString shared) {
+        byte[] bytes = PlannerStates.plan(shared);
         if (bytes.length == 0) {
             return new StepPlan(KeyRanges.NONE, PlanCursor.START);
         }

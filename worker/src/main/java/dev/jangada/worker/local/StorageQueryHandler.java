@@ -71,10 +71,10 @@ public final class StorageQueryHandler {
     }
 
     private static Optional<byte[]> read(DataFileRange range) throws IOException {
-        Optional<String> result = ResultPaths.resolve(range.getPath());
-        String path = result.orElse(range.getPath());
+        String path = range.getPath();
+        boolean isResult = !range.getResultSecret().isEmpty() && ResultPaths.isPart(path, range.getResultSecret());
         boolean isVersion = VERSION.matcher(path).matches();
-        if (!(isVersion || result.isPresent() || TABLE.matcher(path).matches())
+        if (!(isVersion || isResult || TABLE.matcher(path).matches())
                 || range.getOffset() < 0
                 || range.getLength() < 0) {
             throw StorageException.permanent(

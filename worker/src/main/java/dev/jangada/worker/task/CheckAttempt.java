@@ -94,7 +94,7 @@ final class CheckAttempt {
         BitSet fixable = new BitSet();
         Optional<StepPlan> plan = Optional.of(kept)
                 .filter(FinishedWork::getKeepsPlan)
-                .map(work -> StepPlan.decode(work.getLatest().toByteArray()))
+                .map(work -> StepPlan.decode(work.getLatest()))
                 .filter(step -> !step.isWhole()); // A single task leaves nothing to keep.
         if (plan.isPresent()) {
             StepOperators step = graph.operators(plan.get().position());

@@ -27,7 +27,9 @@ import dev.jangada.protocol.v1.FollowingStep;
 import dev.jangada.protocol.v1.JobRequest;
 import dev.jangada.protocol.v1.Plan;
 import dev.jangada.protocol.v1.PlanChunk;
+import dev.jangada.protocol.v1.ResultPart;
 import dev.jangada.protocol.v1.SizingPlan;
+import dev.jangada.protocol.v1.SplitAffinity;
 import dev.jangada.protocol.v1.StepDescription;
 import dev.jangada.protocol.v1.StepLabel;
 import dev.jangada.protocol.v1.TaskStage;
@@ -36,11 +38,13 @@ import dev.jangada.worker.attempt.AttemptListener;
 import dev.jangada.worker.job.JobInputs;
 import dev.jangada.worker.job.JobRuntime;
 import dev.jangada.worker.job.PathFingerprints;
+import dev.jangada.worker.job.PlannerStates;
 import dev.jangada.worker.job.StepPlan;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.IntFunction;
 
 /** Runs a plan task: validates the job, prepares its output, and divides its input into splits. */
 final class PlanAttempt {
@@ -76,8 +80,7 @@ final class PlanAttempt {
 
         StepDescription step = job.description().getStep();
         JobInputs.Listing wholeInput = null;
-        PlanCursor position =
-                PlanCursor.decode(PathFingerprints.skip(step.getFrom().toByteArray()));
+        PlanCursor position = PlanCursor.decode(PlannerStates.plan(step.getFrom()));
         if (position.partitions() == 0) {
             JobInputs.Listing listing = begin(graph, environment.storage());
             wholeInput = listing.distinct();
@@ -145,7 +148,12 @@ final class PlanAttempt {
         if (result.ranges().partitions() > 1) {
             job.classes().sampled(job.job());
         }
-        sendSplits(attempt, encode(plan, result.splits(), environment.steps()), listener);
+        List<Split> splits = result.splits();
+        sendSplits(
+                attempt,
+                SplitStore.encode(splits, job.output().area()),
+                i -> affinity(plan, splits.get(i), environment.steps()),
+                listener);
         Optional<SizingPlan> sizing =
                 AdaptivePlan.sizing(plan, position, job.request(), result.splits(), environment.steps());
         PlanCursor sent = plan.graph().isOneStep() && sizing.isEmpty() ? PlanCursor.START : position;
@@ -164,7 +172,7 @@ final class PlanAttempt {
                 .setReduces(reduces)
                 .setDeterministic(graph.deterministic())
                 .setPublishes(graph.writes())
-                .setShared(withView(sent.encode()));
+                .setShared(PlannerStates.encode(view, sent.encode()));
     }
 
     /** Returns the cursor with the state of the inputs that the last resume accepted, if they had changed. */
@@ -173,10 +181,6 @@ final class PlanAttempt {
         return checked.hasPaths()
                 ? position.started(position.partitions(), checked.getState(), position.fingerprint())
                 : position;
-    }
-
-    private ByteString withView(byte[] bytes) {
-        return ByteString.copyFrom(view.map(seen -> seen.before(bytes)).orElse(bytes));
     }
 
     private static StepLabel label(JobGraph graph, PhysicalStep plan, PlanCursor before, PlanCursor at) {
@@ -195,7 +199,7 @@ final class PlanAttempt {
             return outcome.setPlanned(plan).build();
         }
         FollowingStep following = FollowingStep.newBuilder()
-                .setFrom(withView(next.get().cursor().encode()))
+                .setFrom(PlannerStates.encode(view, next.get().cursor().encode()))
                 .addAllKeeps(next.get().retainedSteps())
                 .build();
         return outcome.setPlannedStep(dev.jangada.protocol.v1.StepPlan.newBuilder()
@@ -242,36 +246,40 @@ final class PlanAttempt {
         return asked != 0 ? asked : SplitSizing.reduces(inputBytes, slots);
     }
 
-    /** Encodes the splits. A merge join runs near its left side, which is usually the larger one. */
-    private List<byte[]> encode(PhysicalStep plan, List<Split> splits, StepResultParts results) throws IOException {
-        List<byte[]> encoded = SplitStore.encode(splits, job.output().area());
-        for (int i = 0; i < splits.size(); i++) {
-            SourceKind source = plan.branches().get(splits.get(i).source()).source();
-            if (!source.steps().isEmpty()) {
-                String step = source instanceof SourceKind.MergeJoin join
-                        ? join.probe().step()
-                        : source.steps().get(0);
-                long tasks =
-                        source.steps().stream().mapToInt(results::count).max().orElseThrow();
-                int part = (int) ((long) splits.get(i).number() * results.count(step) / tasks);
-                encoded.set(i, SplitStore.near(step, part, encoded.get(i)));
-            }
+    /** Returns where a split's input is. A merge join runs near its left side, which is usually the larger one. */
+    private static SplitAffinity affinity(PhysicalStep plan, Split split, StepResultParts results) {
+        SplitAffinity.Builder affinity = SplitAffinity.newBuilder();
+        SourceKind source = plan.branches().get(split.source()).source();
+        if (!source.steps().isEmpty()) {
+            String step = source instanceof SourceKind.MergeJoin join
+                    ? join.probe().step()
+                    : source.steps().get(0);
+            long tasks = source.steps().stream().mapToInt(results::count).max().orElseThrow();
+            int hyphen = step.indexOf('-', "job-".length()); // Step 3 of job-7 is job-7-3, and step 1 is job-7.
+            affinity.setPart(ResultPart.newBuilder()
+                    .setStep(hyphen < 0 ? 1 : Integer.parseInt(step.substring(hyphen + 1)))
+                    .setIndex((int) ((long) split.number() * results.count(step) / tasks)));
+        } else if (!split.data().isEmpty()) {
+            affinity.setCacheKey(split.data().get(0).partition().start());
         }
-        return encoded;
+        return affinity.build();
     }
 
-    static void sendSplits(AttemptRef attempt, List<byte[]> splits, AttemptListener listener) {
+    static void sendSplits(
+            AttemptRef attempt, List<byte[]> splits, IntFunction<SplitAffinity> affinities, AttemptListener listener) {
         PlanChunk.Builder chunk = PlanChunk.newBuilder().setAttempt(attempt);
         int bytes = 0;
         for (int i = 0; i < splits.size(); i++) {
             byte[] split = splits.get(i);
-            if (bytes > 0 && bytes + split.length > CHUNK_BYTES) {
+            SplitAffinity affinity = affinities.apply(i);
+            int size = split.length + affinity.getSerializedSize();
+            if (bytes > 0 && bytes + size > CHUNK_BYTES) {
                 listener.planned(chunk.build());
                 chunk = PlanChunk.newBuilder().setAttempt(attempt).setFirstIndex(i);
                 bytes = 0;
             }
-            chunk.addSplits(ByteString.copyFrom(split));
-            bytes += split.length;
+            chunk.addSplits(ByteString.copyFrom(split)).addAffinities(affinity);
+            bytes += size;
         }
         if (chunk.getSplitsCount() > 0) {
             listener.planned(chunk.build());

@@ -1,6 +1,5 @@
 package dev.jangada.worker.task;
 
-import com.google.protobuf.ByteString;
 import dev.jangada.engine.collect.Combiners;
 import dev.jangada.engine.run.KeyComparator;
 import dev.jangada.engine.run.RunFile;
@@ -23,6 +22,7 @@ import dev.jangada.protocol.v1.Part;
 import dev.jangada.protocol.v1.Plan;
 import dev.jangada.protocol.v1.PlanOutline;
 import dev.jangada.protocol.v1.ReduceOutcome;
+import dev.jangada.protocol.v1.SplitAffinity;
 import dev.jangada.protocol.v1.StepNode;
 import dev.jangada.protocol.v1.StepSource;
 import dev.jangada.storage.PartTree;
@@ -30,9 +30,9 @@ import dev.jangada.worker.attempt.AttemptControl;
 import dev.jangada.worker.attempt.AttemptListener;
 import dev.jangada.worker.job.JobRuntime;
 import dev.jangada.worker.job.PathFingerprints;
+import dev.jangada.worker.job.PlannerStates;
 import dev.jangada.worker.local.UntrustedFiles;
 import java.io.IOException;
-import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
@@ -43,9 +43,6 @@ import org.jspecify.annotations.Nullable;
  * Owned by the attempt's thread.
  */
 final class RuntimeTask implements RuntimeAttempt, AutoCloseable {
-    /** Precedes each split, so that the masters do not mistake its first byte for an affinity mark. */
-    private static final byte OPAQUE = 'O';
-
     private final JobRuntime job;
     private final Assignment assignment;
     private final AttemptRef attempt;
@@ -69,13 +66,8 @@ final class RuntimeTask implements RuntimeAttempt, AutoCloseable {
     AttemptOutcome plan() throws IOException, TaskException {
         job.output().prepareDirectory();
         RuntimeJob.Plan plan = job.runtime().plan(this);
-        List<byte[]> splits = plan.splits().stream()
-                .map(split -> ByteBuffer.allocate(1 + split.length)
-                        .put(OPAQUE)
-                        .put(split)
-                        .array())
-                .toList();
-        PlanAttempt.sendSplits(attempt, splits, listener);
+        List<byte[]> splits = plan.splits();
+        PlanAttempt.sendSplits(attempt, splits, split -> SplitAffinity.getDefaultInstance(), listener);
         StepNode node = StepNode.newBuilder()
                 .setEntry(1)
                 .setNumber(1)
@@ -91,8 +83,9 @@ final class RuntimeTask implements RuntimeAttempt, AutoCloseable {
                         .setDeterministic(plan.isDeterministic())
                         .setPublishes(true)
                         .setInputBytes(plan.inputBytes())
-                        .setShared(ByteString.copyFrom(PathFingerprints.ofOutput(job.context())
-                                .before(job.stepPlan().encode())))
+                        .setShared(PlannerStates.encode(
+                                Optional.of(PathFingerprints.ofOutput(job.context())),
+                                job.stepPlan().encode()))
                         .setOutline(PlanOutline.newBuilder()
                                 .setEntry(1)
                                 .addBranchMaps(splits.size())
@@ -103,8 +96,7 @@ final class RuntimeTask implements RuntimeAttempt, AutoCloseable {
     AttemptOutcome map(UsageMeter usage) throws IOException, TaskException {
         String name = PartName.ofMap(index());
         createFiles(name);
-        RuntimeJob.Result result =
-                job.runtime().map(this, assignment.getSplit().substring(1).toByteArray());
+        RuntimeJob.Result result = job.runtime().map(this, assignment.getSplit().toByteArray());
         usage.add(result);
         AttemptOutcome.Builder outcome = AttemptOutcome.newBuilder().putAllCounters(result.counters());
         Optional<Part> part = commitFiles(outcome);

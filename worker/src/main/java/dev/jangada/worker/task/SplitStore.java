@@ -1,6 +1,5 @@
 package dev.jangada.worker.task;
 
-import dev.jangada.api.internal.SplitAffinity;
 import dev.jangada.engine.input.Split;
 import dev.jangada.storage.Checksums;
 import dev.jangada.storage.OutputArea;
@@ -46,7 +45,7 @@ final class SplitStore {
         List<List<Integer>> pages = new ArrayList<>();
         long bytes = PAGE_BYTES;
         for (int i = 0; i < splits.size(); i++) {
-            if (!splits.get(i).ranges().isEmpty()) { // Other splits are short, and the leader reads their affinity.
+            if (!splits.get(i).ranges().isEmpty()) { // Other splits are short.
                 if (bytes >= PAGE_BYTES) {
                     pages.add(new ArrayList<>());
                     bytes = 0;
@@ -77,17 +76,6 @@ final class SplitStore {
         return encoded;
     }
 
-    /** Prefixes an encoded split with the part of an earlier result that it reads, so that its task runs there. */
-    static byte[] near(String step, int part, byte[] split) {
-        int hyphen = step.indexOf('-', "job-".length()); // Step 3 of job-7 is job-7-3, and step 1 is job-7.
-        return ByteBuffer.allocate(SplitAffinity.BYTES + split.length)
-                .put(SplitAffinity.RESULT_MARK)
-                .putInt(hyphen < 0 ? 1 : Integer.parseInt(step.substring(hyphen + 1)))
-                .putInt(part)
-                .put(split)
-                .array();
-    }
-
     private static byte[] write(List<byte[]> splits, OutputArea area) throws StorageException {
         ByteArrayOutputStream out = new ByteArrayOutputStream();
         splits.forEach(out::writeBytes);
@@ -99,9 +87,7 @@ final class SplitStore {
 
     /** Returns the split for an element of the result of {@link #encode}. */
     static Split resolve(byte[] bytes, OutputArea area) throws StorageException {
-        if (bytes.length > SplitAffinity.BYTES && bytes[0] == SplitAffinity.RESULT_MARK) {
-            return Split.decode(Arrays.copyOfRange(bytes, SplitAffinity.BYTES, bytes.length));
-        } else if (bytes.length != REFERENCE_BYTES || bytes[0] != MARK) {
+        if (bytes.length != REFERENCE_BYTES || bytes[0] != MARK) {
             return Split.decode(bytes);
         }
         byte[] digest = new byte[DIGEST_BYTES];

@@ -3,6 +3,7 @@ package dev.jangada.worker.task;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
+import com.google.protobuf.UnknownFieldSet;
 import dev.jangada.api.JobBuilder;
 import dev.jangada.api.JobDefinition;
 import dev.jangada.api.error.JobDefinitionException;
@@ -164,6 +165,14 @@ class PlanAttemptTest {
 
         Files.writeString(root.resolve("in.txt"), "a\n".repeat(1_000_001));
         assertPermanent(plan(tiny), "at most 1000000 tasks", "raise --split-size");
+    }
+
+    @Test
+    void optionOfALaterReleaseIsRefused() throws IOException {
+        UnknownFieldSet later = UnknownFieldSet.newBuilder()
+                .addField(999, UnknownFieldSet.Field.newBuilder().addVarint(1).build())
+                .build();
+        assertPermanent(plan(copy().setWorkerOptions(later.toByteString())), "option that this worker does not know");
     }
 
     @Test

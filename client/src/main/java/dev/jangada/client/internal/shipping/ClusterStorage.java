@@ -34,13 +34,21 @@ final class ClusterStorage implements Storage, MetadataStore {
 
     private final Function<QueryStorageRequest, QueryStorageResponse> leader;
     private final List<String> workers;
+    private final String resultSecret;
     private final AtomicInteger current = new AtomicInteger();
     private final Semaphore open = new Semaphore(MAX_OPEN_QUERIES);
 
-    /** Takes the ids of at least one worker. All of them must see the same warehouse. */
-    ClusterStorage(Function<QueryStorageRequest, QueryStorageResponse> leader, List<String> workers) {
+    /**
+     * Creates the storage.
+     *
+     * @param workers the ids of at least one worker; all of them must see the same warehouse
+     * @param resultSecret the secret of the returned result to read, or an empty string for data sets
+     */
+    ClusterStorage(
+            Function<QueryStorageRequest, QueryStorageResponse> leader, List<String> workers, String resultSecret) {
         this.leader = leader;
         this.workers = workers;
+        this.resultSecret = resultSecret;
     }
 
     private StorageAnswer ask(StorageQuery.Builder query, String path) throws StorageException {
@@ -75,8 +83,11 @@ final class ClusterStorage implements Storage, MetadataStore {
     }
 
     private Optional<ByteString> range(String path, long offset, int length) throws StorageException {
-        DataFileRange.Builder range =
-                DataFileRange.newBuilder().setPath(path).setOffset(offset).setLength(length);
+        DataFileRange.Builder range = DataFileRange.newBuilder()
+                .setPath(path)
+                .setOffset(offset)
+                .setLength(length)
+                .setResultSecret(resultSecret);
         StorageAnswer answer = ask(StorageQuery.newBuilder().setRead(range), path);
         return answer.hasContent() ? Optional.of(answer.getContent()) : Optional.empty();
     }

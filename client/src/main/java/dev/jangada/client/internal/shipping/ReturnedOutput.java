@@ -121,14 +121,12 @@ public final class ReturnedOutput implements AutoCloseable {
         if (survey.directory("/").workers().isEmpty()) {
             throw StorageException.temporary("No worker answers: see jangada status, and run the job again.", null);
         }
-        return new ClusterStorage(leader, survey.responsive());
+        return new ClusterStorage(leader, survey.responsive(), secret);
     }
 
     private byte[] read(Storage storage, OutputPart part) throws StorageException {
         byte[] bytes = new byte[(int) Math.min(part.bytes(), ResultFormat.MAX_BYTES)];
-        String path = isEmbedded
-                ? ResultPaths.output(location, secret) + "/" + part.name()
-                : ResultPaths.request(location, secret, part.name());
+        String path = ResultPaths.output(location, secret) + "/" + part.name();
         try (ReadableFile file = storage.open(path)) {
             file.expect(0, bytes.length);
             int done = 0;

@@ -102,6 +102,6 @@ public final class WarehouseAccess {
     }
 
     private Warehouse throughCluster() {
-        return warehouse.withStorage(new ClusterStorage(leader, survey.responsive()));
+        return warehouse.withStorage(new ClusterStorage(leader, survey.responsive(), ""));
     }
 }

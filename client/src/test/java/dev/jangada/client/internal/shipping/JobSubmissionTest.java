@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 import dev.jangada.api.JobBuilder;
 import dev.jangada.api.JobDefinition;
+import dev.jangada.api.format.Codec;
 import dev.jangada.client.InvalidJobException;
 import dev.jangada.client.InvalidJobException.Fault;
 import dev.jangada.client.Job;
@@ -12,7 +13,10 @@ import dev.jangada.client.internal.classpath.ClassDirectoryJar;
 import dev.jangada.client.internal.classpath.ClassLocations;
 import dev.jangada.core.Limits;
 import dev.jangada.data.Warehouse;
+import dev.jangada.protocol.JobRequests;
+import dev.jangada.protocol.v1.Compression;
 import dev.jangada.protocol.v1.JobOptions;
+import dev.jangada.protocol.v1.WorkerOptions;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -223,6 +227,53 @@ class JobSubmissionTest {
         assertThat(JobSubmission.of(Job.builtIn("wordcount").input("a").output("b"), false, () -> HOME)
                         .artifacts())
                 .isEmpty();
+    }
+
+    /** A job that takes an argument whose name looks like one of Jangada's own. */
+    public static final class TakesDottedArgument implements JobDefinition {
+        @Override
+        public void define(JobBuilder job) {
+
+            var unused = job.arguments().string("jangada.compress");
+            job.readText().writeText();
+        }
+    }
+
+    @Test
+    void argumentsLabelsAndPathsSetNoOption() {
+        Job job = Job.of(TakesDottedArgument.class)
+                .input("a")
+                .output("/w/_results/b")
+                .arg("jangada.compress", "gzip")
+                .label("jangada/profile", "true");
+
+        var request = JobSubmission.of(job, true, () -> HOME).request();
+
+        assertThat(request.getOutput()).isEqualTo(JobRequests.files("/w/_results/b", false));
+        assertThat(request.getWorkerOptions()).isEmpty();
+    }
+
+    @Test
+    void optionsForWorkersAreFields() {
+        Job job = Job.of(Copy.class)
+                .input("a")
+                .output("b")
+                .compress(Codec.ZSTD)
+                .reuseExecutors()
+                .profile()
+                .reducers(3);
+
+        var request = JobSubmission.of(job, true, () -> HOME).request();
+
+        assertThat(JobRequests.workerOptions(request))
+                .isEqualTo(WorkerOptions.newBuilder()
+                        .setCompression(Compression.ZSTD)
+                        .setReuseExecutors(true)
+                        .setProfile(true)
+                        .setReducers(3)
+                        .build());
+        assertThat(request.getArgumentsList()).isEmpty();
+        assertThat(request.getLabelsMap()).isEmpty();
     }
 
     @Test

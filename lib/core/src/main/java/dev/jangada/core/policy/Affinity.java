@@ -1,7 +1,6 @@
 package dev.jangada.core.policy;
 
 import dev.jangada.api.internal.KeyBytes;
-import dev.jangada.api.internal.SplitAffinity;
 import dev.jangada.core.Blob;
 import dev.jangada.core.TaskId;
 import dev.jangada.core.TaskKind;
@@ -15,6 +14,7 @@ import dev.jangada.core.state.StepResult;
 import dev.jangada.core.state.Task;
 import dev.jangada.core.state.Worker;
 import dev.jangada.core.value.Step;
+import dev.jangada.core.value.StoredSplit;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -25,7 +25,7 @@ import java.util.Optional;
  * Finds the preferred worker of a map task. A task that reads a part of an earlier result prefers the worker that has
  * that part. A task that reads a named data set prefers the worker that caches its partition.
  *
- * <p>For named data sets, it uses rendezvous hashing (Thaler and Ravishankar, 1998) of the split's {@link SplitAffinity} and the worker id.
+ * <p>For named data sets, it uses rendezvous hashing (Thaler and Ravishankar, 1998) of the split's cache key and the worker id.
  * Workers need not report their cache contents, and adding or removing a worker moves only that worker's share.
  */
 final class Affinity {
@@ -43,8 +43,11 @@ final class Affinity {
                 index >= 0 && preferred.size() < WINDOW && hasAffinity(job, index);
                 index = maps.get().nextReady(index + 1)) {
             TaskId task = maps.get().id(index);
-            Blob split = job.splits().get(index);
-            (split.byteAt(0) == SplitAffinity.MARK ? owner(state, split) : holder(state, job, split))
+            StoredSplit.Affinity affinity =
+                    StoredSplit.affinity(job.splits().get(index)).orElseThrow();
+            (affinity instanceof StoredSplit.Cached cached
+                            ? owner(state, cached.key())
+                            : holder(state, job, (StoredSplit.ResultPart) affinity))
                     .ifPresent(worker -> preferred.put(task, worker));
         }
         return preferred;
@@ -52,17 +55,13 @@ final class Affinity {
 
     private static boolean hasAffinity(Job job, int index) {
         List<Blob> splits = job.splits();
-        return index < splits.size()
-                && splits.get(index).size() >= SplitAffinity.BYTES
-                && (splits.get(index).byteAt(0) == SplitAffinity.MARK
-                        || splits.get(index).byteAt(0) == SplitAffinity.RESULT_MARK);
+        return index < splits.size() && StoredSplit.affinity(splits.get(index)).isPresent();
     }
 
-    /** The header comes from a planner that runs user code, so it may name a part that does not exist. */
-    private static Optional<WorkerRef> holder(ClusterState state, Job job, Blob split) {
-        long header = KeyBytes.fullWord(split.toByteArray(), 1);
-        int number = (int) (header >>> Integer.SIZE);
-        int part = (int) header;
+    /** The affinity comes from a planner that runs user code, so it may name a part that does not exist. */
+    private static Optional<WorkerRef> holder(ClusterState state, Job job, StoredSplit.ResultPart result) {
+        int number = result.step();
+        int part = result.index();
         return job.steps().step().stream()
                 .flatMap(step -> step.reads().stream())
                 .filter(read -> Step.number(read) == number)
@@ -75,12 +74,11 @@ final class Affinity {
                 .map(Attempt::worker);
     }
 
-    private static Optional<WorkerRef> owner(ClusterState state, Blob split) {
-        long number = KeyBytes.fullWord(split.toByteArray(), 1);
+    private static Optional<WorkerRef> owner(ClusterState state, long key) {
         return state.workers().stream()
                 .filter(worker -> worker.state() == WorkerState.ACTIVE)
                 .map(Worker::ref)
-                .max(Comparator.comparingLong(worker ->
-                        KeyBytes.hash(number, worker.worker().toString().hashCode(), 0)));
+                .max(Comparator.comparingLong(
+                        worker -> KeyBytes.hash(key, worker.worker().toString().hashCode(), 0)));
     }
 }

@@ -3,7 +3,6 @@ package dev.jangada.core.policy;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.jangada.api.internal.JobId;
-import dev.jangada.api.internal.SplitAffinity;
 import dev.jangada.core.Blob;
 import dev.jangada.core.TaskId;
 import dev.jangada.core.TaskKind;
@@ -11,10 +10,11 @@ import dev.jangada.core.WorkerRef;
 import dev.jangada.core.command.Command;
 import dev.jangada.core.command.JobSpec;
 import dev.jangada.core.value.Step;
-import java.nio.ByteBuffer;
+import dev.jangada.core.value.StoredSplit;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -28,10 +28,8 @@ class AffinityTest {
         JobId job = world.planned(
                 workers.get(0),
                 IntStream.range(0, MAPS)
-                        .mapToObj(i -> Blob.copyOf(ByteBuffer.allocate(SplitAffinity.BYTES)
-                                .put(SplitAffinity.MARK)
-                                .putLong(((long) i << 32) / MAPS)
-                                .array()))
+                        .mapToObj(i -> StoredSplit.of(
+                                Optional.of(new StoredSplit.Cached(((long) i << 32) / MAPS)), new byte[0]))
                         .toList(),
                 1,
                 JobSpec.Options.DEFAULT);
@@ -44,11 +42,7 @@ class AffinityTest {
     }
 
     private static Blob part(int step, int index) {
-        return Blob.copyOf(ByteBuffer.allocate(SplitAffinity.BYTES)
-                .put(SplitAffinity.RESULT_MARK)
-                .putInt(step)
-                .putInt(index)
-                .array());
+        return StoredSplit.of(Optional.of(new StoredSplit.ResultPart(step, index)), new byte[0]);
     }
 
     @Test
@@ -105,5 +99,19 @@ class AffinityTest {
                 .startsWith(own.keySet().toArray(TaskId[]::new));
         assertThat(assigned.subList(own.size(), MAPS))
                 .isSortedAccordingTo(Comparator.comparingInt(TaskId::index).reversed());
+    }
+
+    @Test
+    void storedSplitKeepsItsAffinityApartFromItsBytes() {
+        byte[] likeAHeader = {'D', 1, 2, 3, 4, 5, 6, 7, 8, 9};
+        List<Optional<StoredSplit.Affinity>> affinities = List.of(
+                Optional.empty(),
+                Optional.of(new StoredSplit.Cached(-2)),
+                Optional.of(new StoredSplit.ResultPart(3, -1)));
+        for (Optional<StoredSplit.Affinity> affinity : affinities) {
+            Blob stored = StoredSplit.of(affinity, likeAHeader);
+            assertThat(StoredSplit.affinity(stored)).isEqualTo(affinity);
+            assertThat(StoredSplit.content(stored)).isEqualTo(Blob.copyOf(likeAHeader));
+        }
     }
 }

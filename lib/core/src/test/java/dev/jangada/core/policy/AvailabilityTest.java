@@ -11,6 +11,7 @@ import dev.jangada.core.WorkerRef;
 import dev.jangada.core.command.Command;
 import dev.jangada.core.command.Failure;
 import dev.jangada.core.command.FetchErrorKind;
+import dev.jangada.core.command.JobSpec;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -216,5 +217,22 @@ class AvailabilityTest {
                 .extracting(Command.ReleaseAttempt::attempt)
                 .containsExactly(map(job, 1).attempt(0));
         releases.forEach(world::apply);
+    }
+
+    @Test
+    void outageOfAWarehouseAffectsTheJobsThatUseItsDataSets() {
+        JobSpec.Input input = new JobSpec.Input("", new JobSpec.DataSetRef("s3://bucket/sets", "a"), "data:a");
+        JobSpec spec = new JobSpec(
+                "job",
+                JobSpec.Program.builtIn("x"),
+                List.of(),
+                List.of(),
+                List.of(input),
+                Optional.empty(),
+                JobSpec.Options.DEFAULT);
+        assertThat(new StorageOutage(w1.worker(), "s3://bucket", "timed out").affects(spec))
+                .isTrue();
+        assertThat(new StorageOutage(w1.worker(), "s3://other", "timed out").affects(spec))
+                .isFalse();
     }
 }

@@ -1,7 +1,6 @@
 package dev.jangada.engine.input;
 
 import dev.jangada.api.internal.DataSetNames;
-import dev.jangada.api.internal.SplitAffinity;
 import dev.jangada.api.text.ByteSink;
 import dev.jangada.data.DataSetAddress;
 import dev.jangada.data.HashPartition;
@@ -21,12 +20,14 @@ import java.util.List;
  * bzip2 file. Paths and names are front-coded: the length of the prefix shared with the previous one, then the remaining
  * bytes with their length.
  *
- * <p>A split of named data sets has a {@link SplitAffinity} in place of the version byte. Each of its ranges has a
+ * <p>A split of named data sets has the byte {@code D} in place of the version byte. Each of its ranges has a
  * warehouse, a name, a version, a partition, a partition count and a size.
  */
 final class SplitCodec {
 
     private static final byte VERSION = 1;
+
+    private static final byte DATA_SETS = 'D';
 
     private static final VarHandle LONG = MethodHandles.byteArrayViewVarHandle(long[].class, ByteOrder.BIG_ENDIAN);
 
@@ -42,8 +43,7 @@ final class SplitCodec {
         if (split.data().isEmpty()) {
             out.write(VERSION);
         } else {
-            out.write(SplitAffinity.MARK);
-            out.writeLong(split.data().get(0).partition().start());
+            out.write(DATA_SETS);
         }
         writeNumber(out, split.number());
         writeNumber(out, split.source());
@@ -73,7 +73,7 @@ final class SplitCodec {
     static Split decode(byte[] bytes) {
         SplitCodec in = new SplitCodec(bytes);
         try {
-            Split split = bytes[0] == SplitAffinity.MARK ? in.readData() : in.read();
+            Split split = bytes[0] == DATA_SETS ? in.readData() : in.read();
             if (in.at != bytes.length) {
                 throw new IllegalArgumentException("not a split: " + (bytes.length - in.at) + " bytes too many");
             }
@@ -105,7 +105,7 @@ final class SplitCodec {
     }
 
     private Split readData() {
-        at = SplitAffinity.BYTES;
+        at = 1;
         int number = (int) readNumber();
         int source = (int) readNumber();
         List<DataRange> data = new ArrayList<>();

@@ -18,6 +18,7 @@ import dev.jangada.core.state.Worker;
 import dev.jangada.core.value.ResumeState;
 import dev.jangada.core.value.RetryRestrictions;
 import dev.jangada.core.value.Step;
+import dev.jangada.core.value.StoredSplit;
 import dev.jangada.core.value.Suspension;
 import dev.jangada.master.codec.AttemptCodec;
 import dev.jangada.master.codec.BlobCodec;
@@ -130,7 +131,7 @@ public final class JobMessages {
 
     private static Blob split(Job job, int index) {
         List<Blob> splits = job.splits();
-        return index < splits.size() ? splits.get(index) : Blob.EMPTY;
+        return index < splits.size() ? StoredSplit.content(splits.get(index)) : Blob.EMPTY;
     }
 
     /** Adds the committed output parts. In a job with several steps, the last step wrote all of them. */

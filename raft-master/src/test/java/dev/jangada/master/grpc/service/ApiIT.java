@@ -43,13 +43,18 @@ import dev.jangada.protocol.v1.ListJobsResponse;
 import dev.jangada.protocol.v1.ListMastersRequest;
 import dev.jangada.protocol.v1.ListWorkersRequest;
 import dev.jangada.protocol.v1.MasterInfo;
+import dev.jangada.protocol.v1.OutputTarget;
 import dev.jangada.protocol.v1.RequestHeader;
+import dev.jangada.protocol.v1.RerunJobRequest;
+import dev.jangada.protocol.v1.ResultOutput;
 import dev.jangada.protocol.v1.SubmitJobRequest;
 import dev.jangada.protocol.v1.SubmitJobResponse;
 import dev.jangada.protocol.v1.TransferLeadershipRequest;
 import dev.jangada.protocol.v1.UploadArtifactResponse;
 import dev.jangada.protocol.v1.WorkerGrpc;
 import dev.jangada.protocol.v1.WorkerMessage;
+import dev.jangada.protocol.v1.WorkerOptions;
+import dev.jangada.protocol.v1.WriteMode;
 import dev.jangada.security.Security;
 import dev.jangada.testsupport.Timeouts;
 import io.grpc.CallOptions;
@@ -167,6 +172,57 @@ class ApiIT {
         SubmitJobRequest.Builder other = submit("a");
         other.getJobBuilder().setName("another");
         assertThat(refusal(() -> client().submitJob(other.build())).getCode()).isEqualTo(ErrorCode.TOKEN_CONFLICT);
+    }
+
+    /** Submits and cancels a job, runs it again, and returns the output of the new job. */
+    private OutputTarget rerun(OutputTarget output, boolean overwrite) {
+        SubmitJobRequest.Builder request = submit(output.toString());
+        request.getJobBuilder().setOutput(output);
+        String first = client().submitJob(request.build()).getJob();
+        var unused =
+                client().cancelJob(CancelJobRequest.newBuilder().setJob(first).build());
+        String second = client().rerunJob(RerunJobRequest.newBuilder()
+                        .setJob(first)
+                        .setOverwrite(overwrite)
+                        .build())
+                .getJob();
+        return client().getJob(get(second)).getJob().getOutput();
+    }
+
+    @Test
+    void rerunDependsOnTheKindOfOutputAndNotOnItsPath() {
+        assertThat(rerun(JobRequests.files("/w/_results/a", true), false))
+                .isEqualTo(JobRequests.files("/w/_results/a", false));
+        assertThat(rerun(JobRequests.dataSet("/w", "a", WriteMode.CREATE), true))
+                .isEqualTo(JobRequests.dataSet("/w", "a", WriteMode.REPLACE));
+        assertThat(rerun(JobRequests.dataSet("/w", "b", WriteMode.APPEND), true))
+                .isEqualTo(JobRequests.dataSet("/w", "b", WriteMode.APPEND));
+        OutputTarget result = OutputTarget.newBuilder()
+                .setResult(ResultOutput.newBuilder().setPath("/w/r"))
+                .build();
+        assertThat(refusal(() -> rerun(result, false)).getMessage()).contains("returned its result to a client");
+    }
+
+    private String refusalOf(ByteString workerOptions) {
+        SubmitJobRequest.Builder request = submit("a");
+        request.getJobBuilder().setWorkerOptions(workerOptions);
+        return refusal(() -> client().submitJob(request.build())).getMessage();
+    }
+
+    @Test
+    void optionsForWorkersAreCheckedBeforeTheyEnterTheLog() {
+        assertThat(refusalOf(
+                        WorkerOptions.newBuilder().setReducers(100_001).build().toByteString()))
+                .contains("the number of reducers is 100001: it must be 0 to 100000; change --reducers");
+        assertThat(refusalOf(WorkerOptions.newBuilder().setReducers(-1).build().toByteString()))
+                .contains("the number of reducers is 4294967295");
+        assertThat(refusalOf(
+                        WorkerOptions.newBuilder().setSplitBytes(-1).build().toByteString()))
+                .contains("the split size");
+        assertThat(refusalOf(
+                        WorkerOptions.newBuilder().setShipsFiles(true).build().toByteString()))
+                .contains("not jars");
+        assertThat(refusalOf(ByteString.copyFrom(new byte[] {-1}))).contains("not an encoded WorkerOptions");
     }
 
     @Test
