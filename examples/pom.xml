@@ -46,14 +46,4 @@
       <scope>test</scope>
     </dependency>
   </dependencies>
-
-  <profiles>
-    <profile>
-      <id>nightly</id>
-      <properties>
-        <!-- The TPC-H queries run the engine for minutes in one JVM, which is long enough for the C2 compiler to pay off. -->
-        <argLine>-XX:+UseSerialGC -XX:MetaspaceSize=256m</argLine>
-      </properties>
-    </profile>
-  </profiles>
 </project>
