@@ -70,7 +70,7 @@ class ClusterIT {
     private static boolean hasSandbox;
 
     /** Writes the start time and the options of its JVM, and whether it can see the file {@code secret}. */
-    public static final class Surroundings implements JobDefinition {
+    public static final class EnvironmentProbe implements JobDefinition {
         @Override
         public void define(JobBuilder job) {
             String secret = job.arguments().string("secret");
@@ -175,9 +175,9 @@ class ClusterIT {
                     .until(() -> process(worker).descendants().anyMatch(ClusterIT::isStartedJvm));
         }
         long submitted = System.currentTimeMillis();
-        Path output = directory.resolve("surroundings");
+        Path output = directory.resolve("environment");
         try (Jangada jangada = connect()) {
-            jangada.submit(Job.of(Surroundings.class)
+            jangada.submit(Job.of(EnvironmentProbe.class)
                             .arg("secret", secret().toString())
                             .output(output))
                     .await(Timeouts.LONG);
