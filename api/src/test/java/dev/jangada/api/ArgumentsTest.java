@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 import dev.jangada.api.error.JobDefinitionException;
 import dev.jangada.api.internal.EngineAccess;
-import dev.jangada.api.internal.JobId;
 import java.util.Map;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.junit.jupiter.api.Test;
@@ -54,17 +53,5 @@ class ArgumentsTest {
         given.string("other", "");
         assertThat(EngineAccess.unknownArguments(given)).containsExactly("typo");
         assertThat(EngineAccess.knownArguments(given)).containsExactly("a", "other");
-    }
-
-    @Test
-    void jobIdsAreSafeInPaths() {
-        assertThat(new JobId("job-17")).hasToString("job-17").isEqualTo(new JobId("job-17"));
-        assertThat(new JobId("a".repeat(64)).value()).hasSize(64);
-        for (String bad :
-                new String[] {"", "Job-1", "1", "-a", "a/b", "..", "a--b", "a-", "j\u00f6b", "a\n", "a".repeat(65)}) {
-            assertThatExceptionOfType(IllegalArgumentException.class)
-                    .isThrownBy(() -> new JobId(bad))
-                    .withMessageContaining("'" + bad + "'");
-        }
     }
 }

@@ -1,7 +1,8 @@
 package dev.jangada.simulator;
 
-import dev.jangada.api.internal.JobId;
 import dev.jangada.core.AttemptId;
+import dev.jangada.core.JobId;
+import dev.jangada.core.StepId;
 import dev.jangada.core.TaskId;
 import dev.jangada.core.TaskKind;
 import dev.jangada.core.WorkerId;
@@ -9,6 +10,7 @@ import dev.jangada.core.WorkerRef;
 import dev.jangada.core.command.Command;
 import dev.jangada.core.decide.Decision;
 import dev.jangada.core.lifecycle.JobState;
+import dev.jangada.core.lifecycle.StepState;
 import dev.jangada.core.state.ClusterState;
 import dev.jangada.core.state.Invariants;
 import dev.jangada.core.state.Job;
@@ -28,6 +30,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 
 /**
@@ -225,17 +228,17 @@ final class Checker {
         }
         SimJobPlan plan = account.plan();
         boolean isAllowed = switch (account.state()) {
-            case PUBLISHING, SUCCEEDED, FAILING, CANCELLING -> isComplete(id, account);
-            case FAILED -> account.admitsOutput() && isComplete(id, account);
+            case PUBLISHING, SUCCEEDED, FAILING, CANCELLING -> isComplete(id);
+            case FAILED -> account.admitsOutput() && isComplete(id);
             default -> false;
         };
         ShadowState.require(
                 isAllowed, SimCheck.NO_EFFECT_BEFORE_COMMIT, job + " publishes while it is " + account.state());
-        JobId last = shadow.steps().last(id);
-        int maps = last.equals(id) ? plan.maps() : shadow.steps().maps(last);
+        StepId last = shadow.steps().last(id);
+        int maps = last.isFirst() ? plan.maps() : shadow.steps().maps(last);
         int count = plan.reduces() == 0 ? maps : shadow.steps().reduces(last);
-        ShadowState.ShadowJob made = shadow.job(last);
-        count += sideFiles(id, account);
+        ShadowState.ShadowStep made = shadow.step(last);
+        count += sideFiles(id);
         ShadowState.require(winners.size() == count, SimCheck.PUBLISHED_ARE_WINNERS, job + " publishes " + winners);
         for (Winner winner : winners) {
             TaskKind kind = winner.name().startsWith("part-m-") ? TaskKind.MAP : TaskKind.REDUCE;
@@ -254,7 +257,8 @@ final class Checker {
     }
 
     /** Returns how many of the committed map attempts wrote a side file. */
-    private int sideFiles(JobId id, ShadowState.ShadowJob account) {
+    private int sideFiles(JobId id) {
+        ShadowState.ShadowStep account = Objects.requireNonNull(shadow.step(StepId.first(id)));
         int count = 0;
         for (int i = 0; i < account.plan().maps(); i++) {
             AttemptId won = account.winner(new TaskId(id, TaskKind.MAP, i));
@@ -266,16 +270,9 @@ final class Checker {
         return count;
     }
 
-    private boolean isComplete(JobId id, ShadowState.ShadowJob account) {
-        if (shadow.resumes().wasRestarted(id)) {
-            return true; // Only the later steps count, and their parts are compared with the winners.
-        }
-        for (int i = 0; i < account.plan().maps(); i++) {
-            if (account.winner(new TaskId(id, TaskKind.MAP, i)) == null) {
-                return false;
-            }
-        }
-        return true;
+    private boolean isComplete(JobId id) {
+        ShadowState.ShadowStep last = shadow.step(shadow.steps().last(id));
+        return last != null && last.state() == StepState.FINISHED;
     }
 
     private static void compareWithReference(SimJobPlan plan, Published output) {
@@ -328,7 +325,7 @@ final class Checker {
     }
 
     private void checkCounters(Job job) {
-        if (job.state() == JobState.SUCCEEDED && !job.steps().isLaterStep()) {
+        if (job.state() == JobState.SUCCEEDED) {
             SimJobPlan plan = sim.plan(job.spec().name());
             long counted = job.counters().values().getOrDefault("records", 0L);
             ShadowState.require(

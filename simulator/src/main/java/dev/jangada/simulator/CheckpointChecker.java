@@ -1,7 +1,8 @@
 package dev.jangada.simulator;
 
-import dev.jangada.api.internal.JobId;
 import dev.jangada.core.AttemptId;
+import dev.jangada.core.JobId;
+import dev.jangada.core.StepId;
 import dev.jangada.core.TaskId;
 import dev.jangada.core.TaskKind;
 import dev.jangada.core.WorkerId;
@@ -10,9 +11,9 @@ import dev.jangada.core.command.Command;
 import dev.jangada.core.command.PlanSummary;
 import dev.jangada.core.command.WorkerProfile;
 import dev.jangada.core.event.Event;
-import dev.jangada.core.lifecycle.JobState;
+import dev.jangada.core.lifecycle.StepState;
 import dev.jangada.core.value.FailureCause;
-import dev.jangada.core.value.Step;
+import dev.jangada.core.value.StepSpec;
 import dev.jangada.master.codec.IdCodec;
 import dev.jangada.simulator.check.Coverage;
 import dev.jangada.simulator.check.SimCheck;
@@ -37,11 +38,11 @@ final class CheckpointChecker {
 
     private final Simulation sim;
 
-    /** Keyed by the submitted job, while it has steps to run. */
+    /** Has each job while it has steps to run. */
     private final Map<JobId, JobCheckpoints> jobs = new LinkedHashMap<>();
 
     /** The kind of task that produces each step's result. */
-    private final Map<JobId, TaskKind> producers = new HashMap<>();
+    private final Map<StepId, TaskKind> producers = new HashMap<>();
 
     private final Map<AttemptId, WorkerRef> owners = new HashMap<>();
     private final Map<WorkerId, WorkerProfile> profiles = new HashMap<>();
@@ -60,7 +61,7 @@ final class CheckpointChecker {
         private final Set<String> files = new HashSet<>();
 
         /** The step that began at the latest checkpoint. */
-        private @Nullable Step writer;
+        private @Nullable StepSpec writer;
 
         private long atRiskSince;
         private long wentBackAt;
@@ -90,7 +91,7 @@ final class CheckpointChecker {
             stateChanged(moved);
         } else if (event instanceof Event.AttemptAssigned assigned) {
             started(jobs.get(assigned.attempt().task().job()), millis);
-        } else if (event instanceof Event.JobPlanned planned) {
+        } else if (event instanceof Event.StepPlanned planned) {
             planned(planned);
         } else if (event instanceof Event.StepBegan began) {
             began(began.step(), millis);
@@ -98,7 +99,7 @@ final class CheckpointChecker {
             checkpointsOf(written.job()).isJustWritten = true;
             checkpointsOf(written.job()).atRiskSince = millis;
         } else if (event instanceof Event.ResultAwaited awaited) {
-            awaited(Step.first(awaited.step()), millis);
+            awaited(awaited.step().job(), millis);
         } else if (event instanceof Event.CheckpointAbandoned abandoned) {
             checkpointsOf(abandoned.job()).atRiskSince = millis;
             checkpointsOf(abandoned.job()).isJustAbandoned = true;
@@ -139,17 +140,19 @@ final class CheckpointChecker {
         } else if (event instanceof Event.OutputStored output) {
             stored.add(output.output());
         } else if (event instanceof Event.MapOutputsLost lost) {
-            lost.maps().forEach(map -> lose(command, new TaskId(lost.job(), TaskKind.MAP, map)));
+            lost.maps().forEach(map -> lose(command, new TaskId(lost.step(), TaskKind.MAP, map)));
         } else if (event instanceof Event.ReduceOutputsLost lost) {
-            lost.reduces().forEach(reduce -> lose(command, new TaskId(lost.job(), TaskKind.REDUCE, reduce)));
+            lost.reduces().forEach(reduce -> lose(command, new TaskId(lost.step(), TaskKind.REDUCE, reduce)));
         } else if (event instanceof Event.ReduceVoided voided) {
             outputs.remove(voided.attempt().task());
         } else if (event instanceof Event.ResultReleased released) {
-            outputs.keySet().removeIf(task -> task.job().equals(released.step()));
-        } else if (event instanceof Event.JobStateChanged moved && !moved.to().isWorking()) {
+            outputs.keySet().removeIf(task -> task.step().equals(released.step()));
+        } else if (event instanceof Event.StepEnded ended) {
             outputs.keySet()
                     .removeIf(task ->
-                            task.job().equals(moved.job()) && !(moved.to() == JobState.STEPPING && isPart(task)));
+                            task.step().equals(ended.step()) && !(ended.state() == StepState.FINISHED && isPart(task)));
+        } else if (event instanceof Event.JobStateChanged moved && !moved.to().isWorking()) {
+            outputs.keySet().removeIf(task -> task.job().equals(moved.job()));
         }
     }
 
@@ -164,13 +167,12 @@ final class CheckpointChecker {
     }
 
     private boolean isPart(TaskId task) {
-        return task.kind() == producers.get(task.job());
+        return task.kind() == producers.get(task.step());
     }
 
     private Stream<AttemptId> partsOf(JobId job) {
         return outputs.values().stream()
-                .filter(output ->
-                        isPart(output.task()) && Step.first(output.task().job()).equals(job));
+                .filter(output -> isPart(output.task()) && output.task().job().equals(job));
     }
 
     /** Returns the profiles of the workers that hold the only copy of a part of a job's results. */
@@ -216,11 +218,11 @@ final class CheckpointChecker {
 
     private void stateChanged(Event.JobStateChanged moved) {
         JobCheckpoints checkpoints = checkpointsOf(moved.job());
-        if (moved.to() != JobState.PLANNING && moved.to() != JobState.RUNNING && moved.to() != JobState.STEPPING) {
+        if (!moved.to().isWorking()) {
             jobs.remove(moved.job());
-            Optional<JobId> culprit = moved.failureCause()
+            Optional<StepId> culprit = moved.failureCause()
                     .flatMap(FailureCause::attempt)
-                    .map(attempt -> attempt.task().job());
+                    .map(attempt -> attempt.task().step());
             ShadowState.require(
                     !checkpoints.isJustAbandoned,
                     SimCheck.CHECKPOINTS_FAIL_NO_JOB,
@@ -228,14 +230,15 @@ final class CheckpointChecker {
         }
     }
 
-    private void planned(Event.JobPlanned planned) {
+    private void planned(Event.StepPlanned planned) {
         PlanSummary plan = planned.plan();
-        producers.put(planned.job(), plan.reduces() > 0 ? TaskKind.REDUCE : TaskKind.MAP);
-        ShadowState.ShadowJob account = sim.checker().shadow().job(Step.first(planned.job()));
+        producers.put(planned.step(), plan.reduces() > 0 ? TaskKind.REDUCE : TaskKind.MAP);
+        ShadowState.ShadowJob account =
+                sim.checker().shadow().job(planned.step().job());
         if (account != null && account.plan().publishes()) { // A runtime job can publish without a staging directory.
-            checkpointsOf(Step.first(planned.job())).hasStaging = true;
+            checkpointsOf(planned.step().job()).hasStaging = true;
         }
-        JobId job = Step.first(planned.job());
+        JobId job = planned.step().job();
         Set<String> there = sim.storage().storedFiles().names(job.value());
         ShadowState.require(
                 !sim.schedule().isFaultFree() || checkpointsOf(job).files.containsAll(there),
@@ -243,8 +246,8 @@ final class CheckpointChecker {
                 job + " still has the superseded checkpoint files " + there);
     }
 
-    private void began(Step step, long millis) {
-        JobCheckpoints checkpoints = checkpointsOf(step.first());
+    private void began(StepSpec step, long millis) {
+        JobCheckpoints checkpoints = checkpointsOf(step.id().job());
         boolean isSettled = checkpoints.goesBack || checkpoints.isJustWritten || checkpoints.isJustAbandoned;
         ShadowState.require(
                 isSettled || checkpoints.isResumed || !isDue(checkpoints, millis),
@@ -252,7 +255,7 @@ final class CheckpointChecker {
                 step + " begins with " + (millis - checkpoints.atRiskSince) + " ms at risk");
         boolean mustBeStored = checkpoints.hasStaging && !checkpoints.isResumed && !checkpoints.isJustAbandoned;
         ShadowState.require(
-                !mustBeStored || soleHolders(step.first()).noneMatch(WorkerProfile::isPreemptible),
+                !mustBeStored || soleHolders(step.id().job()).noneMatch(WorkerProfile::isPreemptible),
                 SimCheck.PREEMPTIBLE_RESULTS_ARE_STORED,
                 step + " reads a part that only a preemptible worker holds");
         if (checkpoints.isJustWritten) {
@@ -261,7 +264,7 @@ final class CheckpointChecker {
         checkpoints.isJustWritten = false;
         checkpoints.isJustAbandoned = false;
         if (checkpoints.goesBack) {
-            Step writer = checkpoints.writer;
+            StepSpec writer = checkpoints.writer;
             boolean isThere = writer == null
                     ? step.from().size() == 0 && step.stored().isEmpty()
                     : step.from().equals(writer.from()) && step.stored().equals(results(writer));
@@ -277,15 +280,15 @@ final class CheckpointChecker {
         checkpoints.isResumed = false;
     }
 
-    private static List<JobId> results(Step step) {
+    private static List<StepId> results(StepSpec step) {
         return Stream.concat(step.stored().stream(), step.reads().stream()).toList();
     }
 
-    private void written(JobCheckpoints checkpoints, Step next) {
+    private void written(JobCheckpoints checkpoints, StepSpec next) {
         sim.cover(Coverage.CHECKPOINT_WRITTEN);
         checkpoints.writer = next;
         checkpoints.files.removeIf(file -> next.stored().stream().noneMatch(step -> file.startsWith(step + ".")));
-        partsOf(next.first()).map(this::file).forEach(checkpoints.files::add);
+        partsOf(next.id().job()).map(this::file).forEach(checkpoints.files::add);
     }
 
     /** Checks that the needed stored outputs, and all files of each job's latest checkpoint, exist. */
@@ -294,7 +297,7 @@ final class CheckpointChecker {
             if (stored.contains(output)
                     && !sim.storage()
                             .storedFiles()
-                            .names(Step.first(output.task().job()).value())
+                            .names(output.task().job().value())
                             .contains(file(output))) {
                 throw new Violation(SimCheck.STORED_OUTPUTS_EXIST, output + " counts as stored, but has no file");
             }

@@ -1,7 +1,7 @@
 package dev.jangada.simulator;
 
-import dev.jangada.api.internal.JobId;
 import dev.jangada.core.AttemptId;
+import dev.jangada.core.JobId;
 import dev.jangada.core.TaskKind;
 import dev.jangada.core.WorkerId;
 import dev.jangada.core.command.EventKind;
@@ -11,7 +11,6 @@ import dev.jangada.core.event.Event;
 import dev.jangada.core.lifecycle.JobState;
 import dev.jangada.core.state.ClusterState;
 import dev.jangada.core.state.Journal;
-import dev.jangada.core.value.Step;
 import dev.jangada.simulator.check.Coverage;
 import dev.jangada.simulator.check.SimCheck;
 import dev.jangada.simulator.check.Violation;
@@ -97,7 +96,7 @@ final class JournalAndUsageChecker {
         } else if (event instanceof Event.EventRecorded recorded) {
             expected.add("OPERATION " + recorded.event().subject());
             sim.cover(Coverage.EVENT_RECORDED);
-        } else if (event instanceof Event.JobStateChanged moved && submitters.containsKey(moved.job())) {
+        } else if (event instanceof Event.JobStateChanged moved) {
             boolean waitsForEnd = publishers.contains(moved.job());
             if (moved.to() == JobState.SUCCEEDED) {
                 expected.add("JOB_SUCCEEDED job/" + moved.job());
@@ -132,7 +131,7 @@ final class JournalAndUsageChecker {
     private void ended(AttemptId attempt, long measuredMillis) {
         long millis = measuredMillis > 0 ? measuredMillis : now - started.getOrDefault(attempt, now);
         if (millis > 0) {
-            slotMillis.merge(submitters.getOrDefault(Step.first(attempt.task().job()), ""), millis, Long::sum);
+            slotMillis.merge(submitters.getOrDefault(attempt.task().job(), ""), millis, Long::sum);
         }
     }
 

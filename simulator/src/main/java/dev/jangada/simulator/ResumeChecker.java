@@ -1,13 +1,13 @@
 package dev.jangada.simulator;
 
-import dev.jangada.api.internal.JobId;
 import dev.jangada.core.AttemptId;
+import dev.jangada.core.JobId;
+import dev.jangada.core.StepId;
 import dev.jangada.core.TaskId;
 import dev.jangada.core.TaskKind;
 import dev.jangada.core.command.ResumeRequest;
 import dev.jangada.core.event.Event;
-import dev.jangada.core.lifecycle.JobState;
-import dev.jangada.core.value.Step;
+import dev.jangada.core.lifecycle.StepState;
 import dev.jangada.protocol.v1.AttemptRef;
 import dev.jangada.protocol.v1.TaskStage;
 import dev.jangada.simulator.check.Coverage;
@@ -35,8 +35,7 @@ final class ResumeChecker {
     private final ShadowState shadow;
     private final Set<JobId> suspended = new HashSet<>();
     private final Set<JobId> everHeld = new HashSet<>();
-    private final Set<JobId> restarted = new HashSet<>();
-    private final Set<JobId> revisedSteps = new LinkedHashSet<>();
+    private final Set<StepId> revisedSteps = new LinkedHashSet<>();
     private final Map<JobId, ResumeRequest> requests = new HashMap<>();
     private final Map<JobId, List<String>> jars = new HashMap<>();
     /** The position of each job's current step in its definition. */
@@ -53,17 +52,12 @@ final class ResumeChecker {
         return everHeld.contains(job);
     }
 
-    /** Returns whether a resume has discarded the job's first step, which may have been unfinished. */
-    boolean wasRestarted(JobId job) {
-        return restarted.contains(job);
-    }
-
     void onEvent(Event event) {
         if (event instanceof Event.JobSubmitted submitted) {
             jars.put(submitted.job(), submitted.spec().artifacts());
         } else if (event instanceof Event.StepBegan began) {
             String from = new String(began.step().from().toByteArray(), StandardCharsets.UTF_8);
-            positions.put(began.step().first(), from.isEmpty() ? 1 : Integer.parseInt(from));
+            positions.put(began.step().id().job(), from.isEmpty() ? 1 : Integer.parseInt(from));
         } else if (event instanceof Event.JobStateChanged moved && moved.to().isStopping()) {
             suspended.remove(moved.job());
         } else if (event instanceof Event.AttemptAssigned assigned) {
@@ -78,7 +72,7 @@ final class ResumeChecker {
     private void checkMayRun(AttemptId attempt) {
         ShadowState.require(
                 attempt.task().kind() == TaskKind.CHECK
-                        || !suspended.contains(Step.first(attempt.task().job())),
+                        || !suspended.contains(attempt.task().job()),
                 SimCheck.SUSPENDED_RUNS_NOTHING,
                 attempt + " runs although its job is suspended");
     }
@@ -94,11 +88,8 @@ final class ResumeChecker {
             sim.cover(Coverage.RESUME_REFUSED);
         } else if (event instanceof Event.JobRevised) {
             revised(job, Objects.requireNonNull(requests.get(job)));
-        } else if (event instanceof Event.StepsDiscarded discarded) {
+        } else if (event instanceof Event.StepsDiscarded) {
             sim.cover(Coverage.STEPS_DISCARDED);
-            if (discarded.keptSteps() == 0) {
-                restarted.add(job);
-            }
         } else if (event instanceof Event.JobResumed) {
             suspended.remove(job);
             int position = positions.getOrDefault(job, 1);
@@ -125,9 +116,9 @@ final class ResumeChecker {
 
     /** Checks that no reduce stays committed while a map that it has read may run again with other code. */
     void checkOutputs() {
-        for (JobId id : revisedSteps) {
-            ShadowState.ShadowJob step = shadow.job(id);
-            if (step != null && step.state() == JobState.RUNNING) {
+        for (StepId id : revisedSteps) {
+            ShadowState.ShadowStep step = shadow.step(id);
+            if (step != null && step.state() == StepState.RUNNING) {
                 int maps = shadow.steps().maps(id);
                 ShadowState.require(
                         winners(step, id, TaskKind.MAP, maps) == maps
@@ -143,7 +134,7 @@ final class ResumeChecker {
         }
     }
 
-    private static long winners(ShadowState.ShadowJob step, JobId id, TaskKind kind, int tasks) {
+    private static long winners(ShadowState.ShadowStep step, StepId id, TaskKind kind, int tasks) {
         return IntStream.range(0, tasks)
                 .filter(index -> step.winner(new TaskId(id, kind, index)) != null)
                 .count();
@@ -151,11 +142,11 @@ final class ResumeChecker {
 
     /** Checks the jars with which a worker runs an attempt, unless the attempt has been stopped. */
     void checkCode(AttemptRef ref, List<String> loaded) {
-        JobId step = new JobId(ref.getJob());
+        StepId step = StepId.parse(ref.getJob());
         AttemptId attempt =
                 new TaskId(step, TaskKind.valueOf(ref.getStage().name()), ref.getIndex()).attempt(ref.getNumber());
         ShadowState.require(
-                loaded.equals(jars.get(Step.first(step)))
+                loaded.equals(jars.get(step.job()))
                         || ref.getStage() == TaskStage.CHECK
                         || shadow.holder(attempt) == null,
                 SimCheck.RESUMED_RUNS_CHECKED_CODE,

@@ -1,7 +1,8 @@
 package dev.jangada.simulator;
 
-import dev.jangada.api.internal.JobId;
 import dev.jangada.core.AttemptId;
+import dev.jangada.core.JobId;
+import dev.jangada.core.StepId;
 import dev.jangada.core.TaskId;
 import dev.jangada.core.TaskKind;
 import dev.jangada.core.WorkerId;
@@ -15,8 +16,9 @@ import dev.jangada.core.decide.Decision;
 import dev.jangada.core.event.Event;
 import dev.jangada.core.event.StopCause;
 import dev.jangada.core.lifecycle.JobState;
+import dev.jangada.core.lifecycle.StepState;
 import dev.jangada.core.value.FailureCause;
-import dev.jangada.core.value.Step;
+import dev.jangada.core.value.StepSpec;
 import dev.jangada.master.codec.IdCodec;
 import dev.jangada.protocol.v1.AttemptRef;
 import dev.jangada.simulator.check.Coverage;
@@ -40,6 +42,7 @@ final class ShadowState {
     private final Simulation sim;
     private final Map<WorkerId, WorkerRef> trusted = new LinkedHashMap<>();
     private final Map<JobId, ShadowJob> jobs = new LinkedHashMap<>();
+    private final Map<StepId, ShadowStep> stepsById = new LinkedHashMap<>();
     private final Map<String, JobId> tokens = new HashMap<>();
 
     /** The last epoch of each worker that was retired without being fenced, and can therefore be resumed. */
@@ -65,9 +68,9 @@ final class ShadowState {
         return steps;
     }
 
-    /** Adds a later step. It is tracked like a job, but only the end of the first step triggers checks. */
-    void open(Step step) {
-        jobs.put(step.id(), new ShadowJob(of(step.first()).plan, true));
+    /** Adds a step. */
+    void open(StepSpec step) {
+        stepsById.put(step.id(), new ShadowStep(of(step.id().job()).plan));
     }
 
     /** Returns the worker of a live attempt, or null if the attempt is not live. */
@@ -79,41 +82,21 @@ final class ShadowState {
     /** Checks that the log contains the grant that an attempt has received. */
     void checkGranted(AttemptRef attempt) {
         require(
-                of(new JobId(attempt.getJob())).granted.stream()
+                of(StepId.parse(attempt.getJob())).granted.stream()
                         .map(IdCodec::encode)
                         .anyMatch(attempt::equals),
                 SimCheck.COMMITS_ONLY_WITH_RIGHT,
                 "the log grants no right to commit to " + attempt);
     }
 
-    /** The modeled state of a job or step. */
+    /** The modeled state of a job. */
     static final class ShadowJob {
         private final SimJobPlan plan;
-        private final Map<TaskId, AttemptId> winners = new LinkedHashMap<>();
-        private final Map<AttemptId, WorkerRef> live = new LinkedHashMap<>();
-        private final Set<AttemptId> speculative = new HashSet<>();
-        /** The attempts that were ever granted the right to commit. Those that are live still hold it. */
-        private final Set<AttemptId> granted = new HashSet<>();
-
-        private final Map<TaskId, Integer> failures = new HashMap<>();
-        private final boolean isLater;
         private JobState state = JobState.SUBMITTED;
         private boolean admitsOutput;
-        private long version;
 
-        private ShadowJob(SimJobPlan plan, boolean isLater) {
+        private ShadowJob(SimJobPlan plan) {
             this.plan = plan;
-            this.isLater = isLater;
-        }
-
-        /** Returns whether this is a later step of another job. */
-        boolean isLater() {
-            return isLater;
-        }
-
-        /** Returns whether the job has a live attempt. */
-        boolean runs() {
-            return !live.isEmpty();
         }
 
         SimJobPlan plan() {
@@ -128,6 +111,37 @@ final class ShadowState {
         JobState state() {
             return state;
         }
+    }
+
+    /** The modeled state of a step. The first step also has the attempts of the job's own tasks. */
+    static final class ShadowStep {
+        private final SimJobPlan plan;
+        private final Map<TaskId, AttemptId> winners = new LinkedHashMap<>();
+        private final Map<AttemptId, WorkerRef> live = new LinkedHashMap<>();
+        private final Set<AttemptId> speculative = new HashSet<>();
+        /** The attempts that were ever granted the right to commit. Those that are live still hold it. */
+        private final Set<AttemptId> granted = new HashSet<>();
+
+        private final Map<TaskId, Integer> failures = new HashMap<>();
+        private StepState state = StepState.PLANNING;
+        private long version;
+
+        private ShadowStep(SimJobPlan plan) {
+            this.plan = plan;
+        }
+
+        /** Returns whether the step has a live attempt. */
+        boolean runs() {
+            return !live.isEmpty();
+        }
+
+        SimJobPlan plan() {
+            return plan;
+        }
+
+        StepState state() {
+            return state;
+        }
 
         @Nullable
         AttemptId winner(TaskId task) {
@@ -137,6 +151,11 @@ final class ShadowState {
         private boolean runs(TaskKind kind) {
             return live.keySet().stream().anyMatch(attempt -> attempt.task().kind() == kind);
         }
+    }
+
+    @Nullable
+    ShadowStep step(StepId step) {
+        return stepsById.get(step);
     }
 
     @Nullable
@@ -153,7 +172,7 @@ final class ShadowState {
         return worker.equals(drained.get(worker.worker()));
     }
 
-    /** Returns all jobs and steps by id. */
+    /** Returns all jobs by id. */
     Map<JobId, ShadowJob> jobsById() {
         return jobs;
     }
@@ -248,8 +267,8 @@ final class ShadowState {
     }
 
     private void checkFences() {
-        for (ShadowJob job : jobs.values()) {
-            job.live.forEach((attempt, owner) -> require(
+        for (ShadowStep step : stepsById.values()) {
+            step.live.forEach((attempt, owner) -> require(
                     owner.equals(trusted.get(owner.worker())),
                     SimCheck.FENCED_OWNS_NOTHING,
                     attempt + " is live on " + owner + ", which is fenced or replaced"));
@@ -264,8 +283,16 @@ final class ShadowState {
         return account;
     }
 
-    private ShadowJob of(AttemptId attempt) {
-        return of(attempt.task().job());
+    private ShadowStep of(StepId step) {
+        ShadowStep account = stepsById.get(step);
+        if (account == null) {
+            throw new Violation(SimCheck.ACKNOWLEDGED_IS_KEPT, "an event refers to " + step + ", which is unknown");
+        }
+        return account;
+    }
+
+    private ShadowStep of(AttemptId attempt) {
+        return of(attempt.task().step());
     }
 
     /** Updates the model from the events that affect it. */
@@ -289,8 +316,8 @@ final class ShadowState {
             } else if (event instanceof Event.MapOutputsLost lost) {
                 mapOutputsLost(lost);
             } else if (event instanceof Event.ReduceOutputsLost lost) {
-                ShadowJob job = of(lost.job());
-                lost.reduces().forEach(reduce -> job.winners.remove(new TaskId(lost.job(), TaskKind.REDUCE, reduce)));
+                ShadowStep step = of(lost.step());
+                lost.reduces().forEach(reduce -> step.winners.remove(new TaskId(lost.step(), TaskKind.REDUCE, reduce)));
             } else if (event instanceof Event.ReduceVoided voided) {
                 reduceVoided(voided);
             } else {
@@ -305,6 +332,10 @@ final class ShadowState {
                 sim.cover(Coverage.FORMAT_RAISED);
             } else if (event instanceof Event.JobStateChanged moved) {
                 jobStateChanged(moved);
+            } else if (event instanceof Event.StepPlanned planned) {
+                of(planned.step()).state = StepState.RUNNING;
+            } else if (event instanceof Event.StepEnded ended) {
+                stepEnded(ended);
             } else if (event instanceof Event.JobForgotten forgotten) {
                 jobForgotten(forgotten);
             } else if (event instanceof Event.WorkerRegistered registered) {
@@ -318,14 +349,14 @@ final class ShadowState {
             } else if (event instanceof Event.WorkerResumed resumed) {
                 trusted.computeIfAbsent(resumed.worker(), drained::get);
             } else if (event instanceof Event.RecordSkipped skipped) {
-                of(skipped.task().job()).failures.merge(skipped.task(), -skipped.forgiven(), Integer::sum);
+                of(skipped.task().step()).failures.merge(skipped.task(), -skipped.forgiven(), Integer::sum);
                 sim.cover(Coverage.RECORD_SKIPPED);
             } else if (event instanceof Event.HolderUnreachable) {
                 sim.cover(Coverage.HOLDER_UNREACHED);
             } else if (event instanceof Event.CleanupSkipped) {
                 sim.cover(Coverage.CLEANUP_SKIPPED);
             } else if (event instanceof Event.TermBegan
-                    && jobs.values().stream().anyMatch(job -> !job.live.isEmpty())) {
+                    && stepsById.values().stream().anyMatch(ShadowStep::runs)) {
                 sim.cover(Coverage.FAILOVER_IN_JOB);
             }
         }
@@ -336,7 +367,8 @@ final class ShadowState {
                     before == null,
                     SimCheck.ONE_JOB_PER_TOKEN,
                     event.token() + " gave " + before + " and " + event.job());
-            jobs.put(event.job(), new ShadowJob(sim.plan(event.spec().name()), false));
+            jobs.put(event.job(), new ShadowJob(sim.plan(event.spec().name())));
+            open(StepSpec.first(event.job()));
         }
 
         private void jobStateChanged(Event.JobStateChanged event) {
@@ -345,17 +377,16 @@ final class ShadowState {
                     !job.state.isEnded(),
                     SimCheck.TERMINAL_IS_FINAL,
                     event.job() + " was " + job.state + " and is " + event.to());
-            if (job.isLater) {
-                job.state = event.to();
-                return;
-            }
             event.failureCause().ifPresent(failureCause -> checkFailureCause(job, failureCause, event));
             if (event.to() == JobState.CANCELLING && job.state == JobState.RUNNING) {
                 sim.cover(Coverage.CANCELLED_RUNNING);
             }
             job.state = event.to();
-            if (event.to() == JobState.PUBLISHING && !resumes.wasRestarted(event.job())) {
-                checkComplete(event.job(), job);
+            if (event.to() == JobState.PUBLISHING) {
+                require(
+                        of(steps.last(event.job())).state == StepState.FINISHED,
+                        SimCheck.SUCCESS_IS_COMPLETE,
+                        event.job() + " publishes before its last step is finished");
             }
             boolean warns = event.failureCause()
                     .filter(failureCause -> failureCause.kind() == FailureCause.Kind.OUTCOME_UNKNOWN)
@@ -370,7 +401,7 @@ final class ShadowState {
             switch (failureCause.kind()) {
                 case FAILURE_BUDGET_SPENT -> {
                     TaskId task = failureCause.attempt().orElseThrow().task();
-                    int spent = of(task.job()).failures.getOrDefault(task, 0);
+                    int spent = of(task.step()).failures.getOrDefault(task, 0);
                     sim.cover(Coverage.FAILURE_BUDGET_SPENT);
                     require(
                             spent >= job.plan.limits().failureBudget(),
@@ -387,100 +418,112 @@ final class ShadowState {
             }
         }
 
-        private void checkComplete(JobId id, ShadowJob job) {
+        private void stepEnded(Event.StepEnded event) {
+            ShadowStep step = of(event.step());
+            require(
+                    step.state.isWorking(),
+                    SimCheck.TERMINAL_IS_FINAL,
+                    event.step() + " was " + step.state + " and is " + event.state());
+            step.state = event.state();
+            if (event.state() == StepState.FINISHED) {
+                checkComplete(event.step(), step);
+            }
+        }
+
+        private void checkComplete(StepId id, ShadowStep step) {
             for (int i = 0; i < steps().reduces(id); i++) {
                 TaskId task = new TaskId(id, TaskKind.REDUCE, i);
                 require(
-                        job.winners.containsKey(task),
+                        step.winners.containsKey(task),
                         SimCheck.SUCCESS_IS_COMPLETE,
                         task + " has no committed attempt");
             }
-            for (int i = 0; i < job.plan.maps(); i++) {
+            for (int i = 0; i < steps().maps(id); i++) {
                 TaskId task = new TaskId(id, TaskKind.MAP, i);
                 require(
-                        job.winners.containsKey(task),
+                        step.winners.containsKey(task),
                         SimCheck.SUCCESS_IS_COMPLETE,
                         task + " has no committed attempt");
             }
         }
 
         private void attemptAssigned(Event.AttemptAssigned event) {
-            ShadowJob job = of(event.attempt());
-            job.live.put(event.attempt(), event.worker());
-            checkHolderIsAlone(job, event.attempt().task());
+            ShadowStep step = of(event.attempt());
+            step.live.put(event.attempt(), event.worker());
+            checkHolderIsAlone(step, event.attempt().task());
             if (event.isSpeculative()) {
-                job.speculative.add(event.attempt());
+                step.speculative.add(event.attempt());
                 sim.cover(Coverage.SPECULATION_STARTED);
             }
         }
 
         private void commitGranted(AttemptId attempt) {
-            ShadowJob job = of(attempt);
-            require(job.live.containsKey(attempt), SimCheck.ONE_RIGHT_TO_COMMIT, attempt + " is not live");
+            ShadowStep step = of(attempt);
+            require(step.live.containsKey(attempt), SimCheck.ONE_RIGHT_TO_COMMIT, attempt + " is not live");
             boolean hadHolder =
-                    job.granted.stream().anyMatch(other -> other.task().equals(attempt.task()));
+                    step.granted.stream().anyMatch(other -> other.task().equals(attempt.task()));
             sim.cover(hadHolder ? Coverage.COMMIT_RIGHT_PASSED_ON : Coverage.COMMIT_RIGHT_GRANTED);
-            job.granted.add(attempt);
-            checkHolderIsAlone(job, attempt.task());
+            step.granted.add(attempt);
+            checkHolderIsAlone(step, attempt.task());
         }
 
-        private void checkHolderIsAlone(ShadowJob job, TaskId task) {
-            List<AttemptId> live = job.live.keySet().stream()
+        private void checkHolderIsAlone(ShadowStep step, TaskId task) {
+            List<AttemptId> live = step.live.keySet().stream()
                     .filter(attempt -> attempt.task().equals(task))
                     .toList();
             require(
-                    live.size() == 1 || live.stream().noneMatch(job.granted::contains),
+                    live.size() == 1 || live.stream().noneMatch(step.granted::contains),
                     SimCheck.ONE_RIGHT_TO_COMMIT,
                     live + " are live, although one of them holds the right to commit");
         }
 
         private void attemptCommitted(Event.AttemptCommitted event) {
-            ShadowJob job = of(event.attempt());
+            ShadowStep step = of(event.attempt());
             TaskId task = event.attempt().task();
             require(
-                    job.live.remove(event.attempt()) != null,
+                    step.live.remove(event.attempt()) != null,
                     SimCheck.ONE_COMMIT_PER_TASK,
                     event.attempt() + " committed although it was not live");
             require(
-                    !job.plan.isRuntime()
+                    !step.plan.isRuntime()
                             || !Set.of(TaskKind.MAP, TaskKind.REDUCE, TaskKind.PUBLISH)
                                     .contains(task.kind())
-                            || job.granted.contains(event.attempt()),
+                            || step.granted.contains(event.attempt()),
                     SimCheck.COMMITS_ONLY_WITH_RIGHT,
                     event.attempt() + " committed without the right to commit");
-            AttemptId before = job.winners.putIfAbsent(task, event.attempt());
+            AttemptId before = step.winners.putIfAbsent(task, event.attempt());
             require(
                     before == null,
                     SimCheck.ONE_COMMIT_PER_TASK,
                     before + " and " + event.attempt() + " are both committed");
-            if (job.speculative.contains(event.attempt())) {
+            if (step.speculative.contains(event.attempt())) {
                 sim.cover(Coverage.SPECULATION_WON);
             }
             if (event.result() instanceof AttemptResult.Reduced reduced) {
-                checkVersion(event, job, reduced.consumedVersion());
+                checkVersion(event, step, reduced.consumedVersion());
             } else if (event.result() instanceof AttemptResult.Intermediate kept) {
-                checkVersion(event, job, kept.consumedVersion());
+                checkVersion(event, step, kept.consumedVersion());
             }
-            if (task.kind() == TaskKind.MAP && job.plan.reduces() > 0) {
-                job.version++;
+            if (task.kind() == TaskKind.MAP && step.plan.reduces() > 0) {
+                step.version++;
             }
         }
 
-        private void checkVersion(Event.AttemptCommitted event, ShadowJob job, long consumed) {
+        private void checkVersion(Event.AttemptCommitted event, ShadowStep step, long consumed) {
             require(
-                    job.plan.isDeterministic() || consumed == job.version,
+                    step.plan.isDeterministic() || consumed == step.version,
                     SimCheck.NO_MIXED_OUTPUTS,
-                    event.attempt() + " read version " + consumed + " of " + job.version);
+                    event.attempt() + " read version " + consumed + " of " + step.version);
         }
 
         private void attemptFailed(Event.AttemptFailed event) {
-            ShadowJob job = of(event.attempt());
-            job.live.remove(event.attempt());
+            ShadowStep step = of(event.attempt());
+            step.live.remove(event.attempt());
             if (event.failure().kind() == Failure.Kind.TIMED_OUT) {
                 sim.cover(Coverage.ATTEMPT_TIMED_OUT);
             }
             if (event.failure().kind() != Failure.Kind.FETCH) {
-                job.failures.merge(event.attempt().task(), 1, Integer::sum);
+                step.failures.merge(event.attempt().task(), 1, Integer::sum);
             }
         }
 
@@ -501,15 +544,15 @@ final class ShadowState {
         }
 
         private void mapOutputsLost(Event.MapOutputsLost event) {
-            ShadowJob job = of(event.job());
+            ShadowStep step = of(event.step());
             for (int map : event.maps()) {
-                job.winners.remove(new TaskId(event.job(), TaskKind.MAP, map));
-                job.version++;
+                step.winners.remove(new TaskId(event.step(), TaskKind.MAP, map));
+                step.version++;
             }
-            if (job.runs(TaskKind.REDUCE)) {
+            if (step.runs(TaskKind.REDUCE)) {
                 sim.cover(Coverage.OUTPUT_LOST_WHILE_REDUCE_RUNS);
             }
-            if (job.winners.keySet().stream().anyMatch(task -> task.kind() == TaskKind.REDUCE)) {
+            if (step.winners.keySet().stream().anyMatch(task -> task.kind() == TaskKind.REDUCE)) {
                 sim.cover(Coverage.OUTPUT_LOST_AFTER_REDUCE_COMMITTED);
             }
         }

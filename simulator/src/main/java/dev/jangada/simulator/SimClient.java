@@ -1,6 +1,6 @@
 package dev.jangada.simulator;
 
-import dev.jangada.api.internal.JobId;
+import dev.jangada.core.JobId;
 import dev.jangada.core.command.Command;
 import dev.jangada.core.command.HoldPolicy;
 import dev.jangada.core.command.JobSpec;

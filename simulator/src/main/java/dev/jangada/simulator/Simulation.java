@@ -177,7 +177,7 @@ public final class Simulation {
     private int endedJobs() {
         int ended = 0;
         for (ShadowState.ShadowJob account : checker.shadow().jobsById().values()) {
-            ended += account.state().isEnded() && !account.isLater() ? 1 : 0;
+            ended += account.state().isEnded() ? 1 : 0;
         }
         return ended;
     }

@@ -1,16 +1,16 @@
 package dev.jangada.simulator;
 
-import dev.jangada.api.internal.JobId;
 import dev.jangada.core.AttemptId;
+import dev.jangada.core.JobId;
+import dev.jangada.core.StepId;
 import dev.jangada.core.TaskId;
 import dev.jangada.core.TaskKind;
 import dev.jangada.core.WorkerRef;
 import dev.jangada.core.command.PlanSummary;
 import dev.jangada.core.command.ShuffleSize;
 import dev.jangada.core.event.Event;
-import dev.jangada.core.lifecycle.JobState;
 import dev.jangada.core.value.ReduceLayout;
-import dev.jangada.core.value.Step;
+import dev.jangada.core.value.StepSpec;
 import dev.jangada.protocol.v1.AttemptRef;
 import dev.jangada.protocol.v1.MeasuredSize;
 import dev.jangada.protocol.v1.WorkerToken;
@@ -40,17 +40,15 @@ final class StepChecker {
     private final Simulation sim;
     private final ShadowState shadow;
 
-    /** Keyed by the submitted job. */
-    private final Map<JobId, Step> live = new LinkedHashMap<>();
+    private final Map<JobId, StepSpec> live = new LinkedHashMap<>();
 
     private final Map<JobId, Integer> numbers = new HashMap<>();
 
-    /** Keyed by step. */
-    private final Map<JobId, PlanSummary> plans = new HashMap<>();
+    private final Map<StepId, PlanSummary> plans = new HashMap<>();
 
-    private final Map<JobId, Integer> reduceTasks = new HashMap<>();
+    private final Map<StepId, Integer> reduceTasks = new HashMap<>();
 
-    private final Map<JobId, Result> results = new HashMap<>();
+    private final Map<StepId, Result> results = new HashMap<>();
     private final Map<String, Long> releasedAt = new HashMap<>();
 
     StepChecker(Simulation sim, ShadowState shadow) {
@@ -64,18 +62,18 @@ final class StepChecker {
 
     /** Processes an event. It must be called before the shadow state itself is updated. */
     void onEvent(Event event) {
-        if (event instanceof Event.JobPlanned planned) {
+        if (event instanceof Event.StepPlanned planned) {
             planned(planned);
         } else if (event instanceof Event.ReducesSized sized) {
-            sized(sized.job(), sized.input(), sized.layout());
+            sized(sized.step(), sized.input(), sized.layout());
         } else if (event instanceof Event.AttemptCommitted committed) {
             committed(committed.attempt());
         } else if (event instanceof Event.OutputStored stored) {
             stored(stored.output().task());
         } else if (event instanceof Event.MapOutputsLost lost) {
-            lost.maps().forEach(map -> lose(new TaskId(lost.job(), TaskKind.MAP, map)));
+            lost.maps().forEach(map -> lose(new TaskId(lost.step(), TaskKind.MAP, map)));
         } else if (event instanceof Event.ReduceOutputsLost lost) {
-            lost.reduces().forEach(reduce -> lose(new TaskId(lost.job(), TaskKind.REDUCE, reduce)));
+            lost.reduces().forEach(reduce -> lose(new TaskId(lost.step(), TaskKind.REDUCE, reduce)));
             sim.cover(Coverage.RESULT_RECOMPUTED);
         } else if (event instanceof Event.ReduceVoided voided) {
             lose(voided.attempt().task());
@@ -91,28 +89,28 @@ final class StepChecker {
         } else if (event instanceof Event.ResultReleased released) {
             results.remove(released.step());
             releasedAt.put(released.step().value(), sim.events().now());
-        } else if (event instanceof Event.JobStateChanged moved && moved.to() != JobState.STEPPING) {
+        } else if (event instanceof Event.JobStateChanged moved && !moved.to().isWorking()) {
             live.remove(moved.job());
         }
     }
 
-    private void planned(Event.JobPlanned event) {
+    private void planned(Event.StepPlanned event) {
         int reduces = event.plan().reduces();
-        plans.put(event.job(), event.plan());
-        reduceTasks.put(event.job(), reduces);
+        plans.put(event.step(), event.plan());
+        reduceTasks.put(event.step(), reduces);
         if (event.next().isPresent()) {
             TaskKind madeBy = reduces > 0 ? TaskKind.REDUCE : TaskKind.MAP;
             int size = reduces > 0 ? reduces : event.plan().maps();
-            results.put(event.job(), new Result(madeBy, size, new HashMap<>()));
+            results.put(event.step(), new Result(madeBy, size, new HashMap<>()));
         }
     }
 
     /** Checks that a step gets the reduce tasks that it would get in a run without faults. */
-    private void sized(JobId step, ShuffleSize input, ReduceLayout layout) {
+    private void sized(StepId step, ShuffleSize input, ReduceLayout layout) {
         reduceTasks.put(step, layout.tasks());
         results.computeIfPresent(step, (id, result) -> new Result(result.madeBy, layout.tasks(), result.parts));
-        SimJobPlan job = Objects.requireNonNull(shadow.job(Step.first(step))).plan();
-        Step later = live.get(Step.first(step));
+        SimJobPlan job = Objects.requireNonNull(shadow.job(step.job())).plan();
+        StepSpec later = live.get(step.job());
         String from = later == null ? "" : new String(later.from().toByteArray(), StandardCharsets.UTF_8);
         int position = from.isEmpty() ? 1 : Integer.parseInt(from);
         MeasuredSize size =
@@ -132,7 +130,7 @@ final class StepChecker {
     }
 
     private void committed(AttemptId attempt) {
-        Result result = results.get(attempt.task().job());
+        Result result = results.get(attempt.task().step());
         WorkerRef holder = shadow.holder(attempt);
         if (result != null && holder != null && result.madeBy == attempt.task().kind()) {
             result.parts.put(attempt.task().index(), new Part(attempt.number(), holder, false));
@@ -140,41 +138,42 @@ final class StepChecker {
     }
 
     private void stored(TaskId task) {
-        Result result = results.get(task.job());
+        Result result = results.get(task.step());
         if (result != null && result.madeBy == task.kind()) {
             result.parts.computeIfPresent(task.index(), (index, part) -> new Part(part.attempt, part.holder, true));
         }
     }
 
     private void lose(TaskId task) {
-        Result result = results.get(task.job());
+        Result result = results.get(task.step());
         if (result != null && result.madeBy == task.kind()) {
             result.parts.remove(task.index());
         }
     }
 
-    private void began(Step step) {
+    private void began(StepSpec step) {
         sim.cover(Coverage.STEP_BEGAN);
-        int last = numbers.getOrDefault(step.first(), 1);
-        ShadowState.require(step.number() > last, SimCheck.ONE_LIVE_STEP, step.id() + " begins after step " + last);
-        JobId before = last == 1 ? step.first() : new JobId(step.first() + "-" + last);
-        ShadowState.ShadowJob account = shadow.job(before);
-        boolean isOver = account != null && !account.state().isWorking() && !account.runs();
+        int last = numbers.getOrDefault(step.id().job(), 1);
+        ShadowState.require(
+                step.id().number() > last, SimCheck.ONE_LIVE_STEP, step.id() + " begins after step " + last);
+        StepId before = last(step.id().job());
+        ShadowState.ShadowStep account = shadow.step(before);
+        boolean isOver = account != null && account.state().isEnded() && !account.runs();
         ShadowState.require(
                 isOver, SimCheck.ONE_LIVE_STEP, step.id() + " begins while " + before + " is still running");
-        for (JobId read : step.reads()) {
-            boolean isOwn = read.equals(step.first()) || read.value().startsWith(step.first() + "-");
+        for (StepId read : step.reads()) {
+            boolean isOwn = read.job().equals(step.id().job());
             ShadowState.require(isOwn, SimCheck.RESULTS_ARE_OF_ONE_JOB, step.id() + " reads the result of " + read);
         }
-        numbers.put(step.first(), step.number());
-        live.put(step.first(), step);
+        numbers.put(step.id().job(), step.id().number());
+        live.put(step.id().job(), step);
         shadow.open(step);
     }
 
     /** Checks that every result that a running step may read is complete, and is stored or on workers with a valid epoch. */
     void checkResults() {
-        for (Step step : live.values()) {
-            for (JobId read : step.reads()) {
+        for (StepSpec step : live.values()) {
+            for (StepId read : step.reads()) {
                 Result result = results.get(read);
                 boolean isWhole = result != null
                         && result.parts.size() == result.size
@@ -191,7 +190,7 @@ final class StepChecker {
         boolean isLive =
                 live.values().stream().anyMatch(other -> other.id().value().equals(step));
         AttemptRef part = place.attempt();
-        Result result = results.get(new JobId(part.getJob()));
+        Result result = results.get(StepId.parse(part.getJob()));
         if (isLive && result != null) {
             @Nullable Part known = result.parts.get(part.getIndex());
             WorkerToken holder = place.holder().getWorker();
@@ -224,18 +223,17 @@ final class StepChecker {
     }
 
     /** Returns the job's last step, which produces its output. */
-    JobId last(JobId job) {
-        int last = numbers.getOrDefault(job, 1);
-        return last == 1 ? job : new JobId(job + "-" + last);
+    StepId last(JobId job) {
+        return new StepId(job, numbers.getOrDefault(job, 1));
     }
 
     /** Returns the number of map tasks in a step's plan. */
-    int maps(JobId step) {
+    int maps(StepId step) {
         return Optional.ofNullable(plans.get(step)).map(PlanSummary::maps).orElse(0);
     }
 
     /** Returns the number of reduce tasks of a step. */
-    int reduces(JobId step) {
+    int reduces(StepId step) {
         return reduceTasks.getOrDefault(step, 0);
     }
 }

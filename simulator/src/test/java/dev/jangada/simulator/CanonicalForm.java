@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.NavigableSet;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 
 /**
  * Encodes a {@link ModelState} so that states with equivalent futures have equal bytes.
@@ -36,9 +37,9 @@ final class CanonicalForm {
         this.image = image;
         this.job = image.jobs().get(0);
         this.environment = environment;
-        this.isDeterministic = job.plan().orElseThrow().deterministic();
+        this.isDeterministic = job.steps().get(0).plan().orElseThrow().deterministic();
         List<NavigableSet<Long>> epochs = List.of(new TreeSet<>(), new TreeSet<>());
-        for (ClusterImage.StageImage stage : job.stages()) {
+        for (ClusterImage.StageImage stage : stages(job)) {
             for (ClusterImage.TaskImage task : stage.tasks()) {
                 for (ClusterImage.AttemptImage attempt : task.attempts()) {
                     if (matters(stage, task, attempt) && isOwned(stage, task, attempt)) {
@@ -78,7 +79,7 @@ final class CanonicalForm {
         out.write(environment.terms());
         out.write(job.state().ordinal());
         out.write(job.failureCause().isPresent() ? 1 : 0);
-        for (ClusterImage.StageImage stage : job.stages()) {
+        for (ClusterImage.StageImage stage : stages(job)) {
             out.write(END + stage.kind().ordinal());
             for (int place = 0; place < stage.states().size(); place++) {
                 int index = stage.kind() == TaskKind.MAP ? maps[place] : place;
@@ -181,7 +182,7 @@ final class CanonicalForm {
     /** Returns the number of earlier attempts of the task that are part of the encoding. */
     private int rank(AttemptId id) {
         int rank = 0;
-        for (ClusterImage.StageImage stage : job.stages()) {
+        for (ClusterImage.StageImage stage : stages(job)) {
             if (stage.kind() == id.task().kind()) {
                 for (ClusterImage.TaskImage task : stage.tasks()) {
                     for (ClusterImage.AttemptImage attempt : task.attempts()) {
@@ -195,12 +196,18 @@ final class CanonicalForm {
     }
 
     private int code(long version) {
-        return isDeterministic || version == job.mapOutputsVersion() ? 1 : 0;
+        return isDeterministic || version == job.steps().get(0).mapOutputsVersion() ? 1 : 0;
     }
 
     private int code(WorkerRef ref, int[] workers) {
         int number = ModelState.number(ref.worker());
         int place = workers[0] == number ? 0 : 1;
         return place << 3 | (1 + pastEpochs.get(number).indexOf(ref.epoch()));
+    }
+
+    /** Returns the stages of a job with one step. */
+    static List<ClusterImage.StageImage> stages(ClusterImage.JobImage job) {
+        return Stream.concat(job.steps().get(0).stages().stream(), job.stages().stream())
+                .toList();
     }
 }

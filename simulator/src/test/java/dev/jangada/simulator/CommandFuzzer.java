@@ -2,12 +2,13 @@ package dev.jangada.simulator;
 
 import com.google.protobuf.ByteString;
 import com.google.protobuf.InvalidProtocolBufferException;
-import dev.jangada.api.internal.JobId;
 import dev.jangada.core.AttemptId;
 import dev.jangada.core.Blob;
 import dev.jangada.core.CounterSet;
 import dev.jangada.core.EntryPosition;
+import dev.jangada.core.JobId;
 import dev.jangada.core.LogFormat;
+import dev.jangada.core.StepId;
 import dev.jangada.core.TaskId;
 import dev.jangada.core.TaskKind;
 import dev.jangada.core.WorkerId;
@@ -29,10 +30,10 @@ import dev.jangada.core.state.Attempt;
 import dev.jangada.core.state.ClusterState;
 import dev.jangada.core.state.Job;
 import dev.jangada.core.state.Stage;
+import dev.jangada.core.state.Step;
 import dev.jangada.core.state.StepResult;
 import dev.jangada.core.state.Task;
 import dev.jangada.core.state.Worker;
-import dev.jangada.core.value.Step;
 import dev.jangada.master.codec.LogEntryCodec;
 import dev.jangada.master.codec.MalformedMessageException;
 import dev.jangada.master.codec.StateCodec;
@@ -315,7 +316,7 @@ final class CommandFuzzer {
         boolean wantsLive = random.nextInt(5) > 0;
         core.state()
                 .jobs()
-                .forEach(job -> job.stages().forEach(stage -> {
+                .forEach(job -> job.allStages().forEach(stage -> {
                     for (int i = 0; i < stage.size(); i++) {
                         stage.task(i)
                                 .map(Task::attempts)
@@ -351,11 +352,11 @@ final class CommandFuzzer {
     }
 
     private void report(Attempt reader, WorkerRef by) {
-        JobId job = reader.id().task().job();
+        StepId step = reader.id().task().step();
         if (hasSteps && random.nextInt(2) == 0 && reportResult(reader, by)) {
             return;
         }
-        Optional<Stage> maps = core.state().job(job).flatMap(known -> known.stage(TaskKind.MAP));
+        Optional<Stage> maps = core.state().step(step).flatMap(known -> known.stage(TaskKind.MAP));
         if (reader.id().task().kind() != TaskKind.REDUCE
                 || maps.isEmpty()
                 || maps.get().size() == 0) {
@@ -378,8 +379,8 @@ final class CommandFuzzer {
     /** Reports a part of an earlier result as unreadable. Returns false if there is no such part. */
     private boolean reportResult(Attempt reader, WorkerRef by) {
         List<AttemptId> parts = new ArrayList<>();
-        for (JobId result : reads(reader.id().task().job())) {
-            core.state().job(result).ifPresent(found -> StepResult.parts(found).forEach(part -> parts.add(part.id())));
+        for (StepId result : reads(reader.id().task().step())) {
+            core.state().step(result).ifPresent(found -> StepResult.parts(found).forEach(part -> parts.add(part.id())));
         }
         if (!parts.isEmpty()) {
             AttemptId lost = parts.get(random.nextInt(parts.size()));
@@ -390,37 +391,33 @@ final class CommandFuzzer {
         return !parts.isEmpty();
     }
 
-    private List<JobId> reads(JobId step) {
-        return core.state()
-                .job(step)
-                .flatMap(job -> job.steps().step())
-                .map(Step::reads)
-                .orElse(List.of());
+    private List<StepId> reads(StepId step) {
+        return core.state().step(step).map(found -> found.spec().reads()).orElse(List.of());
     }
 
     /** Returns a next step for most plans. Some of them keep results that they may not read. */
-    private Optional<NextStep> next(JobId step) {
+    private Optional<NextStep> next(StepId step) {
         if (!hasSteps || random.nextInt(4) == 0) {
             return Optional.empty();
         }
-        List<JobId> keeps = new ArrayList<>(reads(step));
+        List<StepId> keeps = new ArrayList<>(reads(step));
         keeps.removeIf(result -> random.nextInt(3) == 0);
         if (random.nextInt(4) == 0) {
-            keeps.add(new JobId("job-" + (1 + random.nextInt(JOBS))));
+            keeps.add(StepId.parse("job-" + (1 + random.nextInt(JOBS))));
         }
         return Optional.of(new NextStep(Blob.EMPTY, keeps));
     }
 
     private void commit(Attempt attempt, WorkerRef by) {
         AttemptId id = attempt.id();
-        Job job = core.state().job(id.task().job()).orElseThrow();
+        Step step = core.state().step(id.task().step()).orElseThrow();
         CounterSet counters = new CounterSet(new TreeMap<>(Map.of("records", 1L)));
         switch (id.task().kind()) {
             case PLAN -> {
                 List<Blob> splits = List.of(Blob.EMPTY, Blob.EMPTY, Blob.EMPTY);
-                Optional<NextStep> next = next(id.task().job());
+                Optional<NextStep> next = next(id.task().step());
                 apply(new Command.AddSplits(id, by, 0, splits));
-                boolean isDeterministic = job.spec().name().equals("job0");
+                boolean isDeterministic = step.job().spec().name().equals("job0");
                 apply(new Command.CommitAttempt(
                         id,
                         by,
@@ -432,8 +429,8 @@ final class CommandFuzzer {
             case REDUCE -> {
                 PartMetadata part = new PartMetadata(
                         String.format(Locale.ROOT, "part-r-%05d", id.task().index()), 1, 1, 0);
-                long read = Math.max(0, job.mapOutputsVersion() - (random.nextInt(5) == 0 ? 1 : 0));
-                boolean goesOn = job.steps().next().isPresent();
+                long read = Math.max(0, step.mapOutputsVersion() - (random.nextInt(5) == 0 ? 1 : 0));
+                boolean goesOn = step.next().isPresent();
                 apply(new Command.CommitAttempt(
                         id,
                         by,

@@ -1,8 +1,8 @@
 package dev.jangada.simulator;
 
-import dev.jangada.api.internal.JobId;
 import dev.jangada.core.AttemptId;
 import dev.jangada.core.EntryPosition;
+import dev.jangada.core.JobId;
 import dev.jangada.core.Limits;
 import dev.jangada.core.TaskId;
 import dev.jangada.core.TaskKind;
@@ -19,6 +19,7 @@ import dev.jangada.core.event.Event;
 import dev.jangada.core.event.RetryReason;
 import dev.jangada.core.lifecycle.AttemptState;
 import dev.jangada.core.lifecycle.JobState;
+import dev.jangada.core.lifecycle.StepState;
 import dev.jangada.core.lifecycle.TaskState;
 import dev.jangada.core.lifecycle.WorkerState;
 import dev.jangada.core.state.Attempt;
@@ -26,6 +27,7 @@ import dev.jangada.core.state.ClusterState;
 import dev.jangada.core.state.Invariants;
 import dev.jangada.core.state.Job;
 import dev.jangada.core.state.Stage;
+import dev.jangada.core.state.Step;
 import dev.jangada.core.state.Task;
 import dev.jangada.core.state.Worker;
 import dev.jangada.core.value.FailureCause;
@@ -76,8 +78,7 @@ public final class CommandRules {
 
         private static Optional<AttemptId> winner(ClusterState state, Command.CommitAttempt commit) {
             TaskId task = commit.attempt().task();
-            return state.job(task.job())
-                    .flatMap(job -> job.task(task))
+            return state.task(task)
                     .flatMap(Task::committed)
                     .filter(won -> won.worker().worker().equals(commit.worker().worker()))
                     .map(Attempt::id);
@@ -139,7 +140,7 @@ public final class CommandRules {
     private static int sum(ClusterState state, ToIntFunction<Task> of) {
         int sum = 0;
         for (Job job : state.jobs()) {
-            for (Stage stage : job.stages()) {
+            for (Stage stage : job.allStages()) {
                 for (int i = 0; i < stage.size(); i++) {
                     sum += stage.task(i).map(of::applyAsInt).orElse(0);
                 }
@@ -165,7 +166,9 @@ public final class CommandRules {
                 losses += lost.reduces().size();
             } else if (event instanceof Event.RecordSkipped skipped) {
                 failures -= skipped.forgiven();
-            } else if (event instanceof Event.JobForgotten || event instanceof Event.ResultReleased) {
+            } else if (event instanceof Event.JobForgotten
+                    || event instanceof Event.ResultReleased
+                    || (event instanceof Event.StepEnded ended && ended.state() == StepState.DISCARDED)) {
                 return; // The tasks were removed, so the sums cannot be compared.
             }
         }
@@ -182,8 +185,7 @@ public final class CommandRules {
             failed(failed, command, state);
         } else if (event instanceof Event.AttemptSuspected suspected) {
             TaskId task = suspected.attempt().task();
-            boolean isAlone = state.job(task.job())
-                    .flatMap(job -> job.task(task))
+            boolean isAlone = state.task(task)
                     .filter(known -> known.restrictions().runsAlone())
                     .isPresent();
             require(isAlone, SimCheck.SUSPECTS_ARE_ALONE, task + " is suspected of a crash but may share an executor");
@@ -200,9 +202,7 @@ public final class CommandRules {
     private static void moved(JobState from, Job job) {
         JobState to = job.state();
         require(!from.isEnded() || to == from, SimCheck.TERMINAL_IS_FINAL, job + " was " + from + " and is " + to);
-        boolean hasOutput =
-                job.spec().output().isPresent() && !job.steps().isLaterStep(); // The output belongs to the first step.
-        boolean mayHaveLeft = job.counts().started() > 0 && hasOutput;
+        boolean mayHaveLeft = job.counts().started() > 0 && job.spec().output().isPresent();
         boolean isTried = job.stage(TaskKind.ABORT)
                 .map(stage -> stage.state(0))
                 .filter(abort ->
@@ -269,9 +269,10 @@ public final class CommandRules {
         }
         if (event.failure().kind() == Failure.Kind.FETCH) {
             WorkerRef reader = job.attempt(event.attempt()).map(Attempt::worker).orElseThrow();
-            long missed = job.fetchFailures().stream()
+            Step step = job.step(id.step()).orElseThrow();
+            long missed = step.fetchFailures().stream()
                     .filter(each -> each.reader().equals(reader))
-                    .filter(each -> job.fetchFailures().stream()
+                    .filter(each -> step.fetchFailures().stream()
                             .noneMatch(other -> other.holder().equals(each.holder())
                                     && !other.reader().equals(reader)))
                     .count();
@@ -284,11 +285,11 @@ public final class CommandRules {
 
     private static void requeued(Event.TaskRequeued event, ClusterState state) {
         TaskId id = event.task();
-        Optional<Job> found = state.job(id.job());
+        Optional<Step> found = state.step(id.step());
         if (found.isEmpty()) {
             return; // The step was rolled back in the same decision.
         }
-        Job job = found.get();
+        Job job = found.get().job();
         Task task = job.task(id).orElseThrow();
         JobSpec.Options options = job.spec().options();
         boolean isPatient = id.kind() == TaskKind.PUBLISH;
@@ -302,11 +303,7 @@ public final class CommandRules {
     }
 
     private static void judge(JobId id, FailureCause failureCause, ClusterState state) {
-        Optional<Job> found = state.job(id);
-        if (found.isEmpty()) {
-            return; // The step was rolled back in the same decision.
-        }
-        Job job = found.get();
+        Job job = state.job(id).orElseThrow();
         if (failureCause.kind() == FailureCause.Kind.RESULTS_LOST) {
             require(
                     failureCause.count() >= job.spec().options().lossBudget(),
@@ -342,20 +339,20 @@ public final class CommandRules {
         if (isOne) {
             return;
         }
-        Job job = state.job(event.job()).orElseThrow();
-        boolean keeps = job.stage(TaskKind.MAP).isPresent()
-                && job.needsMapOutputs()
+        Step step = state.step(event.step()).orElseThrow();
+        boolean keeps = step.stage(TaskKind.MAP).isPresent()
+                && step.needsMapOutputs()
                 && state.worker(event.holder().worker())
-                                .map(worker -> worker.neededOutputs(event.job()))
+                                .map(worker -> worker.neededOutputs(event.step()))
                                 .orElse(0)
                         > 0;
-        require(!keeps, SimCheck.LOST_TOGETHER, event.holder() + " is lost but still has outputs of " + event.job());
-        if (!isCutOff && command instanceof Command.ReportOutputLost report && job.needsMapOutputs()) {
+        require(!keeps, SimCheck.LOST_TOGETHER, event.holder() + " is lost but still has outputs of " + event.step());
+        if (!isCutOff && command instanceof Command.ReportOutputLost report && step.needsMapOutputs()) {
             WorkerId reader = report.worker().worker();
-            long witnesses = job.fetchFailures().stream()
+            long witnesses = step.fetchFailures().stream()
                     .filter(each -> each.holder().equals(event.holder()))
                     .count();
-            Optional<Task> task = job.task(report.reader().task());
+            Optional<Task> task = state.task(report.reader().task());
             boolean couldTry = state.workers().stream()
                     .anyMatch(worker -> worker.state() == WorkerState.ACTIVE
                             && !worker.id().equals(reader)

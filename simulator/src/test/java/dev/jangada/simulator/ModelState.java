@@ -1,10 +1,10 @@
 package dev.jangada.simulator;
 
-import dev.jangada.api.internal.JobId;
 import dev.jangada.core.AttemptId;
 import dev.jangada.core.Blob;
 import dev.jangada.core.CounterSet;
 import dev.jangada.core.EntryPosition;
+import dev.jangada.core.JobId;
 import dev.jangada.core.StableHash;
 import dev.jangada.core.TaskId;
 import dev.jangada.core.TaskKind;
@@ -230,7 +230,11 @@ final class ModelState {
                             stage.kind() != TaskKind.REDUCE || gone(job).isEmpty();
                     if (isAlive(attempt.worker()) && !isSent && canRead) {
                         Environment then = environment.copy();
-                        then.sent().add(new Sent(attempt.id(), attempt.worker(), job.mapOutputsVersion()));
+                        then.sent()
+                                .add(new Sent(
+                                        attempt.id(),
+                                        attempt.worker(),
+                                        job.firstStep().mapOutputsVersion()));
                         next.add(new ModelState(core, then));
                     }
                 }
@@ -348,8 +352,11 @@ final class ModelState {
         add(key, environment.acknowledged());
         ClusterImage.JobImage job = image.jobs().get(0);
         Collections.addAll(
-                key, job.state(), job.mapOutputsVersion(), job.failureCause().isPresent());
-        for (ClusterImage.StageImage stage : job.stages()) {
+                key,
+                job.state(),
+                job.steps().get(0).mapOutputsVersion(),
+                job.failureCause().isPresent());
+        for (ClusterImage.StageImage stage : CanonicalForm.stages(job)) {
             key.add(stage.kind());
             stage.states().forEach(key::add);
             for (ClusterImage.TaskImage task : stage.tasks()) {

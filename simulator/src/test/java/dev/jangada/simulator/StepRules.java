@@ -1,16 +1,17 @@
 package dev.jangada.simulator;
 
-import dev.jangada.api.internal.JobId;
+import dev.jangada.core.JobId;
+import dev.jangada.core.StepId;
 import dev.jangada.core.command.NextStep;
 import dev.jangada.core.decide.Decision;
 import dev.jangada.core.event.Event;
 import dev.jangada.core.state.ClusterState;
 import dev.jangada.core.state.Job;
-import dev.jangada.core.value.Step;
-import dev.jangada.core.value.StepsTaken;
+import dev.jangada.core.value.StepSpec;
 import dev.jangada.simulator.check.SimCheck;
 import dev.jangada.simulator.check.Violation;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;
 import java.util.Set;
@@ -18,14 +19,16 @@ import java.util.TreeMap;
 
 /** The part of {@link CommandRules} that checks multi-step jobs. */
 final class StepRules {
-    private final Map<JobId, NextStep> plans = new TreeMap<>(Comparator.comparing(JobId::value));
+    private final Map<StepId, NextStep> plans = new HashMap<>();
     private final Map<JobId, Integer> numbers = new TreeMap<>(Comparator.comparing(JobId::value));
 
     /** Captures {@code state} just before a decision. */
     StepRules(ClusterState state) {
         for (Job job : state.jobs()) {
-            job.steps().next().ifPresent(next -> plans.put(job.id(), next));
-            job.steps().taken().ifPresent(taken -> numbers.put(job.id(), taken.last()));
+            job.currentStep()
+                    .next()
+                    .ifPresent(next -> plans.put(job.currentStep().id(), next));
+            numbers.put(job.id(), job.taken().last());
         }
     }
 
@@ -33,8 +36,8 @@ final class StepRules {
     void check(Decision decision, ClusterState state) {
         boolean isUndone = false;
         for (Event event : decision.events()) {
-            if (event instanceof Event.JobPlanned planned) {
-                planned.next().ifPresent(next -> plans.put(planned.job(), next));
+            if (event instanceof Event.StepPlanned planned) {
+                planned.next().ifPresent(next -> plans.put(planned.step(), next));
             } else if (event instanceof Event.StepsUndone undone) {
                 isUndone = true;
                 boolean isNothing = state.job(undone.job())
@@ -51,31 +54,32 @@ final class StepRules {
                         !isNeeded, SimCheck.RESULTS_ARE_RELEASED, released.step() + " is released but still needed");
             } else if (event instanceof Event.StepBegan began) {
                 began(began.step(), isUndone);
-                state.job(began.step().first()).ifPresent(StepRules::checkBudget);
+                state.job(began.step().id().job()).ifPresent(StepRules::checkBudget);
             }
         }
     }
 
-    private static void checkBudget(Job first) {
-        int undone = first.steps().taken().map(StepsTaken::undone).orElse(0);
+    private static void checkBudget(Job job) {
+        int undone = job.taken().undone();
         ShadowState.require(
-                undone < first.spec().options().lossBudget(),
+                undone < job.spec().options().lossBudget(),
                 SimCheck.BUDGETS_ARE_KEPT,
-                first + " continues after it was rolled back " + undone + " times");
+                job + " continues after it was rolled back " + undone + " times");
     }
 
-    private void began(Step step, boolean isUndone) {
-        int last = numbers.getOrDefault(step.first(), 1);
-        ShadowState.require(step.number() > last, SimCheck.ONE_LIVE_STEP, step.id() + " begins after step " + last);
-        numbers.put(step.first(), step.number());
+    private void began(StepSpec step, boolean isUndone) {
+        int last = numbers.getOrDefault(step.id().job(), 1);
+        ShadowState.require(
+                step.id().number() > last, SimCheck.ONE_LIVE_STEP, step.id() + " begins after step " + last);
+        numbers.put(step.id().job(), step.id().number());
         if (isUndone) {
             ShadowState.require(
                     step.reads().isEmpty(), SimCheck.RESULTS_ARE_OF_ONE_JOB, step + " restarts the job but has inputs");
             return;
         }
-        JobId before = last == 1 ? step.first() : new JobId(step.first() + "-" + last);
+        StepId before = new StepId(step.id().job(), last);
         NextStep next = plans.get(before);
-        Set<JobId> wanted = new HashSet<>(next == null ? Set.of() : next.keeps());
+        Set<StepId> wanted = new HashSet<>(next == null ? Set.of() : next.keeps());
         wanted.add(before);
         ShadowState.require(
                 next != null && wanted.equals(new HashSet<>(step.reads())),

@@ -3,8 +3,9 @@ package dev.jangada.chaos.check;
 import static java.time.Duration.ofSeconds;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.jangada.api.internal.JobId;
 import dev.jangada.console.view.explain.HistoryText;
+import dev.jangada.core.JobId;
+import dev.jangada.core.StepId;
 import dev.jangada.core.TaskId;
 import dev.jangada.core.TaskKind;
 import dev.jangada.core.WorkerId;
@@ -89,7 +90,7 @@ class CostLedgerTest {
     void historyIsReadForFinishedWorkAndTheWorkersItNames() {
         WorkerRef holder = new WorkerRef(new WorkerId("w10"), 2);
         Loss maps = read(new JobHistoryEvent.OutputsLost(
-                        Optional.empty(), holder, 1_200, List.of(1), "reported on w2@1"))
+                        StepId.parse("job-1"), holder, 1_200, List.of(1), "reported on w2@1"))
                 .orElseThrow();
         assertThat(maps.count()).isEqualTo(1_200);
         assertThat(maps.workers()).containsExactlyInAnyOrder("w10", "w2");

@@ -8,7 +8,6 @@ import dev.jangada.core.event.Event;
 import dev.jangada.core.lifecycle.JobState;
 import dev.jangada.core.state.Job;
 import dev.jangada.core.value.FailureCause;
-import dev.jangada.core.value.Step;
 import dev.jangada.master.replication.AppliedBatch;
 import dev.jangada.master.replication.ReplicatedCore;
 import dev.jangada.protocol.TraceIds;
@@ -59,9 +58,8 @@ public final class JobTelemetry implements Consumer<AppliedBatch>, AutoCloseable
         for (Decision decision : batch.decisions()) {
             for (Event fact : decision.events()) {
                 if (fact instanceof Event.JobStateChanged moved) {
-                    String trace = core.read(state -> state.job(Step.first(moved.job()))
-                            .map(job -> moved(job, moved))
-                            .orElse(""));
+                    String trace = core.read(state ->
+                            state.job(moved.job()).map(job -> moved(job, moved)).orElse(""));
                     LOG.atInfo()
                             .addKeyValue(TraceIds.LOG_KEY, trace)
                             .log(
@@ -77,8 +75,8 @@ public final class JobTelemetry implements Consumer<AppliedBatch>, AutoCloseable
                     endedAttempt(fact)
                             .ifPresent(id -> core.read(state -> {
                                 state.job(id.task().job())
-                                        .ifPresent(step -> step.attempt(id)
-                                                .ifPresent(attempt -> exporter.export(state.firstStep(step), attempt)));
+                                        .ifPresent(job ->
+                                                job.attempt(id).ifPresent(attempt -> exporter.export(job, attempt)));
                                 return id;
                             }));
                 }
@@ -88,11 +86,11 @@ public final class JobTelemetry implements Consumer<AppliedBatch>, AutoCloseable
 
     /** Returns the job's trace id. */
     private String moved(Job job, Event.JobStateChanged moved) {
-        if (job.id().equals(moved.job()) && moved.to() == JobState.PLANNING) {
+        if (moved.to() == JobState.PLANNING) {
             long waited = Math.max(0, job.startedMillis() - job.submittedMillis());
             firstTask.update(Duration.ofMillis(waited));
             firstTaskMillis.inc(waited);
-        } else if (job.id().equals(moved.job()) && moved.to().isEnded()) {
+        } else if (moved.to().isEnded()) {
             ended.merge(moved.to().name().toLowerCase(Locale.ROOT), 1L, Long::sum);
             if (traces != null) {
                 traces.export(job);

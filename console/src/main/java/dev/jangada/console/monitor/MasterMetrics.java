@@ -166,7 +166,10 @@ public final class MasterMetrics implements MonitoringEndpoints {
                         .session()
                         .map(LeaderSession::waitingCommands)
                         .orElse(0));
-        text.add("jangada_jobs_live", "Jobs that have not ended.", () -> replica.read(ClusterState::liveSubmitted));
+        text.add(
+                "jangada_jobs_live",
+                "Jobs that have not ended.",
+                () -> replica.read(state -> state.liveJobs().size()));
         text.add(
                 "jangada_jobs_submitted_total",
                 "Jobs that the cluster has accepted since it was created.",

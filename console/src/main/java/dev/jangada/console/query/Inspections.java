@@ -1,17 +1,17 @@
 package dev.jangada.console.query;
 
 import dev.jangada.api.internal.DataSetNames;
-import dev.jangada.api.internal.JobId;
 import dev.jangada.console.view.LogView;
 import dev.jangada.console.view.Phrases;
 import dev.jangada.core.AttemptId;
+import dev.jangada.core.JobId;
 import dev.jangada.core.Limits;
 import dev.jangada.core.command.PlanOutline;
 import dev.jangada.core.command.PlanSummary;
 import dev.jangada.core.lifecycle.JobState;
 import dev.jangada.core.state.Attempt;
 import dev.jangada.core.state.Job;
-import dev.jangada.core.value.Step;
+import dev.jangada.core.state.Step;
 import dev.jangada.master.codec.IdCodec;
 import dev.jangada.master.codec.MalformedMessageException;
 import dev.jangada.master.codec.SpecCodec;
@@ -85,7 +85,7 @@ final class Inspections {
             Set<String> asked, Set<String> known, Set<String> rejoined, String incarnation, ResponseHeader header) {}
 
     CompletableFuture<ProfileResponse> profile(GetProfileRequest request) throws MalformedMessageException {
-        JobId id = Step.first(IdCodec.job(request.getJob()));
+        JobId id = IdCodec.step(request.getJob()).job();
         Optional<Identity> caller = Authorization.caller();
         return queries.read(request.getHeader(), at -> search(at.ownJob(id, caller), at))
                 .thenCompose(search -> {
@@ -108,8 +108,7 @@ final class Inspections {
                 .workers()
                 .forEach(
                         worker -> joinedMillis.put(worker.id().value(), worker.isTrusted() ? worker.sinceMillis() : 0));
-        job.steps()
-                .summaries()
+        job.summaries()
                 .details()
                 .forEach(step -> step.timeline().forEach(span -> {
                     known.add(span.worker());
@@ -152,7 +151,7 @@ final class Inspections {
     private record Target(AttemptId attempt, String worker, ResponseHeader header) {}
 
     CompletableFuture<ThreadDumpResponse> threads(GetThreadDumpRequest request) throws MalformedMessageException {
-        JobId id = Step.first(IdCodec.job(request.getJob()));
+        JobId id = IdCodec.step(request.getJob()).job();
         if (!request.getAttempt().matches("[a-z0-9/-]{0,100}")) {
             throw new MalformedMessageException("name an attempt like map/3/0, or a task like map/3");
         }
@@ -171,12 +170,13 @@ final class Inspections {
 
     /** Returns the oldest running attempt that matches. A name without a step refers to the current step. */
     private static Target target(Job job, String name, StateQueries.ReadContext at) {
-        List<String> prefixes = Stream.of(job.id(), at.state().currentStep(job).id())
+        List<String> prefixes = Stream.of(
+                        job.firstStep().id(), job.currentStep().id())
                 .map(step -> LogView.prefix(step, name) + "/")
                 .toList();
         return at.state().workers().stream()
                 .flatMap(worker -> worker.live().stream())
-                .filter(attempt -> Step.first(attempt.task().id().job()).equals(job.id()))
+                .filter(attempt -> attempt.task().id().job().equals(job.id()))
                 .filter(attempt -> name.isEmpty() || prefixes.stream().anyMatch((attempt + "/")::startsWith))
                 .min(Comparator.comparing((Attempt attempt) -> attempt.startedMillis() == 0)
                         .thenComparing(Attempt::assignedMillis))
@@ -189,12 +189,12 @@ final class Inspections {
     }
 
     CompletableFuture<PreviewResponse> output(GetJobRequest request) throws MalformedMessageException {
-        JobId id = Step.first(IdCodec.job(request.getJob()));
+        JobId id = IdCodec.step(request.getJob()).job();
         LeaderSession leader = guard.leader(request.getHeader());
         Optional<Identity> caller = Authorization.caller();
         OutputTarget output = queries.readApplied(leader, at -> outputOf(at.ownJob(id, caller)));
         List<String> types =
-                queries.readApplied(leader, at -> outputTypes(at.state().currentStep(at.job(id))));
+                queries.readApplied(leader, at -> outputTypes(at.job(id).currentStep()));
         DataQuery.Builder query = output.hasDataSet()
                 ? DataQuery.newBuilder().setDataSet(output.getDataSet().getTarget())
                 : DataQuery.newBuilder().setPath(JobRequests.location(output));
@@ -216,7 +216,7 @@ final class Inspections {
         return SpecCodec.encode(job.spec().output().get());
     }
 
-    private static List<String> outputTypes(Job lastStep) {
+    private static List<String> outputTypes(Step lastStep) {
         PlanOutline outline = lastStep.plan().map(PlanSummary::outline).orElse(PlanOutline.NONE);
         return Stream.concat(
                         Stream.of(SummaryCodec.parse(outline.step(), StepNode.getDefaultInstance(), StepNode.parser())),

@@ -1,6 +1,5 @@
 package dev.jangada.console.query;
 
-import dev.jangada.api.internal.JobId;
 import dev.jangada.console.monitor.MetricHistory;
 import dev.jangada.console.view.AttemptsView;
 import dev.jangada.console.view.EventsView;
@@ -11,9 +10,9 @@ import dev.jangada.console.view.UsageView;
 import dev.jangada.console.view.diagnosis.ClusterDiagnosis;
 import dev.jangada.console.view.diagnosis.Skew;
 import dev.jangada.console.view.explain.JobExplanation;
+import dev.jangada.core.JobId;
 import dev.jangada.core.Limits;
 import dev.jangada.core.command.EventKind;
-import dev.jangada.core.value.Step;
 import dev.jangada.master.codec.IdCodec;
 import dev.jangada.master.codec.MalformedMessageException;
 import dev.jangada.master.codec.SummaryCodec;
@@ -24,7 +23,6 @@ import dev.jangada.master.grpc.service.StateQueries;
 import dev.jangada.master.grpc.service.StateQueries.ReadContext;
 import dev.jangada.master.grpc.service.WorkerQueries;
 import dev.jangada.master.leader.SoftState;
-import dev.jangada.master.view.JobWithSteps;
 import dev.jangada.protocol.v1.CallerResponse;
 import dev.jangada.protocol.v1.ExplainJobResponse;
 import dev.jangada.protocol.v1.GetCallerRequest;
@@ -83,7 +81,7 @@ final class Queries {
     }
 
     CompletableFuture<ExplainJobResponse> explanation(GetJobRequest request) throws MalformedMessageException {
-        JobId id = IdCodec.job(request.getJob());
+        JobId id = IdCodec.step(request.getJob()).job();
         return reads.read(
                 request.getHeader(),
                 at -> JobExplanation.of(at.job(id), at.state(), at.soft(), zone(request.getZone()), at.nowMillis())
@@ -100,7 +98,7 @@ final class Queries {
     }
 
     CompletableFuture<ListAttemptsResponse> attempts(ListAttemptsRequest request) throws MalformedMessageException {
-        JobId id = IdCodec.job(request.getJob());
+        JobId id = IdCodec.step(request.getJob()).job();
         if (!request.getPage().matches("[0-9]{0,18}")) {
             throw new MalformedMessageException("there is no such page: use the 'next' value of the previous response");
         }
@@ -113,7 +111,7 @@ final class Queries {
     }
 
     CompletableFuture<JobGraphResponse> graph(GetJobRequest request) throws MalformedMessageException {
-        JobId id = Step.first(IdCodec.job(request.getJob()));
+        JobId id = IdCodec.step(request.getJob()).job();
         return reads.read(
                 request.getHeader(),
                 at -> GraphView.of(at.job(id), at.state(), at.soft(), at.nowMillis())
@@ -122,14 +120,14 @@ final class Queries {
     }
 
     CompletableFuture<ListStepsResponse> steps(GetJobRequest request) throws MalformedMessageException {
-        JobId id = Step.first(IdCodec.job(request.getJob()));
+        JobId id = IdCodec.step(request.getJob()).job();
         return reads.read(
                 request.getHeader(),
                 at -> steps(at, id).list().setHeader(at.header()).build());
     }
 
     CompletableFuture<StepResponse> step(GetStepRequest request) throws MalformedMessageException {
-        JobId id = Step.first(IdCodec.job(request.getJob()));
+        JobId id = IdCodec.step(request.getJob()).job();
         return reads.read(request.getHeader(), at -> {
             StepResponse.Builder step = StepResponse.newBuilder().setHeader(at.header());
             steps(at, id)
@@ -141,7 +139,7 @@ final class Queries {
     }
 
     private static StepsView steps(ReadContext at, JobId id) {
-        return new StepsView(JobWithSteps.of(at.job(id), at.state()), at.nowMillis());
+        return new StepsView(at.job(id), at.nowMillis());
     }
 
     CompletableFuture<SamplesResponse> samples(SamplesRequest request) {
@@ -190,11 +188,11 @@ final class Queries {
     private record LogSearch(Set<String> holders, long jobAgeMillis, SoftState soft, ResponseHeader header) {}
 
     CompletableFuture<GetJobLogsResponse> logs(GetJobLogsRequest request) throws MalformedMessageException {
-        JobId id = IdCodec.job(request.getJob());
+        JobId id = IdCodec.step(request.getJob()).job();
         if (!request.getAttempt().matches("[a-z0-9/-]{0,100}")) {
             throw new MalformedMessageException("name an attempt like map/3/0, or all attempts of a task like map/3");
         }
-        String prefix = LogView.prefix(id, request.getAttempt());
+        String prefix = LogView.prefix(IdCodec.step(request.getJob()), request.getAttempt());
         Optional<Identity> caller = Authorization.caller();
         return reads.read(
                         request.getHeader(),

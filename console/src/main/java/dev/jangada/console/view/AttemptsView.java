@@ -1,19 +1,18 @@
 package dev.jangada.console.view;
 
-import dev.jangada.api.internal.JobId;
 import dev.jangada.core.AttemptId;
+import dev.jangada.core.StepId;
 import dev.jangada.core.TaskId;
 import dev.jangada.core.lifecycle.AttemptState;
 import dev.jangada.core.state.Attempt;
 import dev.jangada.core.state.ClusterState;
 import dev.jangada.core.state.Job;
 import dev.jangada.core.state.Stage;
+import dev.jangada.core.state.Step;
 import dev.jangada.core.state.StepSummarizer;
 import dev.jangada.core.summary.AttemptSpan;
 import dev.jangada.core.summary.StepDetails;
-import dev.jangada.core.value.Step;
 import dev.jangada.master.codec.IdCodec;
-import dev.jangada.master.view.JobWithSteps;
 import dev.jangada.protocol.v1.AttemptRow;
 import dev.jangada.protocol.v1.ListAttemptsResponse;
 import java.util.Map;
@@ -43,16 +42,16 @@ public final class AttemptsView {
     public static ListAttemptsResponse.Builder page(Job job, ClusterState state, long from, long sinceMillis) {
         ListAttemptsResponse.Builder page = ListAttemptsResponse.newBuilder().setAtMillis(state.timeMillis());
         Map<Integer, StepDetails> summarized = new TreeMap<>();
-        job.steps().summaries().details().forEach(details -> summarized.put(details.number(), details));
-        Map<Integer, Job> known = new TreeMap<>();
-        JobWithSteps.of(job, state).known().forEach(step -> known.put(Step.number(step.id()), step));
+        job.summaries().details().forEach(details -> summarized.put(details.number(), details));
+        Map<Integer, Step> known = new TreeMap<>();
+        job.steps().forEach(step -> known.put(step.id().number(), step));
         Set<Integer> numbers = new TreeSet<>(known.keySet());
         numbers.addAll(summarized.keySet());
         for (int number : numbers) {
-            Job step = known.get(number);
+            Step step = known.get(number);
             long position = (long) number << 40;
             if (step != null) {
-                addAttempts(step, from, sinceMillis, page);
+                addAttempts(job, step, from, sinceMillis, page);
             } else if (position >= from && page.getAttemptsCount() >= PAGE) {
                 page.setNext(String.valueOf(position));
             } else if (position >= from) {
@@ -65,8 +64,12 @@ public final class AttemptsView {
         return page;
     }
 
-    private static void addAttempts(Job step, long from, long sinceMillis, ListAttemptsResponse.Builder page) {
-        for (Stage stage : step.stages()) {
+    private static void addAttempts(
+            Job job, Step step, long from, long sinceMillis, ListAttemptsResponse.Builder page) {
+        for (Stage stage : job.allStages()) {
+            if (!stage.step().equals(step.id())) {
+                continue;
+            }
             long first = position(stage);
             for (long index = Math.max(0, from - first); index < stage.size(); index++) {
                 if (page.getAttemptsCount() >= PAGE) {
@@ -90,7 +93,7 @@ public final class AttemptsView {
         if (step.timeline().stream().noneMatch(span -> span.endedMillis() >= sinceMillis)) {
             return;
         }
-        JobId id = Step.id(job.id(), step.number());
+        StepId id = new StepId(job.id(), step.number());
         for (AttemptSpan span : step.timeline()) {
             page.addAttemptsBuilder()
                     .setId(new AttemptId(new TaskId(id, span.kind(), span.task()), span.attempt()).toString())
@@ -110,11 +113,11 @@ public final class AttemptsView {
      * removed.
      */
     private static long position(Stage stage) {
-        return ((long) Step.number(stage.job()) << 40)
+        return ((long) stage.step().number() << 40)
                 + ((long) IdCodec.encode(stage.kind()).getNumber() << 32);
     }
 
-    private static AttemptRow row(Job step, Attempt attempt) {
+    private static AttemptRow row(Step step, Attempt attempt) {
         return AttemptRow.newBuilder()
                 .setId(attempt.toString())
                 .setState(attempt.state().name())

@@ -9,8 +9,8 @@ import dev.jangada.core.summary.StepSummary;
 import dev.jangada.master.codec.SpecCodec;
 import dev.jangada.master.leader.SoftState;
 import dev.jangada.master.view.JobView;
-import dev.jangada.master.view.JobWithSteps;
 import dev.jangada.master.view.StepGraph;
+import dev.jangada.master.view.StepViews;
 import dev.jangada.protocol.JobRequests;
 import dev.jangada.protocol.v1.EdgeKind;
 import dev.jangada.protocol.v1.GraphEdge;
@@ -67,13 +67,12 @@ public final class GraphView {
 
     /** Returns the graph of a submitted job. It is empty until the job is planned. */
     public static JobGraphResponse.Builder of(Job job, ClusterState state, SoftState soft, long nowMillis) {
-        JobWithSteps whole = JobWithSteps.of(job, state);
         GraphView view = new GraphView(
-                StepGraph.of(whole),
+                StepGraph.of(job),
                 job.spec().inputs().stream().map(SpecCodec::encode).toList());
-        view.current = whole.currentSummary(nowMillis);
+        view.current = StepViews.currentSummary(job, nowMillis);
         view.addSteps(
-                JobView.stepProgress(whole, soft),
+                JobView.stepProgress(job, soft),
                 job.spec().output().map(GraphView::shortName).orElse(""));
         if (view.graph.runsInOneTask()) {
             view.nodes.values().forEach(GraphNode.Builder::clearState);

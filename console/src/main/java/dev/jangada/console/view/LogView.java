@@ -1,7 +1,7 @@
 package dev.jangada.console.view;
 
-import dev.jangada.api.internal.JobId;
 import dev.jangada.core.AttemptId;
+import dev.jangada.core.StepId;
 import dev.jangada.core.WorkerRef;
 import dev.jangada.core.state.Attempt;
 import dev.jangada.core.state.ClusterState;
@@ -11,7 +11,6 @@ import dev.jangada.core.value.FailedAttempt;
 import dev.jangada.master.codec.IdCodec;
 import dev.jangada.master.codec.MalformedMessageException;
 import dev.jangada.master.leader.SoftState;
-import dev.jangada.master.view.JobWithSteps;
 import dev.jangada.protocol.v1.AttemptLog;
 import dev.jangada.protocol.v1.AttemptRef;
 import dev.jangada.protocol.v1.GetJobLogsResponse;
@@ -36,8 +35,8 @@ public final class LogView {
     private LogView() {}
 
     /** Expands a filter such as {@code map/3} to a prefix of attempt ids. An empty filter selects all attempts. */
-    public static String prefix(JobId job, String asked) {
-        return asked.isEmpty() || asked.startsWith("job-") ? asked : job + "/" + asked;
+    public static String prefix(StepId step, String asked) {
+        return asked.isEmpty() || asked.startsWith("job-") ? asked : step + "/" + asked;
     }
 
     private static boolean matches(AttemptId attempt, String prefix) {
@@ -45,8 +44,7 @@ public final class LogView {
     }
 
     private static Stream<Attempt> matchingAttempts(Job job, ClusterState state, String prefix) {
-        return JobWithSteps.of(job, state).known().stream()
-                .flatMap(step -> step.stages().stream())
+        return job.allStages().stream()
                 .flatMap(AttemptsView::attempts)
                 .filter(attempt -> matches(attempt.id(), prefix));
     }
@@ -59,7 +57,7 @@ public final class LogView {
         Set<String> holders = matchingAttempts(job, state, prefix)
                 .map(attempt -> attempt.worker().worker().value())
                 .collect(Collectors.toCollection(TreeSet::new));
-        if (job.steps().taken().isPresent() && (prefix.isEmpty() || holders.isEmpty())) {
+        if (job.taken().last() > 1 && (prefix.isEmpty() || holders.isEmpty())) {
             state.workers().stream()
                     .map(Worker::id)
                     .filter(soft::isAttached)
@@ -114,18 +112,14 @@ public final class LogView {
                 .build();
         try {
             AttemptId id = IdCodec.decode(ref);
-            return state.job(id.task().job())
-                    .flatMap(step -> step.attempt(id))
-                    .map(attempt -> log(attempt, state, soft))
-                    .orElse(dropped);
+            return state.attempt(id).map(attempt -> log(attempt, state, soft)).orElse(dropped);
         } catch (MalformedMessageException e) {
             return dropped; // only the worker's own description is available
         }
     }
 
     private static AttemptLog log(FailedAttempt failed, ClusterState state) {
-        String ended = state.job(failed.attempt().task().job())
-                .flatMap(step -> step.attempt(failed.attempt()))
+        String ended = state.attempt(failed.attempt())
                 .map(attempt -> attempt.state().name())
                 .orElse("FAILED");
         return AttemptLog.newBuilder()

@@ -2,7 +2,6 @@ package dev.jangada.console.view;
 
 import dev.jangada.core.TaskId;
 import dev.jangada.core.state.Job;
-import dev.jangada.core.value.Step;
 import dev.jangada.master.view.JobView;
 import java.util.List;
 import java.util.Locale;
@@ -18,7 +17,7 @@ public final class Phrases {
 
     public static String task(TaskId task) {
         String label = JobView.label(task.kind(), task.index());
-        return Step.first(task.job()).equals(task.job()) ? label : label + " of " + task.job();
+        return task.step().isFirst() ? label : label + " of " + task.step();
     }
 
     /** Ends a text with a period, unless it has one. */

@@ -1,13 +1,14 @@
 package dev.jangada.console.view;
 
+import dev.jangada.core.StepId;
+import dev.jangada.core.state.Job;
 import dev.jangada.core.state.StepSummarizer;
 import dev.jangada.core.summary.StageSummary;
 import dev.jangada.core.summary.StepDetails;
 import dev.jangada.core.summary.StepSummary;
-import dev.jangada.core.value.Step;
 import dev.jangada.master.codec.SummaryCodec;
-import dev.jangada.master.view.JobWithSteps;
 import dev.jangada.master.view.StepGraph;
+import dev.jangada.master.view.StepViews;
 import dev.jangada.protocol.v1.ListStepsResponse;
 import dev.jangada.protocol.v1.StepTime;
 import java.util.ArrayList;
@@ -29,27 +30,26 @@ public final class StepsView {
 
     private static final double MIN_GC_SHARE = 0.2;
 
-    private final JobWithSteps job;
+    private final Job job;
     private final long nowMillis;
     private final Optional<StepSummary> current;
 
-    public StepsView(JobWithSteps job, long nowMillis) {
+    public StepsView(Job job, long nowMillis) {
         this.job = job;
         this.nowMillis = nowMillis;
-        this.current = job.currentSummary(nowMillis);
+        this.current = StepViews.currentSummary(job, nowMillis);
     }
 
     private List<StepSummary> summaries() {
-        return Stream.concat(job.job().steps().summaries().steps().stream(), current.stream())
-                .toList();
+        return Stream.concat(job.summaries().steps().stream(), current.stream()).toList();
     }
 
     private Optional<StepDetails> currentDetails() {
-        return current.map(step -> StepSummarizer.details(job.step(), step.activeMillis(), step.outcome(), nowMillis));
+        return current.map(step -> StepSummarizer.details(job.currentStep(), step.activeMillis(), nowMillis));
     }
 
     private List<StepDetails> allDetails() {
-        return Stream.concat(job.job().steps().summaries().details().stream(), currentDetails().stream())
+        return Stream.concat(job.summaries().details().stream(), currentDetails().stream())
                 .toList();
     }
 
@@ -57,15 +57,15 @@ public final class StepsView {
     public Optional<StepDetails> details(int number) {
         return current.filter(step -> step.number() == number).isPresent()
                 ? currentDetails()
-                : job.job().steps().summaries().details().stream()
+                : job.summaries().details().stream()
                         .filter(step -> step.number() == number)
                         .findFirst();
     }
 
     public ListStepsResponse.Builder list() {
-        ListStepsResponse.Builder list = ListStepsResponse.newBuilder()
-                .setDropped(job.job().steps().summaries().dropped());
-        Set<Integer> undone = job.undoneSteps();
+        ListStepsResponse.Builder list =
+                ListStepsResponse.newBuilder().setDropped(job.summaries().dropped());
+        Set<Integer> undone = StepViews.undoneSteps(job);
         for (StepSummary step : summaries()) {
             list.addSteps(SummaryCodec.encode(step).setOutcome(outcome(step, undone)));
         }
@@ -83,12 +83,12 @@ public final class StepsView {
     /** Returns the times of the steps, or an empty list if the job has had only one. */
     public List<StepTime> times() {
         List<StepSummary> steps = summaries();
-        Set<Integer> undone = job.undoneSteps();
+        Set<Integer> undone = StepViews.undoneSteps(job);
         return steps.size() < 2
                 ? List.of()
                 : steps.stream()
                         .map(step -> StepTime.newBuilder()
-                                .setId(Step.id(job.job().id(), step.number()).value())
+                                .setId(new StepId(job.id(), step.number()).value())
                                 .setCall(step.call())
                                 .setIteration(step.iteration())
                                 .setIterations(step.iterations())
@@ -134,7 +134,7 @@ public final class StepsView {
     }
 
     private Optional<String> slowestStep() {
-        Set<Integer> undone = job.undoneSteps();
+        Set<Integer> undone = StepViews.undoneSteps(job);
         Collection<List<StepSummary>> byEntry = summaries().stream()
                 .filter(step -> step.entry() > 0 && !undone.contains(step.number()))
                 .collect(Collectors.groupingBy(StepSummary::entry, TreeMap::new, Collectors.toList()))
@@ -147,7 +147,7 @@ public final class StepsView {
         }
         List<StepSummary> slowest = Collections.max(byEntry, Comparator.comparingLong(millis));
         int iterations = slowest.stream().mapToInt(StepSummary::iterations).sum();
-        return Optional.of("The slowest step" + (job.job().isEnded() ? "" : " so far") + " is step "
+        return Optional.of("The slowest step" + (job.isEnded() ? "" : " so far") + " is step "
                 + slowest.get(0).position()
                 + ", " + slowest.get(0).call() + ": " + Phrases.duration(millis.applyAsLong(slowest))
                 + (iterations > 1 ? " in " + iterations + " iterations" : "") + ", which is "

@@ -322,7 +322,7 @@ class WorkerHealthTest {
         holdsReduces = true;
         Job job = submit(4);
         pass(10);
-        assertThat(job.isCommitted(TaskKind.MAP)).isTrue();
+        assertThat(job.firstStep().isCommitted(TaskKind.MAP)).isTrue();
         assertThat(problems().get(0))
                 .startsWith("DEGRADED worker/w1: Worker w1 is excluded from job-1")
                 .endsWith("The last failure, on w1: s3://in: no route.");

@@ -1,6 +1,6 @@
 package dev.jangada.core;
 
-/** The kind of a task. A job's tasks of one kind form a stage. */
+/** The kind of a task. The tasks of one kind in a step or a job form a stage. */
 public enum TaskKind {
     /** Runs the job definition, lists the inputs and divides them into splits. There is one per step. */
     PLAN,
@@ -14,6 +14,11 @@ public enum TaskKind {
     ABORT,
     /** Checks that a job's finished work is valid for its current code and inputs. There is one per resume request. */
     CHECK;
+
+    /** Returns whether tasks of this kind belong to the whole job. The others belong to a step. */
+    public boolean belongsToJob() {
+        return this == PUBLISH || this == ABORT || this == CHECK;
+    }
 
     /** Returns whether tasks of this kind run user code. The other kinds only operate on the output's storage. */
     public boolean runsUserCode() {

@@ -2,7 +2,6 @@ package dev.jangada.core;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.jangada.api.internal.JobId;
 import dev.jangada.core.command.Command;
 import dev.jangada.core.command.Failure;
 import dev.jangada.core.command.Reply;
@@ -11,6 +10,7 @@ import dev.jangada.core.state.Attempt;
 import dev.jangada.core.state.ClusterState;
 import dev.jangada.core.state.Invariants;
 import dev.jangada.core.state.Job;
+import dev.jangada.core.value.StateBytes;
 import dev.jangada.core.value.TermRecord;
 import java.util.List;
 import java.util.Optional;
@@ -66,9 +66,11 @@ class BoundsTest {
             apply("assign job-1/map/0 w2@1");
             apply("release job-1/map/0/" + i + " w2@1 again");
         }
-        assertThat(job.mapOutputsSince(0)).singleElement().matches(change -> change.lost() && change.attempt() == 0);
-        assertThat(job.mapOutputsSince(2)).isEmpty();
-        assertThat(job.mapOutputsSince(Long.MAX_VALUE)).isEmpty();
+        assertThat(job.firstStep().mapOutputsSince(0))
+                .singleElement()
+                .matches(change -> change.lost() && change.attempt() == 0);
+        assertThat(job.firstStep().mapOutputsSince(2)).isEmpty();
+        assertThat(job.firstStep().mapOutputsSince(Long.MAX_VALUE)).isEmpty();
         checkImage();
     }
 
@@ -119,7 +121,7 @@ class BoundsTest {
             apply("assign job-1/reduce/" + i + " w1@1");
             apply("reduce job-1/reduce/" + i + "/0 w1@1 version=0");
         }
-        assertThat(job.committedParts())
+        assertThat(job.firstStep().committedParts())
                 .extracting(attempt -> attempt.part().orElseThrow().name())
                 .containsExactly("part-r-00000", "part-r-00001", "part-r-00002");
     }
@@ -127,10 +129,10 @@ class BoundsTest {
     @Test
     void splitsAreDroppedWhenNoMapNeedsThem() {
         Job job = setup("maps=2 reduces=0");
-        assertThat(job.splits()).hasSize(2);
+        assertThat(job.firstStep().splits()).hasSize(2);
         apply("cancel job-1 enough");
-        assertThat(job.splits()).isEmpty();
-        assertThat(job.splitBytes()).isZero();
+        assertThat(job.firstStep().splits()).isEmpty();
+        assertThat(job.stateBytes() - StateBytes.of(job.spec())).isZero();
     }
 
     @Test

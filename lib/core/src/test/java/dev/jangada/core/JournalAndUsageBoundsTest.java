@@ -2,7 +2,6 @@ package dev.jangada.core;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.jangada.api.internal.JobId;
 import dev.jangada.core.command.ClusterEvent;
 import dev.jangada.core.command.EventKind;
 import dev.jangada.core.command.Reply;

@@ -1,6 +1,5 @@
 package dev.jangada.core;
 
-import dev.jangada.api.internal.JobId;
 import dev.jangada.core.command.AttemptResult;
 import dev.jangada.core.command.AttemptStatistics;
 import dev.jangada.core.command.ClusterEvent;
@@ -27,12 +26,11 @@ import dev.jangada.core.policy.Placement;
 import dev.jangada.core.policy.Uploads;
 import dev.jangada.core.state.Attempt;
 import dev.jangada.core.state.ClusterState;
-import dev.jangada.core.state.Job;
 import dev.jangada.core.state.Stage;
+import dev.jangada.core.state.Step;
 import dev.jangada.core.state.StepResult;
 import dev.jangada.core.state.Task;
 import dev.jangada.core.state.Worker;
-import dev.jangada.core.value.Step;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -215,9 +213,11 @@ final class RandomCommands {
     private Command nonsense() {
         List<TaskKind> kinds = List.of(TaskKind.values());
         TaskKind kind = kinds.get(random.nextInt(kinds.size()));
-        AttemptId attempt = new TaskId(anyJob(), kind, random.nextInt(4)).attempt(random.nextInt(3));
+        AttemptId attempt = new TaskId(
+                        new StepId(anyJob(), 1 + random.nextInt(4) / 2 * random.nextInt(4)), kind, random.nextInt(4))
+                .attempt(random.nextInt(3));
         WorkerRef worker = anyWorker();
-        AttemptId other = new TaskId(attempt.task().job(), TaskKind.MAP, random.nextInt(4)).attempt(random.nextInt(3));
+        AttemptId other = new TaskId(attempt.task().step(), TaskKind.MAP, random.nextInt(4)).attempt(random.nextInt(3));
         return switch (random.nextInt(8)) {
             case 0 -> new Command.AssignAttempt(attempt.task(), worker, "drawn");
             case 1 -> new Command.StartAttempt(attempt, worker);
@@ -260,8 +260,8 @@ final class RandomCommands {
     }
 
     private Command lost(Attempt reader) {
-        Job job = state.job(reader.id().task().job()).orElseThrow();
-        Stage maps = job.stage(TaskKind.MAP).orElseThrow();
+        Step step = state.step(reader.id().task().step()).orElseThrow();
+        Stage maps = step.stage(TaskKind.MAP).orElseThrow();
         if (maps.size() == 0) {
             return nonsense();
         }
@@ -273,15 +273,9 @@ final class RandomCommands {
 
     private Command resultLost(Attempt reader) {
         List<AttemptId> parts = new ArrayList<>();
-        Optional<Step> place =
-                state.job(reader.id().task().job()).orElseThrow().steps().step();
-        place.stream()
-                .flatMap(step -> step.reads().stream())
-                .flatMap(result -> StepResult.parts(state.job(result).orElseThrow()).stream())
-                .forEach(part -> parts.add(part.id()));
-        place.stream()
-                .flatMap(step -> step.stored().stream())
-                .forEach(result -> parts.add(new TaskId(result, TaskKind.MAP, 0).attempt(0)));
+        Step step = state.step(reader.id().task().step()).orElseThrow();
+        step.job().results(step).forEach(result -> StepResult.parts(result).forEach(part -> parts.add(part.id())));
+        step.spec().stored().forEach(result -> parts.add(new TaskId(result, TaskKind.MAP, 0).attempt(0)));
         return parts.isEmpty()
                 ? nonsense()
                 : new Command.ReportOutputLost(
@@ -305,17 +299,17 @@ final class RandomCommands {
     /** Returns the next command on the way to the commit of {@code attempt}. A PLAN attempt adds its splits first. */
     Command commit(Attempt attempt) {
         AttemptId id = attempt.id();
-        Job job = state.job(id.task().job()).orElseThrow();
-        if (id.task().kind() == TaskKind.PLAN && job.splits().size() < 4 && random.nextInt(3) > 0) {
+        Step step = state.step(id.task().step()).orElseThrow();
+        if (id.task().kind() == TaskKind.PLAN && step.splits().size() < 4 && random.nextInt(3) > 0) {
             Blob[] splits = new Blob[1 + random.nextInt(2)];
             Arrays.fill(splits, Blob.copyOf(new byte[] {1, 2, 3}));
-            int first = Math.max(0, job.splits().size() - random.nextInt(2));
+            int first = Math.max(0, step.splits().size() - random.nextInt(2));
             return new Command.AddSplits(id, attempt.worker(), first, List.of(splits));
         }
         return new Command.CommitAttempt(
                 id,
                 attempt.worker(),
-                result(job, id),
+                result(step, id),
                 new AttemptStatistics(
                         random.nextInt(200) - 50,
                         "k".repeat(60 * random.nextInt(3)),
@@ -323,22 +317,22 @@ final class RandomCommands {
                         new TaskUsage(id.number(), id.task().index(), 3, -1)));
     }
 
-    private AttemptResult result(Job job, AttemptId id) {
+    private AttemptResult result(Step step, AttemptId id) {
         int index = id.task().index();
-        boolean goesOn = job.steps().next().isPresent();
+        boolean goesOn = step.next().isPresent();
         boolean mapOnly = !goesOn
-                && job.plan()
+                && step.plan()
                         .filter(plan -> plan.reduces() == 0 && plan.publishes())
                         .isPresent();
         return switch (id.task().kind()) {
-            case PLAN -> new AttemptResult.Planned(plan(job), next(job));
+            case PLAN -> new AttemptResult.Planned(plan(step), next(step));
             case MAP ->
                 new AttemptResult.Mapped(
                         counters(), 5, mapOnly ? Optional.of(part("part-m-%05d", index)) : Optional.empty(), size());
             case REDUCE ->
-                goesOn || (job.plan().filter(PlanSummary::isTentative).isPresent() && random.nextBoolean())
-                        ? new AttemptResult.Intermediate(counters(), 5, job.mapOutputsVersion(), size())
-                        : new AttemptResult.Reduced(counters(), part("part-r-%05d", index), job.mapOutputsVersion());
+                goesOn || (step.plan().filter(PlanSummary::isTentative).isPresent() && random.nextBoolean())
+                        ? new AttemptResult.Intermediate(counters(), 5, step.mapOutputsVersion(), size())
+                        : new AttemptResult.Reduced(counters(), part("part-r-%05d", index), step.mapOutputsVersion());
             case CHECK -> new AttemptResult.Checked(Blob.copyOf(new byte[] {5}));
             case PUBLISH -> new AttemptResult.Done();
             case ABORT ->
@@ -346,25 +340,24 @@ final class RandomCommands {
         };
     }
 
-    private PlanSummary plan(Job job) {
+    private PlanSummary plan(Step step) {
         PlanSummary plan = new PlanSummary(
-                        job.splits().size(),
+                        step.splits().size(),
                         random.nextInt(4),
                         random.nextInt(3) > 0,
-                        job.spec().output().isPresent(),
+                        step.job().spec().output().isPresent(),
                         Blob.EMPTY,
                         1,
                         1)
                 .withOutline(new PlanOutline(
-                        Step.number(job.id()) % 3,
-                        List.of(1, -1, 9),
-                        Blob.copyOf(new byte[] {1}),
-                        Blob.copyOf(new byte[] {2})));
+                        step.id().number() % 3, List.of(1, -1, 9), Blob.copyOf(new byte[] {1}), Blob.copyOf(new byte[] {
+                            2
+                        })));
         if (plan.reduces() == 0 || random.nextBoolean()) {
             return plan;
         }
-        List<JobId> merged = job.steps().step().map(Step::reads).orElse(List.of());
-        return plan.reduces() == 1 && plan.maps() == 0 && !job.steps().isLaterStep()
+        List<StepId> merged = step.spec().reads();
+        return plan.reduces() == 1 && plan.maps() == 0 && step.id().isFirst()
                 ? plan.adapting(Optional.empty(), true)
                 : plan.adapting(Optional.of(new ReduceSizing(3, merged, random.nextInt(3))), false);
     }
@@ -375,12 +368,12 @@ final class RandomCommands {
     }
 
     /** Two plans in five have a next step and keep some of the results that they may read. */
-    private Optional<NextStep> next(Job job) {
+    private Optional<NextStep> next(Step step) {
         if (random.nextInt(5) > 1) {
             return Optional.empty();
         }
-        List<JobId> keeps = new ArrayList<>(job.steps().step().map(Step::reads).orElse(List.of()));
-        job.steps().step().ifPresent(place -> keeps.addAll(place.stored()));
+        List<StepId> keeps = new ArrayList<>(step.spec().reads());
+        keeps.addAll(step.spec().stored());
         keeps.removeIf(id -> random.nextBoolean());
         return Optional.of(new NextStep(Blob.copyOf(new byte[] {7}), keeps));
     }

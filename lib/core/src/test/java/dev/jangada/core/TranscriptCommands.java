@@ -1,6 +1,5 @@
 package dev.jangada.core;
 
-import dev.jangada.api.internal.JobId;
 import dev.jangada.core.command.AttemptResult;
 import dev.jangada.core.command.AttemptStatistics;
 import dev.jangada.core.command.ClusterEvent;
@@ -221,9 +220,9 @@ final class TranscriptCommands {
     }
 
     private static Optional<ReduceSizing> sizing(List<String> words) {
-        List<JobId> merged = Stream.of(value(words, "merges", ""))
+        List<StepId> merged = Stream.of(value(words, "merges", ""))
                 .filter(id -> !id.isEmpty())
-                .map(JobId::new)
+                .map(StepId::parse)
                 .toList();
         int parallelism = number(words, "parallelism", -1);
         return parallelism < 0
@@ -240,9 +239,9 @@ final class TranscriptCommands {
 
     private static Optional<NextStep> next(List<String> words) {
         String from = value(words, "next", "");
-        List<JobId> keeps = Stream.of(value(words, "keeps", "").split(","))
+        List<StepId> keeps = Stream.of(value(words, "keeps", "").split(","))
                 .filter(id -> !id.isEmpty())
-                .map(JobId::new)
+                .map(StepId::parse)
                 .toList();
         return from.isEmpty()
                 ? Optional.empty()
@@ -281,7 +280,9 @@ final class TranscriptCommands {
     private static TaskId task(String text) {
         String[] parts = text.split("/");
         return new TaskId(
-                new JobId(parts[0]), TaskKind.valueOf(parts[1].toUpperCase(Locale.ROOT)), Integer.parseInt(parts[2]));
+                StepId.parse(parts[0]),
+                TaskKind.valueOf(parts[1].toUpperCase(Locale.ROOT)),
+                Integer.parseInt(parts[2]));
     }
 
     private static AttemptId attempt(String text) {

@@ -19,12 +19,15 @@ import dev.jangada.core.state.Attempt;
 import dev.jangada.core.state.ClusterState;
 import dev.jangada.core.state.Job;
 import dev.jangada.core.state.Stage;
+import dev.jangada.core.state.Step;
 import dev.jangada.core.state.Worker;
 import dev.jangada.core.value.Checkpoint;
 import dev.jangada.core.value.FailureCause;
+import dev.jangada.core.value.JobCounts;
 import dev.jangada.core.value.ReduceLayout;
 import dev.jangada.core.value.RetryRestrictions;
-import dev.jangada.core.value.Step;
+import dev.jangada.core.value.StepSpec;
+import dev.jangada.core.value.StepsTaken;
 import java.lang.reflect.RecordComponent;
 import java.util.ArrayList;
 import java.util.List;
@@ -126,7 +129,7 @@ final class TranscriptFormatter {
         if (value instanceof NextStep next) {
             return "then from " + next.from() + (next.keeps().isEmpty() ? "" : " keeping " + value(next.keeps()));
         }
-        if (value instanceof Step step) {
+        if (value instanceof StepSpec step) {
             String from =
                     step.from().size() == 0 ? "the beginning" : step.from().toString();
             return step.id() + " from " + from + " reading " + value(step.reads())
@@ -161,41 +164,46 @@ final class TranscriptFormatter {
         return name.replaceAll("([a-z])([A-Z])", "$1-$2").toLowerCase(Locale.ROOT);
     }
 
-    /** Formats a job's state in a few lines. */
-    static List<String> show(Job job) {
+    /** Formats a step in a few lines. The first step is shown together with its job. */
+    static List<String> show(Step step) {
+        Job job = step.job();
+        boolean withJob = step.id().isFirst();
+        JobCounts counts = withJob ? job.counts() : step.counts();
         List<String> lines = new ArrayList<>();
-        lines.add(job + " " + job.state() + " outputs at version " + job.mapOutputsVersion() + ", attempts "
-                + job.counts().started() + " failed " + job.counts().failed() + " lost "
-                + job.counts().lost() + " live " + job.counts().live() + ", failovers " + job.failovers());
+        lines.add(step + " " + (withJob ? job.state() : step.state()) + " outputs at version "
+                + step.mapOutputsVersion() + ", attempts " + counts.started() + " failed " + counts.failed() + " lost "
+                + counts.lost() + " live " + counts.live() + ", failovers " + job.failovers());
         job.failureCause().ifPresent(failureCause -> lines.add("  because " + failureCause.describe()));
-        for (Stage stage : job.stages()) {
-            StringJoiner line = new StringJoiner(" ");
-            line.add("  " + stage.kind());
-            for (int i = 0; i < stage.size(); i++) {
-                String attempts = stage.task(i)
-                        .map(task -> attempts(task.attempts()) + caution(task.restrictions()))
-                        .orElse("");
-                line.add(stage.state(i) + attempts);
+        for (Stage stage : job.allStages()) {
+            if (stage.step().equals(step.id())) {
+                lines.add(show(stage));
             }
-            lines.add(line.toString());
         }
-        if (!job.counters().values().isEmpty()) {
-            lines.add("  counters " + job.counters().values());
+        CounterSet counters = withJob ? job.counters() : step.counters();
+        if (!counters.values().isEmpty()) {
+            lines.add("  counters " + counters.values());
         }
-        job.steps()
-                .taken()
-                .ifPresent(taken -> lines.add("  counts since step " + taken.since() + ", last " + taken.last()
-                        + (taken.undone() == 0 ? "" : ", undone " + taken.undone())
-                        + (taken.attempts().started() == 0
-                                ? ""
-                                : ", attempts of later steps "
-                                        + taken.attempts().started()
-                                        + " failed " + taken.attempts().failed() + " lost "
-                                        + taken.attempts().lost())));
-        if (job.steps().isResultNeeded()) {
+        StepsTaken taken = job.taken();
+        if (withJob && taken.last() > 1) {
+            lines.add("  counts since step " + taken.since() + ", last " + taken.last()
+                    + (taken.undone() == 0 ? "" : ", undone " + taken.undone()));
+        }
+        if (step.isResultNeeded()) {
             lines.add("  its result is kept");
         }
         return lines;
+    }
+
+    private static String show(Stage stage) {
+        StringJoiner line = new StringJoiner(" ");
+        line.add("  " + stage.kind());
+        for (int i = 0; i < stage.size(); i++) {
+            String attempts = stage.task(i)
+                    .map(task -> attempts(task.attempts()) + caution(task.restrictions()))
+                    .orElse("");
+            line.add(stage.state(i) + attempts);
+        }
+        return line.toString();
     }
 
     private static String caution(RetryRestrictions restrictions) {

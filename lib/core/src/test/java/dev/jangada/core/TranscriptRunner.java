@@ -2,7 +2,6 @@ package dev.jangada.core;
 
 import static java.util.stream.Collectors.joining;
 
-import dev.jangada.api.internal.JobId;
 import dev.jangada.core.command.Command;
 import dev.jangada.core.command.Reply;
 import dev.jangada.core.decide.Coordinator;
@@ -12,6 +11,7 @@ import dev.jangada.core.lifecycle.TransitionListener;
 import dev.jangada.core.state.ClusterState;
 import dev.jangada.core.state.Invariants;
 import dev.jangada.core.state.Job;
+import dev.jangada.core.state.Step;
 import dev.jangada.core.value.MapOutputChange;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -68,19 +68,19 @@ final class TranscriptRunner {
                         stamp(), Long.parseLong(rest.get(0)), List.of(new Command.DrainWorker(new WorkerId("w1"))));
                 replies.forEach(reply -> lines.add(TranscriptFormatter.tell(reply)));
             }
-            case "show" -> lines.addAll(TranscriptFormatter.show(job(rest.get(0))));
+            case "show" -> lines.addAll(TranscriptFormatter.show(step(rest.get(0))));
             case "workers" -> lines.addAll(TranscriptFormatter.workers(coordinator.state()));
             case "journal" -> lines.addAll(TranscriptFormatter.journal(coordinator.state()));
             case "usage" -> lines.addAll(TranscriptFormatter.usage(coordinator.state()));
             case "history" -> lines.addAll(TranscriptFormatter.history(job(rest.get(0))));
-            case "parts" -> lines.add("  " + job(rest.get(0)).committedParts());
+            case "parts" -> lines.add("  " + step(rest.get(0)).committedParts());
             case "outputs-since" -> {
-                List<MapOutputChange> changes = job(rest.get(0)).mapOutputsSince(Long.parseLong(rest.get(1)));
+                List<MapOutputChange> changes = step(rest.get(0)).mapOutputsSince(Long.parseLong(rest.get(1)));
                 changes.forEach(change -> lines.add("  " + TranscriptFormatter.tell(change)));
             }
             case "setup" -> {
                 TranscriptCommands.setup(rest).forEach(each -> apply(each, false));
-                lines.addAll(TranscriptFormatter.show(job("job-1")));
+                lines.addAll(TranscriptFormatter.show(step("job-1")));
             }
             case "times" -> {
                 for (int i = 0; i < Integer.parseInt(rest.get(0)); i++) {
@@ -121,6 +121,10 @@ final class TranscriptRunner {
 
     private EntryPosition stamp() {
         return new EntryPosition(term, index, millis, format);
+    }
+
+    private Step step(String id) {
+        return coordinator.state().step(StepId.parse(id)).orElseThrow();
     }
 
     private Job job(String id) {

@@ -72,7 +72,7 @@ public final class CheckpointCodec {
         List<Checkpoint.Result> results = new ArrayList<>();
         for (StoredResult result : saved.getResultsList()) {
             results.add(new Checkpoint.Result(
-                    IdCodec.job(result.getStep()),
+                    IdCodec.step(result.getStep()),
                     result.getParts(),
                     files(result),
                     SizingCodec.decode(result.getSize())));

@@ -270,7 +270,7 @@ public final class CommandCodec {
         public LoggedCommand assignAttempt(Command.AssignAttempt command) {
             return LoggedCommand.newBuilder()
                     .setAssignAttempt(AssignAttemptCommand.newBuilder()
-                            .setJob(command.task().job().value())
+                            .setJob(command.task().step().value())
                             .setStage(IdCodec.encode(command.task().kind()))
                             .setIndex(command.task().index())
                             .setWorker(IdCodec.encode(command.worker()))

@@ -70,14 +70,14 @@ final class HistoryCodec {
                     .setCount(event.count())
                     .addAllMaps(event.maps())
                     .setCause(event.cause());
-            event.step().ifPresent(step -> lost.setStep(step.value()));
+            lost.setStep(event.step().value());
             return saved.setOutputsLost(lost);
         }
 
         @Override
         public SavedHistoryEntry.Builder taskRequeued(JobHistoryEvent.TaskRequeued event) {
             return saved.setTaskRequeued(SavedTaskRequeued.newBuilder()
-                    .setJob(event.task().job().value())
+                    .setJob(event.task().step().value())
                     .setStage(IdCodec.encode(event.task().kind()))
                     .setIndex(event.task().index())
                     .setReason(StateEnums.RETRY_REASON.encode(event.reason())));
@@ -86,7 +86,7 @@ final class HistoryCodec {
         @Override
         public SavedHistoryEntry.Builder recordSkipped(JobHistoryEvent.RecordSkipped event) {
             return saved.setRecordSkipped(SavedRecordSkipped.newBuilder()
-                    .setJob(event.task().job().value())
+                    .setJob(event.task().step().value())
                     .setStage(IdCodec.encode(event.task().kind()))
                     .setIndex(event.task().index())
                     .setWhere(event.where()));
@@ -176,7 +176,7 @@ final class HistoryCodec {
                 new JobHistoryEvent.CleanupSkipped(entry.getCleanupSkipped().getReason());
             case STEP_BEGAN ->
                 new JobHistoryEvent.StepBegan(
-                        IdCodec.job(entry.getStepBegan()),
+                        IdCodec.step(entry.getStepBegan()),
                         entry.hasStepDone() ? Optional.of(AttemptCodec.decode(entry.getStepDone())) : Optional.empty());
             case STEPS_UNDONE ->
                 new JobHistoryEvent.StepsUndone(
@@ -191,12 +191,12 @@ final class HistoryCodec {
     }
 
     private static JobHistoryEvent decode(SavedJoinSplit split) throws MalformedMessageException {
-        return new JobHistoryEvent.JoinSplit(IdCodec.job(split.getStep()), split.getRanges(), split.getTasks());
+        return new JobHistoryEvent.JoinSplit(IdCodec.step(split.getStep()), split.getRanges(), split.getTasks());
     }
 
     private static JobHistoryEvent decode(SavedOutputsLost lost) throws MalformedMessageException {
         return new JobHistoryEvent.OutputsLost(
-                lost.getStep().isEmpty() ? Optional.empty() : Optional.of(IdCodec.job(lost.getStep())),
+                IdCodec.step(lost.getStep()),
                 IdCodec.decode(lost.getHolder()),
                 lost.getCount(),
                 lost.getMapsList(),

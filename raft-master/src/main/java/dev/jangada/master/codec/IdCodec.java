@@ -1,7 +1,8 @@
 package dev.jangada.master.codec;
 
-import dev.jangada.api.internal.JobId;
 import dev.jangada.core.AttemptId;
+import dev.jangada.core.JobId;
+import dev.jangada.core.StepId;
 import dev.jangada.core.TaskId;
 import dev.jangada.core.TaskKind;
 import dev.jangada.core.WorkerId;
@@ -39,7 +40,7 @@ public final class IdCodec {
 
     public static AttemptRef encode(AttemptId attempt) {
         return AttemptRef.newBuilder()
-                .setJob(attempt.task().job().value())
+                .setJob(attempt.task().step().value())
                 .setStage(encode(attempt.task().kind()))
                 .setIndex(attempt.task().index())
                 .setNumber(attempt.number())
@@ -67,14 +68,19 @@ public final class IdCodec {
         return MalformedMessageException.checked("job id", () -> new JobId(value));
     }
 
+    /** Parses a step id. */
+    public static StepId step(String value) throws MalformedMessageException {
+        return MalformedMessageException.checked("step id", () -> StepId.parse(value));
+    }
+
     /** Parses a worker id. */
     public static WorkerId worker(String value) throws MalformedMessageException {
         return MalformedMessageException.checked("worker id", () -> new WorkerId(value));
     }
 
     /** Builds a task id from its three fields. */
-    public static TaskId task(String job, TaskStage stage, int index) throws MalformedMessageException {
-        JobId id = job(job);
+    public static TaskId task(String step, TaskStage stage, int index) throws MalformedMessageException {
+        StepId id = step(step);
         TaskKind kind = decode(stage);
         return MalformedMessageException.checked("task id", () -> new TaskId(id, kind, index));
     }

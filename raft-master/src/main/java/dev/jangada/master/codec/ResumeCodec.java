@@ -72,7 +72,7 @@ public final class ResumeCodec {
                 saved.getVersion(),
                 saved.hasRevision()
                         ? Optional.of(new ResumeState.Revision(
-                                IdCodec.job(revision.getStep()),
+                                IdCodec.step(revision.getStep()),
                                 BlobCodec.decode(revision.getInputs()),
                                 revision.getSubmittedHash()))
                         : Optional.empty(),
@@ -87,8 +87,8 @@ public final class ResumeCodec {
                 saved.hasFailure() ? Optional.of(StateCodec.decode(saved.getFailure())) : Optional.empty(),
                 saved.getSinceMillis(),
                 saved.hasPending()
-                        ? Optional.of(
-                                new Suspension.Pending(decode(saved.getPending()), IdCodec.job(saved.getPendingStep())))
+                        ? Optional.of(new Suspension.Pending(
+                                decode(saved.getPending()), IdCodec.step(saved.getPendingStep())))
                         : Optional.empty());
     }
 }

@@ -1,6 +1,6 @@
 package dev.jangada.master.codec;
 
-import dev.jangada.api.internal.JobId;
+import dev.jangada.core.StepId;
 import dev.jangada.core.command.ReduceSizing;
 import dev.jangada.core.command.ShuffleSize;
 import dev.jangada.core.value.ReduceLayout;
@@ -20,7 +20,7 @@ public final class SizingCodec {
     static SizingPlan encode(ReduceSizing sizing) {
         return SizingPlan.newBuilder()
                 .setParallelism(sizing.parallelism())
-                .addAllMerged(sizing.merged().stream().map(JobId::value).toList())
+                .addAllMerged(sizing.merged().stream().map(StepId::value).toList())
                 .setProbeOutputs(sizing.probeOutputs())
                 .build();
     }

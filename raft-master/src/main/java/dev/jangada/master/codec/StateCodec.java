@@ -1,10 +1,6 @@
 package dev.jangada.master.codec;
 
-import com.google.protobuf.ByteString;
-import dev.jangada.api.internal.JobId;
-import dev.jangada.core.Blob;
 import dev.jangada.core.command.Failure;
-import dev.jangada.core.command.JobSpec;
 import dev.jangada.core.command.PoisonRecord;
 import dev.jangada.core.event.HistoryEntry;
 import dev.jangada.core.lifecycle.TaskState;
@@ -18,10 +14,8 @@ import dev.jangada.core.state.Journal;
 import dev.jangada.core.state.SlotUsage;
 import dev.jangada.core.value.FailedAttempt;
 import dev.jangada.core.value.FailureCause;
-import dev.jangada.core.value.FetchFailure;
 import dev.jangada.core.value.ForgottenJob;
 import dev.jangada.core.value.Incarnation;
-import dev.jangada.core.value.JobCounts;
 import dev.jangada.core.value.ResumeState;
 import dev.jangada.core.value.RetryRestrictions;
 import dev.jangada.core.value.Revocation;
@@ -30,21 +24,19 @@ import dev.jangada.protocol.v1.FailureKind;
 import dev.jangada.protocol.v1.SavedAttempt;
 import dev.jangada.protocol.v1.SavedFailedAttempt;
 import dev.jangada.protocol.v1.SavedFailureCause;
-import dev.jangada.protocol.v1.SavedFetchFailure;
 import dev.jangada.protocol.v1.SavedForgottenJob;
 import dev.jangada.protocol.v1.SavedHistoryEntry;
 import dev.jangada.protocol.v1.SavedJob;
 import dev.jangada.protocol.v1.SavedRevocation;
 import dev.jangada.protocol.v1.SavedStage;
 import dev.jangada.protocol.v1.SavedState;
+import dev.jangada.protocol.v1.SavedStep;
 import dev.jangada.protocol.v1.SavedTask;
 import dev.jangada.protocol.v1.SavedTaskState;
 import dev.jangada.protocol.v1.SavedTerm;
 import dev.jangada.protocol.v1.SavedWorker;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 
 /** Converts the whole replicated state to and from the body of a snapshot. */
@@ -67,17 +59,7 @@ public final class StateCodec {
                     .setOutageMillis(term.outageMillis())
                     .setFirstAssignedMillis(term.firstAssignedMillis()));
         }
-        Map<JobId, JobSpec> specs = new HashMap<>();
-        for (JobImage job : image.jobs()) {
-            SavedJob.Builder saved = encode(job);
-            JobSpec ofFirst =
-                    job.steps().step().map(place -> specs.get(place.first())).orElse(null);
-            if (job.spec().equals(ofFirst)) {
-                saved.clearSpec(); // repeating a large spec for every step would bloat the snapshot
-            }
-            specs.put(job.id(), job.spec());
-            state.addJobs(saved);
-        }
+        image.jobs().forEach(job -> state.addJobs(encode(job)));
         for (ForgottenJob job : image.forgotten()) {
             state.addForgotten(SavedForgottenJob.newBuilder()
                     .setToken(job.token())
@@ -119,19 +101,14 @@ public final class StateCodec {
                 .setIncarnation(job.incarnation())
                 .setStartedMillis(job.startedMillis())
                 .setEndedMillis(job.endedMillis())
-                .setMapOutputsVersion(job.mapOutputsVersion())
-                .addAllCounterNames(job.counterNames())
                 .setFailovers(job.failovers())
-                .setAttemptsStarted(job.counts().started())
-                .setAttemptsFailed(job.counts().failed())
-                .setAttemptsLost(job.counts().lost())
-                .setAttemptsLive(job.counts().live())
+                .setCounts(StepCodec.encode(job.counts()))
+                .setStepsTaken(StepCodec.encode(job.taken()))
+                .setCheckpoints(CheckpointCodec.encode(job.checkpoints()))
+                .setSummaries(SummaryCodec.encode(job.summaries()))
                 .setHistoryDropped(job.historyDropped());
         job.failureCause().map(StateCodec::encode).ifPresent(saved::setFailureCause);
-        job.plan().map(AttemptCodec::encode).ifPresent(saved::setPlan);
-        for (Blob split : job.splits()) {
-            saved.addSplits(BlobCodec.encode(split));
-        }
+        job.steps().forEach(step -> saved.addSteps(StepCodec.encode(step)));
         for (StageImage stage : job.stages()) {
             saved.addStages(encode(stage));
         }
@@ -144,13 +121,6 @@ public final class StateCodec {
         for (HistoryEntry entry : job.history()) {
             saved.addHistory(HistoryCodec.encode(entry));
         }
-        for (FetchFailure failure : job.fetchFailures()) {
-            saved.addFetchFailures(SavedFetchFailure.newBuilder()
-                    .setReader(IdCodec.encode(failure.reader()))
-                    .setHolder(IdCodec.encode(failure.holder())));
-        }
-        SizingCodec.encode(job.shuffle()).ifPresent(saved::setShuffle);
-        StepCodec.encode(job.steps(), saved);
         if (!job.resume().equals(ResumeState.NONE)) {
             saved.setResume(ResumeCodec.encode(job.resume()));
         }
@@ -168,7 +138,7 @@ public final class StateCodec {
         return saved.build();
     }
 
-    private static SavedStage encode(StageImage stage) {
+    static SavedStage encode(StageImage stage) {
         SavedStage.Builder saved = SavedStage.newBuilder().setKind(IdCodec.encode(stage.kind()));
         for (TaskState state : stage.states()) {
             saved.addStates(StateEnums.TASK.encode(state));
@@ -234,12 +204,8 @@ public final class StateCodec {
                     term.getFirstAssignedMillis()));
         }
         List<JobImage> jobs = new ArrayList<>(state.getJobsCount());
-        Map<String, JobSpec> specs = new HashMap<>();
         for (SavedJob job : state.getJobsList()) {
-            JobSpec ofFirst = job.hasSpec() ? null : specs.get(job.getStep().getFirst());
-            JobSpec spec = ofFirst == null ? SpecCodec.decode(job.getSpec()) : ofFirst;
-            specs.put(job.getId(), spec);
-            jobs.add(decode(job, spec));
+            jobs.add(decode(job));
         }
         List<ForgottenJob> forgotten = new ArrayList<>(state.getForgottenCount());
         for (SavedForgottenJob job : state.getForgottenList()) {
@@ -282,16 +248,12 @@ public final class StateCodec {
                 worker.getDrained());
     }
 
-    private static JobImage decode(SavedJob job, JobSpec spec) throws MalformedMessageException {
+    private static JobImage decode(SavedJob job) throws MalformedMessageException {
         Optional<FailureCause> failureCause =
                 job.hasFailureCause() ? Optional.of(decode(job.getFailureCause())) : Optional.empty();
-        List<Blob> splits = new ArrayList<>(job.getSplitsCount());
-        for (ByteString split : job.getSplitsList()) {
-            splits.add(BlobCodec.decode(split));
-        }
-        List<StageImage> stages = new ArrayList<>(job.getStagesCount());
-        for (SavedStage stage : job.getStagesList()) {
-            stages.add(decode(stage));
+        List<ClusterImage.StepImage> steps = new ArrayList<>(job.getStepsCount());
+        for (SavedStep step : job.getStepsList()) {
+            steps.add(StepCodec.decode(step));
         }
         List<FailedAttempt> failures = new ArrayList<>(job.getRecentFailuresCount());
         for (SavedFailedAttempt failure : job.getRecentFailuresList()) {
@@ -304,37 +266,26 @@ public final class StateCodec {
         for (SavedHistoryEntry entry : job.getHistoryList()) {
             history.add(HistoryCodec.decode(entry));
         }
-        List<FetchFailure> unreached = new ArrayList<>(job.getFetchFailuresCount());
-        for (SavedFetchFailure failure : job.getFetchFailuresList()) {
-            unreached.add(new FetchFailure(IdCodec.decode(failure.getReader()), IdCodec.decode(failure.getHolder())));
-        }
         return new JobImage(
                 IdCodec.job(job.getId()),
                 job.getToken(),
-                spec,
+                SpecCodec.decode(job.getSpec()),
                 StateEnums.JOB.decode(job.getState()),
                 failureCause,
                 job.getSubmittedMillis(),
                 job.getIncarnation(),
                 job.getStartedMillis(),
                 job.getEndedMillis(),
-                job.hasPlan() ? Optional.of(AttemptCodec.decode(job.getPlan())) : Optional.empty(),
-                splits,
-                stages,
-                job.getMapOutputsVersion(),
-                job.getCounterNamesList(),
+                steps,
+                decodeStages(job.getStagesList()),
                 job.getFailovers(),
-                new JobCounts(
-                        job.getAttemptsStarted(),
-                        job.getAttemptsFailed(),
-                        job.getAttemptsLost(),
-                        job.getAttemptsLive()),
+                StepCodec.decode(job.getCounts()),
                 failures,
                 history,
                 job.getHistoryDropped(),
-                SizingCodec.decode(job.getShuffle()),
-                unreached,
-                StepCodec.decode(job),
+                StepCodec.decode(job.getStepsTaken()),
+                CheckpointCodec.decode(job.getCheckpoints()),
+                SummaryCodec.decode(job.getSummaries()),
                 ResumeCodec.decode(job.getResume()));
     }
 
@@ -346,6 +297,14 @@ public final class StateCodec {
                 failureCause.getCount(),
                 failureCause.getMessage(),
                 failureCause.getLogTail());
+    }
+
+    static List<StageImage> decodeStages(List<SavedStage> saved) throws MalformedMessageException {
+        List<StageImage> stages = new ArrayList<>(saved.size());
+        for (SavedStage stage : saved) {
+            stages.add(decode(stage));
+        }
+        return stages;
     }
 
     private static StageImage decode(SavedStage stage) throws MalformedMessageException {

@@ -1,16 +1,16 @@
 package dev.jangada.master.codec;
 
-import dev.jangada.api.internal.JobId;
 import dev.jangada.core.CounterSet;
+import dev.jangada.core.StepId;
 import dev.jangada.core.command.NextStep;
-import dev.jangada.core.state.ClusterImage.StepsImage;
-import dev.jangada.core.summary.StepSummaries;
-import dev.jangada.core.value.Checkpoints;
+import dev.jangada.core.state.ClusterImage.StepImage;
+import dev.jangada.core.value.FetchFailure;
 import dev.jangada.core.value.JobCounts;
-import dev.jangada.core.value.Step;
+import dev.jangada.core.value.StepSpec;
 import dev.jangada.core.value.StepsTaken;
 import dev.jangada.protocol.v1.FollowingStep;
-import dev.jangada.protocol.v1.SavedJob;
+import dev.jangada.protocol.v1.SavedCounts;
+import dev.jangada.protocol.v1.SavedFetchFailure;
 import dev.jangada.protocol.v1.SavedStep;
 import dev.jangada.protocol.v1.SavedStepsTaken;
 import java.util.ArrayList;
@@ -32,72 +32,93 @@ final class StepCodec {
         return new NextStep(BlobCodec.decode(next.getFrom()), ids(next.getKeepsList()));
     }
 
-    static void encode(StepsImage steps, SavedJob.Builder job) {
-        steps.step().ifPresent(place -> {
-            SavedStep.Builder step = SavedStep.newBuilder()
-                    .setFirst(place.first().value())
-                    .setNumber(place.number())
-                    .setFrom(BlobCodec.encode(place.from()));
-            place.reads().forEach(id -> step.addReads(id.value()));
-            place.stored().forEach(id -> step.addStored(id.value()));
-            job.setStep(step);
-        });
-        if (!steps.checkpoints().equals(Checkpoints.NONE)) {
-            job.setCheckpoints(CheckpointCodec.encode(steps.checkpoints()));
+    static SavedStep encode(StepImage step) {
+        SavedStep.Builder saved = SavedStep.newBuilder()
+                .setId(step.spec().id().value())
+                .setFrom(BlobCodec.encode(step.spec().from()))
+                .setState(StateEnums.STEP.encode(step.state()))
+                .setBeganMillis(step.beganMillis())
+                .setStartedMillis(step.startedMillis())
+                .setMapOutputsVersion(step.mapOutputsVersion())
+                .addAllCounterNames(step.counterNames())
+                .setCounts(encode(step.counts()));
+        step.spec().reads().forEach(id -> saved.addReads(id.value()));
+        step.spec().stored().forEach(id -> saved.addStored(id.value()));
+        step.plan().map(AttemptCodec::encode).ifPresent(saved::setPlan);
+        step.next().map(StepCodec::encode).ifPresent(saved::setNext);
+        step.splits().forEach(split -> saved.addSplits(BlobCodec.encode(split)));
+        step.stages().forEach(stage -> saved.addStages(StateCodec.encode(stage)));
+        SizingCodec.encode(step.shuffle()).ifPresent(saved::setShuffle);
+        for (FetchFailure failure : step.fetchFailures()) {
+            saved.addFetchFailuresBuilder()
+                    .setReader(IdCodec.encode(failure.reader()))
+                    .setHolder(IdCodec.encode(failure.holder()));
         }
-        if (!steps.summaries().equals(StepSummaries.NONE)) {
-            job.setSummaries(SummaryCodec.encode(steps.summaries()));
+        return saved.build();
+    }
+
+    static StepImage decode(SavedStep step) throws MalformedMessageException {
+        List<FetchFailure> fetchFailures = new ArrayList<>(step.getFetchFailuresCount());
+        for (SavedFetchFailure failure : step.getFetchFailuresList()) {
+            fetchFailures.add(
+                    new FetchFailure(IdCodec.decode(failure.getReader()), IdCodec.decode(failure.getHolder())));
         }
-        steps.next().map(StepCodec::encode).ifPresent(job::setNext);
-        steps.taken()
-                .ifPresent(taken -> job.setStepsTaken(SavedStepsTaken.newBuilder()
-                        .setSince(taken.since())
-                        .setLast(taken.last())
-                        .setUndone(taken.undone())
-                        .putAllCounters(taken.counters().values())
-                        .setSkips(taken.skips())
-                        .setAttemptsStarted(taken.attempts().started())
-                        .setAttemptsFailed(taken.attempts().failed())
-                        .setAttemptsLost(taken.attempts().lost())
-                        .setAttemptsLive(taken.attempts().live())));
+        return new StepImage(
+                new StepSpec(
+                        IdCodec.step(step.getId()),
+                        BlobCodec.decode(step.getFrom()),
+                        ids(step.getReadsList()),
+                        ids(step.getStoredList())),
+                StateEnums.STEP.decode(step.getState()),
+                step.getBeganMillis(),
+                step.getStartedMillis(),
+                step.hasPlan() ? Optional.of(AttemptCodec.decode(step.getPlan())) : Optional.empty(),
+                step.hasNext() ? Optional.of(decode(step.getNext())) : Optional.empty(),
+                step.getSplitsList().stream().map(BlobCodec::decode).toList(),
+                StateCodec.decodeStages(step.getStagesList()),
+                step.getMapOutputsVersion(),
+                step.getCounterNamesList(),
+                decode(step.getCounts()),
+                SizingCodec.decode(step.getShuffle()),
+                fetchFailures);
     }
 
-    static StepsImage decode(SavedJob job) throws MalformedMessageException {
-        return new StepsImage(
-                job.hasStep() ? Optional.of(decode(job.getStep())) : Optional.empty(),
-                job.hasNext() ? Optional.of(decode(job.getNext())) : Optional.empty(),
-                job.hasStepsTaken() ? Optional.of(decode(job.getStepsTaken())) : Optional.empty(),
-                CheckpointCodec.decode(job.getCheckpoints()),
-                SummaryCodec.decode(job.getSummaries()));
+    static SavedCounts encode(JobCounts counts) {
+        return SavedCounts.newBuilder()
+                .setStarted(counts.started())
+                .setFailed(counts.failed())
+                .setLost(counts.lost())
+                .setLive(counts.live())
+                .build();
     }
 
-    private static Step decode(SavedStep step) throws MalformedMessageException {
-        return new Step(
-                IdCodec.job(step.getFirst()),
-                step.getNumber(),
-                BlobCodec.decode(step.getFrom()),
-                ids(step.getReadsList()),
-                ids(step.getStoredList()));
+    static JobCounts decode(SavedCounts counts) {
+        return new JobCounts(counts.getStarted(), counts.getFailed(), counts.getLost(), counts.getLive());
     }
 
-    private static StepsTaken decode(SavedStepsTaken taken) {
+    static SavedStepsTaken encode(StepsTaken taken) {
+        return SavedStepsTaken.newBuilder()
+                .setSince(taken.since())
+                .setLast(taken.last())
+                .setUndone(taken.undone())
+                .putAllCounters(taken.counters().values())
+                .setSkips(taken.skips())
+                .build();
+    }
+
+    static StepsTaken decode(SavedStepsTaken taken) {
         return new StepsTaken(
                 taken.getSince(),
                 taken.getLast(),
                 taken.getUndone(),
                 new CounterSet(new TreeMap<>(taken.getCountersMap())),
-                taken.getSkips(),
-                new JobCounts(
-                        taken.getAttemptsStarted(),
-                        taken.getAttemptsFailed(),
-                        taken.getAttemptsLost(),
-                        taken.getAttemptsLive()));
+                taken.getSkips());
     }
 
-    static List<JobId> ids(List<String> texts) throws MalformedMessageException {
-        List<JobId> ids = new ArrayList<>(texts.size());
+    static List<StepId> ids(List<String> texts) throws MalformedMessageException {
+        List<StepId> ids = new ArrayList<>(texts.size());
         for (String text : texts) {
-            ids.add(IdCodec.job(text));
+            ids.add(IdCodec.step(text));
         }
         return ids;
     }

@@ -1,7 +1,8 @@
 package dev.jangada.master.leader;
 
-import dev.jangada.api.internal.JobId;
 import dev.jangada.core.AttemptId;
+import dev.jangada.core.JobId;
+import dev.jangada.core.StepId;
 import dev.jangada.core.TaskKind;
 import dev.jangada.core.WorkerId;
 import dev.jangada.core.WorkerRef;
@@ -22,8 +23,8 @@ final class AffectedEntities implements Event.Visitor {
     private final Set<WorkerId> retired = new HashSet<>();
     private final Set<JobId> jobs = new HashSet<>();
     private final Set<JobId> moved = new HashSet<>();
-    private final Set<JobId> known = new HashSet<>();
-    private final Set<JobId> mapped = new HashSet<>();
+    private final Set<StepId> known = new HashSet<>();
+    private final Set<StepId> mapped = new HashSet<>();
     private final List<AttemptId> ended = new ArrayList<>();
     private int assigned;
     private boolean isResultAwaited;
@@ -53,13 +54,13 @@ final class AffectedEntities implements Event.Visitor {
         return moved;
     }
 
-    /** Returns the jobs with a new map output. The workers that run their reduce tasks must be notified. */
-    Set<JobId> mapped() {
+    /** Returns the steps with a new map output. The workers that run their reduce tasks must be notified. */
+    Set<StepId> mapped() {
         return mapped;
     }
 
-    /** Returns the jobs whose workers may have to stop attempts, fetch different map outputs or forget the job. */
-    Set<JobId> known() {
+    /** Returns the steps whose workers may have to stop attempts, fetch different map outputs or forget the step. */
+    Set<StepId> known() {
         return known;
     }
 
@@ -107,21 +108,21 @@ final class AffectedEntities implements Event.Visitor {
     public void jobStateChanged(Event.JobStateChanged event) {
         jobs.add(event.job());
         moved.add(event.job());
-        known.add(event.job());
+        known.add(StepId.first(event.job()));
     }
 
     @Override
     public void suspensionChanged(Event.OfSuspension event) {
         jobs.add(event.job());
         moved.add(event.job());
-        known.add(event.job());
+        known.add(StepId.first(event.job()));
     }
 
     @Override
     public void jobForgotten(Event.JobForgotten event) {
         jobs.add(event.job());
         moved.add(event.job());
-        known.add(event.job());
+        known.add(StepId.first(event.job()));
     }
 
     @Override
@@ -130,29 +131,29 @@ final class AffectedEntities implements Event.Visitor {
     }
 
     @Override
-    public void jobPlanned(Event.JobPlanned event) {
-        jobs.add(event.job());
+    public void stepPlanned(Event.StepPlanned event) {
+        jobs.add(event.step().job());
     }
 
     @Override
     public void reducesSized(Event.ReducesSized event) {
-        jobs.add(event.job());
+        jobs.add(event.step().job());
     }
 
     @Override
     public void stageReady(Event.StageReady event) {
-        jobs.add(event.job());
+        jobs.add(event.step().job());
     }
 
     @Override
     public void stageBlocked(Event.StageBlocked event) {
-        jobs.add(event.job());
+        jobs.add(event.step().job());
     }
 
     @Override
     public void tasksDropped(Event.TasksDropped event) {
         jobs.add(event.job());
-        known.add(event.job());
+        known.add(StepId.first(event.job()));
     }
 
     @Override
@@ -186,7 +187,7 @@ final class AffectedEntities implements Event.Visitor {
     public void attemptCommitted(Event.AttemptCommitted event) {
         ended(event.attempt());
         if (event.attempt().task().kind() == TaskKind.MAP) {
-            mapped.add(event.attempt().task().job());
+            mapped.add(event.attempt().task().step());
         }
     }
 
@@ -194,7 +195,7 @@ final class AffectedEntities implements Event.Visitor {
     public void attemptFailed(Event.AttemptFailed event) {
         ended(event.attempt());
         if (event.failure().kind() == Failure.Kind.TIMED_OUT) { // the worker reported any other failure itself
-            known.add(event.attempt().task().job());
+            known.add(event.attempt().task().step());
         }
     }
 
@@ -206,7 +207,7 @@ final class AffectedEntities implements Event.Visitor {
     @Override
     public void attemptStopped(Event.AttemptStopped event) {
         ended(event.attempt());
-        known.add(event.attempt().task().job());
+        known.add(event.attempt().task().step());
     }
 
     @Override
@@ -221,18 +222,25 @@ final class AffectedEntities implements Event.Visitor {
 
     @Override
     public void mapOutputsLost(Event.MapOutputsLost event) {
-        jobs.add(event.job());
-        known.add(event.job());
+        jobs.add(event.step().job());
+        known.add(event.step());
     }
 
     @Override
     public void reduceOutputsLost(Event.ReduceOutputsLost event) {
-        jobs.add(event.job());
+        jobs.add(event.step().job());
     }
 
     @Override
     public void stepBegan(Event.StepBegan event) {
-        jobs.add(event.step().first());
+        jobs.add(event.step().id().job());
+    }
+
+    @Override
+    public void stepEnded(Event.StepEnded event) {
+        jobs.add(event.step().job());
+
+        known.add(event.step());
     }
 
     @Override

@@ -1,6 +1,6 @@
 package dev.jangada.master.leader;
 
-import dev.jangada.api.internal.JobId;
+import dev.jangada.core.JobId;
 import dev.jangada.master.replication.AppliedBatch;
 import dev.jangada.protocol.v1.ErrorDetail;
 import java.util.Set;

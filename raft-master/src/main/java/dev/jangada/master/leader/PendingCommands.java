@@ -104,15 +104,13 @@ final class PendingCommands {
     }
 
     private static boolean isLiveOn(AttemptId attempt, Worker worker, ClusterState state) {
-        return state.job(attempt.task().job())
-                .flatMap(job -> job.attempt(attempt))
+        return state.attempt(attempt)
                 .filter(known -> known.isLive() && known.worker().equals(worker.ref()))
                 .isPresent();
     }
 
     private static boolean isLiveOn(TaskId task, Worker worker, ClusterState state) {
-        return state.job(task.job())
-                .flatMap(job -> job.task(task))
+        return state.task(task)
                 .filter(known -> known.attempts().stream()
                         .anyMatch(
                                 attempt -> attempt.isLive() && attempt.worker().equals(worker.ref())))

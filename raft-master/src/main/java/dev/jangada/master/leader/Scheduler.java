@@ -1,8 +1,8 @@
 package dev.jangada.master.leader;
 
-import dev.jangada.api.internal.JobId;
 import dev.jangada.core.AttemptId;
 import dev.jangada.core.Limits;
+import dev.jangada.core.StepId;
 import dev.jangada.core.TaskId;
 import dev.jangada.core.TaskKind;
 import dev.jangada.core.WorkerId;
@@ -25,6 +25,7 @@ import dev.jangada.core.state.Attempt;
 import dev.jangada.core.state.ClusterState;
 import dev.jangada.core.state.Job;
 import dev.jangada.core.state.Stage;
+import dev.jangada.core.state.Step;
 import dev.jangada.core.state.Worker;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -66,7 +67,7 @@ final class Scheduler implements WorkerReports.Listener {
     private final Liveness liveness;
     private final long leaseMillis;
     private final long tickMillis;
-    private final Map<JobId, Map<TaskKind, Double>> meanRunMillis = new HashMap<>();
+    private final Map<StepId, Map<TaskKind, Double>> meanRunMillis = new HashMap<>();
     private Exclusion exclusion = Exclusion.NONE;
     /** The availability from which {@link #exclusion} was computed. */
     private Availability availability = Availability.ALL;
@@ -141,7 +142,8 @@ final class Scheduler implements WorkerReports.Listener {
         if (ticks++ % TICKS_PER_CLEANUP == 0) {
             meanRunMillis
                     .keySet()
-                    .removeIf(job -> state.job(job).map(Job::isEnded).orElse(true));
+                    .removeIf(
+                            id -> state.step(id).filter(Step::isNeededOnWorkers).isEmpty());
             Retention.DEFAULT.expired(state, wallClock.getAsLong()).stream()
                     .limit(MAX_FORGOTTEN_PER_CLEANUP)
                     .forEach(wanted::add);
@@ -282,7 +284,7 @@ final class Scheduler implements WorkerReports.Listener {
     @Override
     public void ran(AttemptId attempt, long runMillis) {
         meanRunMillis
-                .computeIfAbsent(attempt.task().job(), job -> new HashMap<>())
+                .computeIfAbsent(attempt.task().step(), step -> new HashMap<>())
                 .merge(
                         attempt.task().kind(),
                         (double) runMillis,
@@ -296,9 +298,9 @@ final class Scheduler implements WorkerReports.Listener {
     private double runMillisOfReady(ClusterState state) {
         double longest = 0;
         for (Job job : state.liveJobs()) {
-            Map<TaskKind, Double> means = meanRunMillis.getOrDefault(job.id(), Map.of());
             for (Stage stage : job.stages()) {
                 if (stage.count(TaskState.READY) > 0 && state.isAssignable(job, stage.kind())) {
+                    Map<TaskKind, Double> means = meanRunMillis.getOrDefault(stage.step(), Map.of());
                     longest = Math.max(longest, means.getOrDefault(stage.kind(), Double.NaN));
                 }
             }

@@ -1,8 +1,8 @@
 package dev.jangada.master.leader;
 
-import dev.jangada.api.internal.JobId;
 import dev.jangada.core.AttemptId;
 import dev.jangada.core.Limits;
+import dev.jangada.core.StepId;
 import dev.jangada.core.TaskId;
 import dev.jangada.core.TaskKind;
 import dev.jangada.core.WorkerId;
@@ -126,11 +126,11 @@ public final class SoftState {
      * Returns the summed progress of a job's running tasks of one kind. For each task, the most advanced attempt
      * counts.
      */
-    public double progressOf(JobId job, TaskKind kind) {
+    public double progressOf(StepId step, TaskKind kind) {
         Map<TaskId, Double> best = new HashMap<>();
         progress.forEach((attempt, fraction) -> {
             TaskId task = attempt.task();
-            if (task.kind() == kind && task.job().equals(job)) {
+            if (task.kind() == kind && task.step().equals(step)) {
                 best.merge(task, fraction, Math::max);
             }
         });

@@ -1,13 +1,12 @@
 package dev.jangada.master.leader;
 
-import dev.jangada.api.internal.JobId;
 import dev.jangada.core.AttemptId;
+import dev.jangada.core.JobId;
 import dev.jangada.core.lifecycle.JobState;
 import dev.jangada.core.policy.Uploads;
 import dev.jangada.core.state.Attempt;
 import dev.jangada.core.state.ClusterState;
 import dev.jangada.core.state.Worker;
-import dev.jangada.core.value.Step;
 import dev.jangada.master.codec.IdCodec;
 import dev.jangada.master.leader.message.DirectiveBuilder;
 import java.util.HashMap;
@@ -58,8 +57,7 @@ final class UploadRequests {
 
     /** Returns whether the worker may be writing to the staging area of {@code job}. */
     boolean isWritingTo(JobId job) {
-        return inFlight.stream()
-                .anyMatch(output -> Step.first(output.task().job()).equals(job));
+        return inFlight.stream().anyMatch(output -> output.task().job().equals(job));
     }
 
     /** Returns whether {@link #update} may have something to do. */
@@ -90,8 +88,8 @@ final class UploadRequests {
 
     private void stopObsolete(ClusterState state, long nowMillis, DirectiveBuilder out) {
         for (AttemptId output : List.copyOf(inFlight)) {
-            boolean isRunning = state.job(Step.first(output.task().job()))
-                    .filter(job -> job.state() == JobState.RUNNING || job.state() == JobState.STEPPING)
+            boolean isRunning = state.job(output.task().job())
+                    .filter(job -> job.state() == JobState.RUNNING)
                     .isPresent();
             if (!isRunning) {
                 Long since = stoppedAt.putIfAbsent(output, nowMillis);

@@ -1,8 +1,8 @@
 package dev.jangada.master.leader;
 
-import dev.jangada.api.internal.JobId;
 import dev.jangada.core.AttemptId;
 import dev.jangada.core.Blob;
+import dev.jangada.core.JobId;
 import dev.jangada.core.Limits;
 import dev.jangada.core.WorkerRef;
 import dev.jangada.core.command.Command;
@@ -80,7 +80,7 @@ final class WorkerReports {
     static Set<JobId> jobsInProgress(Report report) throws MalformedMessageException {
         Set<JobId> jobs = new HashSet<>();
         for (AttemptProgress progress : report.getProgressList()) {
-            jobs.add(IdCodec.job(progress.getAttempt().getJob()));
+            jobs.add(IdCodec.step(progress.getAttempt().getJob()).job());
         }
         return jobs;
     }

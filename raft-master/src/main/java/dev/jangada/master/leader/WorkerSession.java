@@ -1,8 +1,8 @@
 package dev.jangada.master.leader;
 
-import dev.jangada.api.internal.JobId;
 import dev.jangada.core.AttemptId;
 import dev.jangada.core.Limits;
+import dev.jangada.core.StepId;
 import dev.jangada.core.TaskKind;
 import dev.jangada.core.WorkerId;
 import dev.jangada.core.WorkerRef;
@@ -12,7 +12,7 @@ import dev.jangada.core.lifecycle.WorkerState;
 import dev.jangada.core.state.Attempt;
 import dev.jangada.core.state.ClusterState;
 import dev.jangada.core.state.Job;
-import dev.jangada.core.state.StepResult;
+import dev.jangada.core.state.Step;
 import dev.jangada.core.state.Worker;
 import dev.jangada.master.codec.IdCodec;
 import dev.jangada.master.codec.MalformedMessageException;
@@ -53,7 +53,7 @@ final class WorkerSession {
     /** The given attempts whose right to commit has been sent on this stream. */
     private final Set<AttemptId> granted = new HashSet<>();
 
-    private final Map<JobId, KnownJob> jobs = new HashMap<>();
+    private final Map<StepId, KnownStep> steps = new HashMap<>();
     private final Set<WorkerToken> located = new HashSet<>();
     private final List<AttemptRef> settled = new ArrayList<>();
     private final List<AttemptRef> settledLosses = new ArrayList<>();
@@ -64,8 +64,8 @@ final class WorkerSession {
     private boolean hasAskedForDrain;
     private long unreadableSince;
 
-    /** The information about a job that has been sent to the worker. */
-    private static final class KnownJob {
+    /** The information about a step that has been sent to the worker. */
+    private static final class KnownStep {
         private boolean isDescribed;
         private boolean hasPlan;
         private int version;
@@ -89,20 +89,20 @@ final class WorkerSession {
             uploads.adopt(IdCodec.decode(output));
         }
         for (JobVersion known : hello.getKnownJobsList()) {
-            KnownJob job = new KnownJob();
-            job.isDescribed = true; // the worker may lack the plan, so that is sent again
-            job.mapOutputs = known.getMapOutputsVersion();
-            jobs.put(IdCodec.job(known.getJob()), job);
+            KnownStep step = new KnownStep();
+            step.isDescribed = true; // the worker may lack the plan, so that is sent again
+            step.mapOutputs = known.getMapOutputsVersion();
+            steps.put(IdCodec.step(known.getJob()), step);
         }
         for (AttemptId attempt : given) {
             if (attempt.task().kind() == TaskKind.REDUCE) {
-                reduced(attempt.task().job());
+                reduced(attempt.task().step());
             }
         }
     }
 
-    private KnownJob reduced(JobId job) {
-        KnownJob known = jobs.computeIfAbsent(job, id -> new KnownJob());
+    private KnownStep reduced(StepId step) {
+        KnownStep known = steps.computeIfAbsent(step, id -> new KnownStep());
         known.isReduced = true;
         return known;
     }
@@ -167,9 +167,9 @@ final class WorkerSession {
             stops.finish().forEach(channel::send);
             given.clear();
             uploads.clear();
-            jobs.values().forEach(job -> {
-                job.isDescribed = false;
-                job.mapOutputs = 0;
+            steps.values().forEach(step -> {
+                step.isDescribed = false;
+                step.mapOutputs = 0;
             });
         }
     }
@@ -179,7 +179,7 @@ final class WorkerSession {
         ref = Optional.empty();
         given.clear();
         uploads.clear();
-        jobs.clear();
+        steps.clear();
         settled.clear();
         settledLosses.clear();
         isDirty = false;
@@ -193,14 +193,14 @@ final class WorkerSession {
         return given.contains(attempt);
     }
 
-    /** Returns whether the worker has state for {@code job}. */
-    boolean knows(JobId job) {
-        return jobs.containsKey(job);
+    /** Returns whether the worker has state for {@code step}. */
+    boolean knows(StepId step) {
+        return steps.containsKey(step);
     }
 
-    /** Returns whether the worker reads the map outputs of {@code job}. */
-    boolean reduces(JobId job) {
-        KnownJob known = jobs.get(job);
+    /** Returns whether the worker reads the map outputs of {@code step}. */
+    boolean reduces(StepId step) {
+        KnownStep known = steps.get(step);
         return known != null && known.isReduced;
     }
 
@@ -223,7 +223,7 @@ final class WorkerSession {
 
     /** Queues the news that workers have left, so that readers go to the storage without waiting for them. */
     void departed(List<WorkerToken> workers) {
-        if (!jobs.isEmpty()) {
+        if (!steps.isEmpty()) {
             departed.addAll(workers);
             isDirty = true;
         }
@@ -320,21 +320,21 @@ final class WorkerSession {
 
     private void assign(
             Attempt attempt, ClusterState state, MapOutputLists outputs, DirectiveBuilder out, LeaderIdentity terms) {
-        Job job = state.job(attempt.id().task().job()).orElseThrow();
-        KnownJob known = jobs.computeIfAbsent(job.id(), id -> new KnownJob());
-        boolean isPlanned = job.plan().isPresent();
-        int version = state.firstStep(job).resume().version();
+        Step step = state.step(attempt.id().task().step()).orElseThrow();
+        KnownStep known = steps.computeIfAbsent(step.id(), id -> new KnownStep());
+        boolean isPlanned = step.plan().isPresent();
+        int version = step.job().resume().version();
         if (!known.isDescribed || (isPlanned && !known.hasPlan) || known.version != version) {
             known.version = version;
             known.isDescribed = true;
             known.hasPlan = isPlanned;
-            out.describe(JobMessages.describe(job, state, terms.clusterId()));
+            out.describe(JobMessages.describe(step, state, terms.clusterId()));
         }
         if (attempt.id().task().kind() == TaskKind.REDUCE) {
-            addMapOutputs(job, reduced(job.id()), outputs, out);
+            addMapOutputs(step, reduced(step.id()), outputs, out);
         }
         given.add(attempt.id());
-        out.assign(JobMessages.assign(attempt, job, state));
+        out.assign(JobMessages.assign(attempt, step, state));
     }
 
     /** Stops the attempts that are no longer live. A committed attempt is acknowledged instead. */
@@ -345,8 +345,7 @@ final class WorkerSession {
                 continue;
             }
             all.remove();
-            boolean hasWon = state.job(attempt.task().job())
-                    .flatMap(job -> job.attempt(attempt))
+            boolean hasWon = state.attempt(attempt)
                     .filter(known -> known.state() == AttemptState.COMMITTED && is(known.worker()))
                     .isPresent();
             if (hasWon) {
@@ -360,18 +359,19 @@ final class WorkerSession {
     private void addMapOutputs(ClusterState state, MapOutputLists outputs, DirectiveBuilder out) {
         for (AttemptId attempt : given) {
             if (attempt.task().kind() == TaskKind.REDUCE) {
-                state.job(attempt.task().job()).ifPresent(job -> addMapOutputs(job, reduced(job.id()), outputs, out));
+                state.step(attempt.task().step())
+                        .ifPresent(step -> addMapOutputs(step, reduced(step.id()), outputs, out));
             }
         }
     }
 
-    private void addMapOutputs(Job job, KnownJob known, MapOutputLists outputs, DirectiveBuilder out) {
-        if (known.mapOutputs < job.mapOutputsVersion()) {
+    private void addMapOutputs(Step step, KnownStep known, MapOutputLists outputs, DirectiveBuilder out) {
+        if (known.mapOutputs < step.mapOutputsVersion()) {
             if (located.size() > Limits.WORKERS) {
                 located.clear(); // most of these workers have left; the others are resent when needed
             }
-            outputs.addChanges(job, known.mapOutputs, located, out);
-            known.mapOutputs = job.mapOutputsVersion();
+            outputs.addChanges(step, known.mapOutputs, located, out);
+            known.mapOutputs = step.mapOutputsVersion();
         }
     }
 
@@ -379,10 +379,11 @@ final class WorkerSession {
         if (departed.isEmpty()) {
             return;
         }
-        for (Job step : state.liveJobs()) {
+        for (Job job : state.liveJobs()) {
+            Step step = job.currentStep();
             if (knows(step.id())
                     && step.state().isWorking()
-                    && state.firstStep(step).steps().checkpoints().lastStep() > 0) {
+                    && job.checkpoints().lastStep() > 0) {
                 out.departed(step.id().value(), departed);
             }
         }
@@ -391,11 +392,9 @@ final class WorkerSession {
 
     /** A drained worker holds nothing that is needed. It forgets all jobs, which lets its process exit. */
     private void forgetJobs(ClusterState state, Worker me, DirectiveBuilder out) {
-        jobs.keySet().removeIf(id -> {
+        steps.keySet().removeIf(id -> {
             boolean isOver = me.isDrained()
-                    || state.job(id)
-                            .map(job -> job.isEnded() || StepResult.isReleased(job))
-                            .orElse(true);
+                    || state.step(id).filter(Step::isNeededOnWorkers).isEmpty();
             if (isOver) {
                 out.forget(id.value());
             }

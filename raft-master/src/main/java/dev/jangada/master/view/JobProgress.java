@@ -5,6 +5,7 @@ import dev.jangada.core.event.JobHistoryEvent;
 import dev.jangada.core.lifecycle.JobState;
 import dev.jangada.core.lifecycle.TaskState;
 import dev.jangada.core.state.Job;
+import dev.jangada.core.state.Step;
 import dev.jangada.core.state.StepResult;
 import dev.jangada.core.summary.StepSummary;
 import dev.jangada.core.value.ResumeState;
@@ -45,19 +46,20 @@ record JobProgress(double fraction, OptionalLong remainingMillis, boolean mayEnd
      *
      * @param ofStep the progress of the current step, from 0 to 1
      */
-    static JobProgress of(JobWithSteps job, double ofStep, long nowMillis) {
-        if (job.job().state() == JobState.SUCCEEDED) {
+    static JobProgress of(Job job, double ofStep, long nowMillis) {
+        if (job.state() == JobState.SUCCEEDED) {
             return new JobProgress(1, OptionalLong.empty(), false);
         }
-        boolean isRunning = job.step().state().isWorking() && !job.state().isSuspended(job.job());
-        long stepMillis =
-                hasBeenPaused(job) ? 0 : Math.max(0, nowMillis - job.step().startedMillis());
-        boolean hasRate = job.step().startedMillis() > 0 && stepMillis >= MIN_MILLIS && ofStep >= MIN_FRACTION;
+        boolean isRunning = job.currentStep().state().isWorking() && !job.isSuspended();
+        long stepMillis = hasBeenPaused(job)
+                ? 0
+                : Math.max(0, nowMillis - job.currentStep().startedMillis());
+        boolean hasRate = job.currentStep().startedMillis() > 0 && stepMillis >= MIN_MILLIS && ofStep >= MIN_FRACTION;
         OptionalDouble stepTotal = hasRate ? OptionalDouble.of(stepMillis / ofStep) : OptionalDouble.empty();
         StepGraph graph = StepGraph.of(job);
         boolean isLast =
-                job.step().plan().isPresent() && job.step().steps().next().isEmpty();
-        boolean mayEstimate = isRunning && !(isLast && isInLastWave(job.step()));
+                job.currentStep().plan().isPresent() && job.currentStep().next().isEmpty();
+        boolean mayEstimate = isRunning && !(isLast && isInLastWave(job.currentStep()));
         if (graph.nodes().size() <= 1 || graph.runsInOneTask()) {
             return new JobProgress(
                     ofStep,
@@ -67,20 +69,20 @@ record JobProgress(double fraction, OptionalLong remainingMillis, boolean mayEnd
                     false);
         }
         Estimate estimate = new Estimate(
-                graph, job.job().plan().map(PlanSummary::inputBytes).orElse(0L));
+                graph, job.firstStep().plan().map(PlanSummary::inputBytes).orElse(0L));
         return estimate.progress(ofStep, stepTotal, mayEstimate && !graph.hasMore());
     }
 
     /** The time since the start of a step that was paused says nothing about its rate. */
-    private static boolean hasBeenPaused(JobWithSteps job) {
-        return !job.job().resume().equals(ResumeState.NONE)
-                && job.job().history().stream()
+    private static boolean hasBeenPaused(Job job) {
+        return !job.resume().equals(ResumeState.NONE)
+                && job.history().stream()
                         .anyMatch(entry -> entry.event() instanceof JobHistoryEvent.SuspensionChanged
-                                && entry.timeMillis() > job.step().startedMillis());
+                                && entry.timeMillis() > job.currentStep().startedMillis());
     }
 
     /** Once all tasks have started, the earlier rate does not predict how long the slowest of them takes. */
-    private static boolean isInLastWave(Job step) {
+    private static boolean isInLastWave(Step step) {
         return step.stage(StepResult.producerKind(step))
                 .filter(stage -> stage.count(TaskState.BLOCKED) + stage.count(TaskState.READY) == 0)
                 .isPresent();

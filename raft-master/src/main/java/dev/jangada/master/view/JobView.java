@@ -13,7 +13,6 @@ import dev.jangada.core.state.Stage;
 import dev.jangada.core.state.StoredOutputs;
 import dev.jangada.core.state.Task;
 import dev.jangada.core.value.JobCounts;
-import dev.jangada.core.value.Step;
 import dev.jangada.master.codec.AttemptCodec;
 import dev.jangada.master.codec.IdCodec;
 import dev.jangada.master.codec.ResumeCodec;
@@ -48,7 +47,7 @@ public final class JobView {
     public static JobInfo details(Job job, ClusterState state, SoftState soft) {
         JobInfo.Builder info = summary(job, state, soft).toBuilder();
         if (job.state() == JobState.SUCCEEDED) {
-            for (Stage stage : JobWithSteps.of(job, state).step().stages()) {
+            for (Stage stage : job.currentStep().stages()) {
                 addParts(stage, info);
             }
         }
@@ -63,8 +62,7 @@ public final class JobView {
         long end = request.getBefore().isEmpty() ? Long.MAX_VALUE : numberOf(request.getBefore());
         List<String> words = List.of(request.getSearch().strip().split(" +", SEARCH_WORDS));
         List<Job> jobs = new ArrayList<>(state.jobs());
-        jobs.removeIf(job -> job.steps().isLaterStep()
-                || numberOf(job.id().value()) >= end
+        jobs.removeIf(job -> numberOf(job.id().value()) >= end
                 || !isIn(job, request.getState())
                 || !words.stream().allMatch(word -> has(job, word)));
         int limit = request.getLimit() <= 0 ? PAGE_JOBS : Math.min(request.getLimit(), PAGE_JOBS);
@@ -102,7 +100,6 @@ public final class JobView {
 
     /** Returns the description of a job without its output parts. */
     public static JobInfo summary(Job job, ClusterState state, SoftState soft) {
-        JobWithSteps whole = JobWithSteps.of(job, state);
         JobInfo.Builder info = JobInfo.newBuilder()
                 .setId(job.id().value())
                 .setState(phase(job))
@@ -110,30 +107,32 @@ public final class JobView {
                 .setStartedAtMillis(job.startedMillis())
                 .setFinishedAtMillis(job.endedMillis())
                 .setFailovers(job.failovers())
-                .setTraceId(
-                        TraceIds.trace(job.incarnation(), Step.first(job.id()).value()))
-                .putAllCounters(whole.counters().values());
+                .setTraceId(TraceIds.trace(job.incarnation(), job.id().value()))
+                .putAllCounters(job.counters().values());
         addSpec(job.spec(), info);
-        addCounts(whole.counts(), info);
-        for (Stage stage : whole.stages()) {
+        addCounts(job.counts(), info);
+        for (Stage stage : StepViews.stages(job)) {
             if (stage.size() > 0) {
                 info.addStages(stage(stage, soft));
             }
         }
         double ofStep = progress(job, info.getStagesList());
-        whole.steps().ifPresent(steps -> info.setSteps(steps.toBuilder().setProgress(ofStep)));
-        JobProgress progress = JobProgress.of(whole, ofStep, Math.max(state.timeMillis(), System.currentTimeMillis()));
+        StepViews.position(job)
+                .ifPresent(steps -> info.setSteps(steps.toBuilder().setProgress(ofStep)));
+        JobProgress progress = JobProgress.of(job, ofStep, Math.max(state.timeMillis(), System.currentTimeMillis()));
         info.setProgress(progress.fraction()).setMayEndEarly(progress.mayEndEarly());
         progress.remainingMillis().ifPresent(info::setRemainingMillis);
-        job.plan().ifPresent(plan -> info.setInputFiles(plan.inputFiles()).setInputBytes(plan.inputBytes()));
+        job.firstStep()
+                .plan()
+                .ifPresent(plan -> info.setInputFiles(plan.inputFiles()).setInputBytes(plan.inputBytes()));
         job.resume().outcome().map(ResumeCodec::encode).ifPresent(info::setLastResume);
         job.resume()
                 .suspension()
                 .ifPresent(suspension -> info.setSuspension(SuspensionInfo.newBuilder()
                         .setSinceMillis(suspension.sinceMillis())
                         .setHeldUntilMillis(job.heldUntilMillis().orElse(0L))
-                        .setFinishedWork(ResumePoint.describeKept(state, job))
-                        .setUnstoredOutputs(StoredOutputs.unstored(state, job))
+                        .setFinishedWork(ResumePoint.describeKept(job))
+                        .setUnstoredOutputs(StoredOutputs.unstored(job))
                         .addAllArtifacts(job.spec().artifacts())
                         .setJars(jarCount(job.spec()))));
         job.failureCause()
@@ -143,18 +142,14 @@ public final class JobView {
         return info.build();
     }
 
-    /**
-     * Maps a job state to the phase that clients see. A job with several steps is RUNNING until it publishes its
-     * output.
-     */
+    /** Maps a job state to the phase that clients see. */
     private static JobPhase phase(Job job) {
         if (job.resume().pending().isPresent()) {
             return JobPhase.RESUMING;
         } else if (job.resume().suspension().isPresent()) {
             return job.resume().heldFailure().isPresent() ? JobPhase.HELD : JobPhase.PAUSED;
         }
-        JobState state = job.state();
-        return state == JobState.STEPPING ? JobPhase.RUNNING : JobPhase.valueOf(state.name());
+        return JobPhase.valueOf(job.state().name());
     }
 
     private static int jarCount(JobSpec spec) {
@@ -196,7 +191,7 @@ public final class JobView {
         int committed = stage.count(TaskState.COMMITTED);
         double done = committed;
         if (stage.count(TaskState.RUNNING) > 0) {
-            done += soft.progressOf(stage.job(), stage.kind());
+            done += soft.progressOf(stage.step(), stage.kind());
         }
         return StageInfo.newBuilder()
                 .setStage(IdCodec.encode(stage.kind()))
@@ -211,10 +206,10 @@ public final class JobView {
     }
 
     /** Returns the progress of the current step, from 0 to 1. */
-    public static double stepProgress(JobWithSteps job, SoftState soft) {
+    public static double stepProgress(Job job, SoftState soft) {
         return progress(
-                job.job(),
-                job.stages().stream()
+                job,
+                StepViews.stages(job).stream()
                         .filter(stage -> stage.size() > 0)
                         .map(stage -> stage(stage, soft))
                         .toList());

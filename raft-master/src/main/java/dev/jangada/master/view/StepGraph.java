@@ -4,9 +4,9 @@ import dev.jangada.core.Blob;
 import dev.jangada.core.command.PlanOutline;
 import dev.jangada.core.command.PlanSummary;
 import dev.jangada.core.command.StepLabel;
+import dev.jangada.core.state.Job;
 import dev.jangada.core.summary.StepSummaries;
 import dev.jangada.core.summary.StepSummary;
-import dev.jangada.core.value.Step;
 import dev.jangada.master.codec.SummaryCodec;
 import dev.jangada.protocol.v1.StepNode;
 import dev.jangada.protocol.v1.StepSource;
@@ -105,10 +105,10 @@ public final class StepGraph {
         return graph;
     }
 
-    public static StepGraph of(JobWithSteps job) {
+    public static StepGraph of(Job job) {
         StepGraph graph = new StepGraph();
-        StepSummaries summaries = job.job().steps().summaries();
-        Set<Integer> undone = job.undoneSteps();
+        StepSummaries summaries = job.summaries();
+        Set<Integer> undone = StepViews.undoneSteps(job);
         for (StepSummary step : summaries.steps()) {
             if (step.entry() > 0 && !undone.contains(step.number())) {
                 Node node = graph.nodes.computeIfAbsent(step.entry(), entry -> new Node());
@@ -121,15 +121,16 @@ public final class StepGraph {
             node.firstSources = parse(node.ended.get(0).node()).getSourcesList();
             node.step = parse(node.ended.get(node.ended.size() - 1).node());
         }
-        Optional<PlanSummary> plan = job.step().plan();
+        Optional<PlanSummary> plan = job.currentStep().plan();
         PlanOutline outline = plan.map(PlanSummary::outline).orElse(PlanOutline.NONE);
         graph.runsInOneTask = parse(outline.step()).getRunsAll();
-        if (job.step().state().isWorking() && outline.entry() > 0) {
+        if (job.currentStep().state().isWorking() && outline.entry() > 0) {
             Node node = graph.nodes.computeIfAbsent(outline.entry(), entry -> new Node());
             node.step = parse(outline.step());
             node.isCurrent = true;
-            node.currentIteration = job.label().map(StepLabel::iteration).orElse(0);
-            graph.byNumber.put(Step.number(job.step().id()), node);
+            node.currentIteration =
+                    job.currentStep().label().map(StepLabel::iteration).orElse(0);
+            graph.byNumber.put(job.currentStep().id().number(), node);
         }
         UpcomingSteps upcoming = SummaryCodec.parse(
                 plan.isPresent() ? outline.upcoming() : summaries.upcoming(),

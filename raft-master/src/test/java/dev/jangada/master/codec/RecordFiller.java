@@ -1,8 +1,8 @@
 package dev.jangada.master.codec;
 
-import dev.jangada.api.internal.JobId;
 import dev.jangada.core.Blob;
 import dev.jangada.core.CounterSet;
+import dev.jangada.core.JobId;
 import dev.jangada.core.WorkerId;
 import dev.jangada.core.command.JobOrigin;
 import java.lang.reflect.ParameterizedType;

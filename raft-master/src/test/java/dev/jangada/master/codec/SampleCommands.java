@@ -1,10 +1,11 @@
 package dev.jangada.master.codec;
 
-import dev.jangada.api.internal.JobId;
 import dev.jangada.core.AttemptId;
 import dev.jangada.core.Blob;
 import dev.jangada.core.CounterSet;
+import dev.jangada.core.JobId;
 import dev.jangada.core.LogFormat;
+import dev.jangada.core.StepId;
 import dev.jangada.core.TaskId;
 import dev.jangada.core.TaskKind;
 import dev.jangada.core.WorkerId;
@@ -77,7 +78,8 @@ public final class SampleCommands {
                                 .withLabel(Optional.of(new StepLabel("join (Visits.java:17)", Optional.of(9), 3, 50)))
                                 .withOutline(new PlanOutline(
                                         2, List.of(0, 3), Blob.copyOf(new byte[] {5}), Blob.copyOf(new byte[] {6}))),
-                        Optional.of(new NextStep(Blob.copyOf(new byte[] {3}), List.of(JOB, new JobId("job-7-2")))),
+                        Optional.of(new NextStep(
+                                Blob.copyOf(new byte[] {3}), List.of(StepId.first(JOB), new StepId(JOB, 2)))),
                         COUNTERS),
                 new AttemptResult.Intermediate(COUNTERS, 88, 6),
                 new AttemptResult.Checked(Blob.copyOf(new byte[] {4})),

@@ -1,9 +1,10 @@
 package dev.jangada.master.codec;
 
-import dev.jangada.api.internal.JobId;
 import dev.jangada.core.AttemptId;
 import dev.jangada.core.Blob;
 import dev.jangada.core.CounterSet;
+import dev.jangada.core.JobId;
+import dev.jangada.core.StepId;
 import dev.jangada.core.TaskId;
 import dev.jangada.core.TaskKind;
 import dev.jangada.core.WorkerId;
@@ -45,16 +46,17 @@ public final class SampleSteps {
         story.commands.add(new Command.RegisterWorker(W2.worker(), "b", SampleCommands.profile()));
         JobId job = new JobId("job-1");
         story.submit(job);
-        story.plan(job, 1, 2, next(2));
-        story.commit(job, TaskKind.MAP, 0, W1, new AttemptResult.Mapped(counters(3), 7, Optional.empty()));
-        story.commit(job, TaskKind.REDUCE, 0, W1, new AttemptResult.Intermediate(counters(2), 8, 1));
-        story.commit(job, TaskKind.REDUCE, 1, W2, new AttemptResult.Intermediate(counters(1), 9, 1));
-        story.plan(new JobId("job-1-2"), 0, 1, next(3, job));
+        story.plan(StepId.first(job), 1, 2, next(2));
+        story.commit(
+                StepId.first(job), TaskKind.MAP, 0, W1, new AttemptResult.Mapped(counters(3), 7, Optional.empty()));
+        story.commit(StepId.first(job), TaskKind.REDUCE, 0, W1, new AttemptResult.Intermediate(counters(2), 8, 1));
+        story.commit(StepId.first(job), TaskKind.REDUCE, 1, W2, new AttemptResult.Intermediate(counters(1), 9, 1));
+        story.plan(StepId.parse("job-1-2"), 0, 1, next(3, StepId.first(job)));
         story.commands.add(new Command.FenceWorker(W2, "silent"));
-        story.step(new JobId("job-1-3"), next(2));
-        story.step(new JobId("job-1-4"), next(3, new JobId("job-1-3")));
-        story.plan(new JobId("job-1-5"), 0, 1, Optional.empty());
-        story.fail(new JobId("job-1-5"));
+        story.step(StepId.parse("job-1-3"), next(2));
+        story.step(StepId.parse("job-1-4"), next(3, StepId.parse("job-1-3")));
+        story.plan(StepId.parse("job-1-5"), 0, 1, Optional.empty());
+        story.fail(StepId.parse("job-1-5"));
         story.commands.addAll(inSecondStep(new JobId("job-2")));
         story.commands.add(new Command.CancelJob(new JobId("job-2"), "not wanted"));
         story.withCheckpoint(new JobId("job-3"));
@@ -73,20 +75,20 @@ public final class SampleSteps {
     public static List<Command> inSecondStep(JobId job) {
         SampleSteps steps = new SampleSteps();
         steps.submit(job);
-        steps.step(job, next(2));
-        steps.plan(new JobId(job + "-2"), 1, 1, next(3, job));
+        steps.step(StepId.first(job), next(2));
+        steps.plan(StepId.parse(job + "-2"), 1, 1, next(3, StepId.first(job)));
         return steps.commands;
     }
 
     private void withCheckpoint(JobId job) {
         submit(job, 1);
-        step(job, next(2));
+        step(StepId.first(job), next(2));
         AttemptId first = new TaskId(job, TaskKind.REDUCE, 0).attempt(0);
         commands.add(new Command.ReportUpload(first, W1, UploadResult.STORED, ""));
-        step(new JobId(job + "-2"), next(3, job));
-        AttemptId second = new TaskId(new JobId(job + "-2"), TaskKind.REDUCE, 0).attempt(0);
+        step(StepId.parse(job + "-2"), next(3, StepId.first(job)));
+        AttemptId second = new TaskId(StepId.parse(job + "-2"), TaskKind.REDUCE, 0).attempt(0);
         commands.add(new Command.ReportUpload(second, W1, UploadResult.REFUSED, "no rights"));
-        TaskId reader = new TaskId(new JobId(job + "-3"), TaskKind.PLAN, 0);
+        TaskId reader = new TaskId(StepId.parse(job + "-3"), TaskKind.PLAN, 0);
         commands.add(new Command.AssignAttempt(reader, W1, "free"));
         commands.add(new Command.ReportOutputLost(reader.attempt(0), W1, second, FetchErrorKind.MISSING, "not there"));
     }
@@ -110,19 +112,19 @@ public final class SampleSteps {
     }
 
     /** Runs a step with one reduce task on the first worker. */
-    private void step(JobId step, Optional<NextStep> next) {
+    private void step(StepId step, Optional<NextStep> next) {
         plan(step, 0, 1, next);
         commit(step, TaskKind.REDUCE, 0, W1, new AttemptResult.Intermediate(counters(5), 8, 0));
     }
 
-    private void fail(JobId step) {
+    private void fail(StepId step) {
         TaskId reduce = new TaskId(step, TaskKind.REDUCE, 0);
         commands.add(new Command.AssignAttempt(reduce, W1, "free"));
         commands.add(new Command.FailAttempt(
                 reduce.attempt(0), W1, new Failure(Failure.Kind.USER_CODE, "no number", "last words")));
     }
 
-    private void plan(JobId step, int maps, int reduces, Optional<NextStep> next) {
+    private void plan(StepId step, int maps, int reduces, Optional<NextStep> next) {
         AttemptId plan = new TaskId(step, TaskKind.PLAN, 0).attempt(0);
         commands.add(new Command.AssignAttempt(plan.task(), W1, "free"));
         commands.add(new Command.AddSplits(plan, W1, 0, Collections.nCopies(maps, Blob.copyOf(new byte[] {1}))));
@@ -131,13 +133,13 @@ public final class SampleSteps {
         commands.add(new Command.CommitAttempt(plan, W1, new AttemptResult.Planned(summary, next)));
     }
 
-    private void commit(JobId step, TaskKind kind, int index, WorkerRef by, AttemptResult result) {
+    private void commit(StepId step, TaskKind kind, int index, WorkerRef by, AttemptResult result) {
         TaskId task = new TaskId(step, kind, index);
         commands.add(new Command.AssignAttempt(task, by, "free"));
         commands.add(new Command.CommitAttempt(task.attempt(0), by, result, SampleCommands.STATISTICS));
     }
 
-    private static Optional<NextStep> next(int from, JobId... keeps) {
+    private static Optional<NextStep> next(int from, StepId... keeps) {
         return Optional.of(new NextStep(Blob.copyOf(new byte[] {(byte) from}), List.of(keeps)));
     }
 

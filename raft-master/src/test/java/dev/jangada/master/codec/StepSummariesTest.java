@@ -2,11 +2,12 @@ package dev.jangada.master.codec;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.jangada.api.internal.JobId;
 import dev.jangada.core.Blob;
 import dev.jangada.core.CounterSet;
 import dev.jangada.core.EntryPosition;
+import dev.jangada.core.JobId;
 import dev.jangada.core.Limits;
+import dev.jangada.core.StepId;
 import dev.jangada.core.TaskId;
 import dev.jangada.core.TaskKind;
 import dev.jangada.core.WorkerRef;
@@ -73,7 +74,7 @@ class StepSummariesTest {
 
     /** Runs one iteration, in which reduce task {@code i} takes {@code (i + 1) * millis}. */
     private void iteration(Job job, int iteration, int reduces, long millis) {
-        JobId step = coordinator.state().currentStep(job).id();
+        StepId step = job.currentStep().id();
         PlanSummary plan = new PlanSummary(0, reduces, true, false, Blob.EMPTY, 0, 0)
                 .withLabel(Optional.of(new StepLabel("sum (Loop.java:9)", Optional.empty(), iteration, 100_000)))
                 .withOutline(new PlanOutline(2, List.of(), Blob.copyOf(new byte[300]), Blob.copyOf(new byte[900])));
@@ -105,7 +106,7 @@ class StepSummariesTest {
         Job job = submit();
         iteration(job, 1, 200, 10);
         iteration(job, 2, 1, 10);
-        StepSummaries summaries = job.steps().summaries();
+        StepSummaries summaries = job.summaries();
         assertThat(summaries.steps().get(0).counters().values()).containsEntry("moved", 200L);
         assertThat(summaries.steps().get(0).resultRecords()).isEqualTo(200 * 7);
         StepDetails details = summaries.details().get(0);
@@ -123,9 +124,9 @@ class StepSummariesTest {
         int iterations = 3_000;
         for (int iteration = 1; iteration <= iterations; iteration++) {
             iteration(job, iteration, 4, iteration == 77 ? 900 : 10);
-            assertThat(job.steps().summaries().bytes()).isLessThanOrEqualTo(Limits.SUMMARY_BYTES_PER_JOB);
+            assertThat(job.summaries().bytes()).isLessThanOrEqualTo(Limits.SUMMARY_BYTES_PER_JOB);
         }
-        StepSummaries summaries = job.steps().summaries();
+        StepSummaries summaries = job.summaries();
         assertThat(summaries.steps()).hasSizeBetween(500, iterations - 1).allMatch(step -> step.iterations() <= 4);
         assertThat(summaries.steps().stream()
                         .mapToLong(step -> step.counters().values().getOrDefault("moved", 0L))
@@ -150,8 +151,7 @@ class StepSummariesTest {
             apply(new Command.CancelJob(job.id(), "enough"));
         }
         LongSummaryStatistics bytes = coordinator.state().jobs().stream()
-                .filter(job -> !job.steps().isLaterStep())
-                .mapToLong(job -> job.steps().summaries().bytes())
+                .mapToLong(job -> job.summaries().bytes())
                 .summaryStatistics();
         assertThat(bytes.getSum()).isBetween(Limits.SUMMARY_BYTES * 3 / 4, Limits.SUMMARY_BYTES);
         assertThat(bytes.getMin()).isGreaterThan(Limits.SUMMARY_BYTES_PER_JOB / 8);

@@ -1,12 +1,13 @@
 package dev.jangada.worker.attempt;
 
-import dev.jangada.api.internal.JobId;
 import dev.jangada.protocol.v1.AttemptRef;
 import dev.jangada.protocol.v1.TaskStage;
 import java.util.Locale;
+import java.util.regex.Pattern;
 
 /** Validates attempt references, and formats them for messages and file names. */
 public final class AttemptNames {
+    private static final Pattern JOB_ID = Pattern.compile("[a-z][a-z0-9-]{0,63}");
 
     private AttemptNames() {}
 
@@ -48,7 +49,10 @@ public final class AttemptNames {
      * @throws IllegalArgumentException if it is not
      */
     public static String checkJob(String job) {
-        return new JobId(job).value();
+        if (!JOB_ID.matcher(job).matches()) {
+            throw new IllegalArgumentException("'" + job + "' is not a job id: expected an id like job-17");
+        }
+        return job;
     }
 
     /** Builds an attempt reference. */

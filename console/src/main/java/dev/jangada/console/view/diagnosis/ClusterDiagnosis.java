@@ -60,7 +60,7 @@ public final class ClusterDiagnosis {
                         .mapToInt(worker ->
                                 Math.min(worker.live().size(), worker.profile().slots()))
                         .sum())
-                .setLiveJobs((int) state.liveSubmitted())
+                .setLiveJobs(state.liveJobs().size())
                 .setReadyTasks(readyTasks(state))
                 .setLastEvent(state.journal().lastSequence())
                 .setNowMillis(nowMillis);
@@ -109,8 +109,7 @@ public final class ClusterDiagnosis {
         problems.addAll(ConnectivityProblems.all(state, soft, masters));
         problems.addAll(SecurityProblems.problems(state, soft, masters));
         List<Job> recent = state.jobs().stream()
-                .filter(job ->
-                        !job.steps().isLaterStep() && (!job.isEnded() || nowMillis - job.endedMillis() < RECENT_MILLIS))
+                .filter(job -> !job.isEnded() || nowMillis - job.endedMillis() < RECENT_MILLIS)
                 .collect(Collectors.toCollection(ArrayList::new));
         WaitReasons waiting = new WaitReasons(state, soft, nowMillis);
         recent.stream()

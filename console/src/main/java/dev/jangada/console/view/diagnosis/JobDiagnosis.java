@@ -11,7 +11,7 @@ import dev.jangada.core.state.ResumePoint;
 import dev.jangada.core.value.FailureCause;
 import dev.jangada.core.value.JobCounts;
 import dev.jangada.master.leader.SoftState;
-import dev.jangada.master.view.JobWithSteps;
+import dev.jangada.master.view.StepViews;
 import dev.jangada.protocol.v1.Problem;
 import java.util.Optional;
 
@@ -23,18 +23,18 @@ public final class JobDiagnosis {
         return failure(job)
                 .or(() -> ConnectivityProblems.stalled(job, soft))
                 .or(() -> waiting.problem(job))
-                .or(() -> paused(job, state))
+                .or(() -> paused(job))
                 .or(() -> Skew.problem(job, state, soft))
                 .orElseGet(() -> Problems.healthy(
                         "job/" + job,
                         Phrases.job(job) + " "
-                                + describeState(job, JobWithSteps.of(job, state).counts())
-                                + (JobWithSteps.of(job, state).hasUnconvergedLoop()
+                                + describeState(job, job.counts())
+                                + (StepViews.hasUnconvergedLoop(job)
                                         ? ", but one of its loops did not converge."
                                         : ".")));
     }
 
-    private static Optional<Problem> paused(Job job, ClusterState state) {
+    private static Optional<Problem> paused(Job job) {
         return job.resume()
                 .suspension()
                 .map(suspension -> Problems.healthy(
@@ -42,7 +42,7 @@ public final class JobDiagnosis {
                         Phrases.job(job)
                                 + (suspension.pending().isPresent()
                                         ? " is being checked before it resumes."
-                                        : " is paused and keeps " + ResumePoint.describeKept(state, job) + ".")));
+                                        : " is paused and keeps " + ResumePoint.describeKept(job) + ".")));
     }
 
     private static String describeState(Job job, JobCounts attempts) {

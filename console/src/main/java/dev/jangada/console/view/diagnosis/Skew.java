@@ -1,9 +1,10 @@
 package dev.jangada.console.view.diagnosis;
 
-import dev.jangada.api.internal.JobId;
 import dev.jangada.console.view.Phrases;
 import dev.jangada.console.view.Problems;
 import dev.jangada.core.AttemptId;
+import dev.jangada.core.JobId;
+import dev.jangada.core.StepId;
 import dev.jangada.core.TaskId;
 import dev.jangada.core.TaskKind;
 import dev.jangada.core.command.AttemptStatistics;
@@ -16,10 +17,8 @@ import dev.jangada.core.summary.AttemptSpan;
 import dev.jangada.core.summary.Quantiles;
 import dev.jangada.core.summary.StageSummary;
 import dev.jangada.core.summary.StepDetails;
-import dev.jangada.core.value.Step;
 import dev.jangada.master.codec.IdCodec;
 import dev.jangada.master.leader.SoftState;
-import dev.jangada.master.view.JobWithSteps;
 import dev.jangada.protocol.v1.Problem;
 import dev.jangada.protocol.v1.StageDistribution;
 import java.util.Comparator;
@@ -55,7 +54,7 @@ public final class Skew {
     private Skew() {}
 
     /** A stage of a step, with the summary of its finished tasks. */
-    private record Finished(JobId step, boolean splitsHotKeys, StageSummary stage) {
+    private record Finished(StepId step, boolean splitsHotKeys, StageSummary stage) {
         Quantiles records() {
             return stage.of(StageSummary.Measure.INPUT_RECORDS);
         }
@@ -89,8 +88,8 @@ public final class Skew {
      * Returns the distributions of the map and reduce stages of the steps that are still in the state, and of the slowest
      * skewed stages of the other steps.
      */
-    public static List<StageDistribution> of(JobWithSteps job) {
-        Set<String> known = job.known().stream().map(step -> step.id().value()).collect(Collectors.toSet());
+    public static List<StageDistribution> of(Job job) {
+        Set<String> known = job.steps().stream().map(step -> step.id().value()).collect(Collectors.toSet());
         List<StageDistribution> all = stages(job, List.of(TaskKind.MAP, TaskKind.REDUCE))
                 .flatMap(stage -> spread(stage).stream())
                 .toList();
@@ -115,35 +114,34 @@ public final class Skew {
 
     private static Stream<Finished> stages(JobId job, StepDetails step) {
         return step.stages().stream()
-                .map(stage -> new Finished(Step.id(job, step.number()), step.splitsHotKeys(), stage));
+                .map(stage -> new Finished(new StepId(job, step.number()), step.splitsHotKeys(), stage));
     }
 
     /** Takes the stages from the stored summaries, and summarizes those of the other steps in the state. */
-    private static Stream<Finished> stages(JobWithSteps job, List<TaskKind> kinds) {
-        List<StepDetails> stored = job.job().steps().summaries().details();
+    private static Stream<Finished> stages(Job job, List<TaskKind> kinds) {
+        List<StepDetails> stored = job.summaries().details();
         Set<Integer> numbers = stored.stream().map(StepDetails::number).collect(Collectors.toSet());
-        Stream<Finished> others = job.known().stream()
-                .filter(step -> !numbers.contains(Step.number(step.id())))
+        Stream<Finished> others = job.steps().stream()
+                .filter(step -> !numbers.contains(step.id().number()))
                 .flatMap(step -> kinds.stream()
                         .flatMap(kind -> StepSummarizer.stage(step, kind).stream())
                         .map(stage -> new Finished(step.id(), StepSummarizer.splitsHotKeys(step), stage)));
-        return Stream.concat(stored.stream().flatMap(step -> stages(job.job().id(), step)), others)
+        return Stream.concat(stored.stream().flatMap(step -> stages(job.id(), step)), others)
                 .filter(finished -> kinds.contains(finished.stage().kind()));
     }
 
     /** Returns a problem if a hot key is delaying the job or has delayed it. */
     static Optional<Problem> problem(Job job, ClusterState state, SoftState soft) {
-        JobWithSteps steps = JobWithSteps.of(job, state);
-        List<Stage> running = steps.step().stage(TaskKind.REDUCE).stream().toList();
-        List<Finished> reduces = stages(steps, List.of(TaskKind.REDUCE)).toList();
+        List<Stage> running = job.currentStep().stage(TaskKind.REDUCE).stream().toList();
+        List<Finished> reduces = stages(job, List.of(TaskKind.REDUCE)).toList();
         boolean isReported = reduces.stream()
-                .anyMatch(stage -> stage.step().equals(steps.step().id()) && stage.hasReportedHotKey());
+                .anyMatch(stage -> stage.step().equals(job.currentStep().id()) && stage.hasReportedHotKey());
         Optional<String> finding = reduces.stream()
                 .filter(Finished::isDelayedByHotKey)
                 .flatMap(stage -> spread(stage).stream())
                 .max(Comparator.comparingLong(StageDistribution::getLongestMillis))
                 .map(StageDistribution::getMessage)
-                .or(() -> isReported || StepSummarizer.splitsHotKeys(steps.step())
+                .or(() -> isReported || StepSummarizer.splitsHotKeys(job.currentStep())
                         ? Optional.empty()
                         : EngineNotices.of(running, soft).stream()
                                 .filter(notice -> notice.contains(EngineNotices.OF_KEY))
@@ -200,7 +198,7 @@ public final class Skew {
                     + ", although it did not read many more records. Its worker may be slow, it may have "
                     + "waited for storage or other workers, or some records may be expensive.";
         } else {
-            sentence = "None of " + tasks + (Step.number(of.step()) > 1 ? " of " + of.step() : "")
+            sentence = "None of " + tasks + (of.step().number() > 1 ? " of " + of.step() : "")
                     + " stands out: the longest took " + Phrases.duration(millis.max()) + ".";
         }
         return Optional.of(StageDistribution.newBuilder()

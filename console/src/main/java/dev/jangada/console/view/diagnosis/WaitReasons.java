@@ -10,9 +10,10 @@ import dev.jangada.core.policy.DiskSpace;
 import dev.jangada.core.state.Attempt;
 import dev.jangada.core.state.ClusterState;
 import dev.jangada.core.state.Job;
+import dev.jangada.core.state.Step;
 import dev.jangada.core.state.Worker;
 import dev.jangada.master.leader.SoftState;
-import dev.jangada.master.view.JobWithSteps;
+import dev.jangada.master.view.StepViews;
 import dev.jangada.protocol.v1.Problem;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -49,7 +50,7 @@ public final class WaitReasons {
             worker.live().stream()
                     .limit(worker.profile().slots())
                     .flatMap(attempt -> state.job(attempt.id().task().job()).stream())
-                    .forEach(step -> holders.merge(state.firstStep(step), 1, Integer::sum));
+                    .forEach(job -> holders.merge(job, 1, Integer::sum));
         }
     }
 
@@ -77,8 +78,8 @@ public final class WaitReasons {
         if (job.isEnded() || soft == SoftState.none()) {
             return 0;
         }
-        boolean runs = holders.containsKey(state.firstStep(job));
-        return JobWithSteps.of(job, state).stages().stream()
+        boolean runs = holders.containsKey(job);
+        return StepViews.stages(job).stream()
                 .filter(stage -> state.isAssignable(job, stage.kind()))
                 .mapToLong(stage -> (long) stage.count(TaskState.READY) + (runs ? 0 : stage.count(TaskState.RUNNING)))
                 .sum();
@@ -86,14 +87,14 @@ public final class WaitReasons {
 
     /** Returns a problem if the job has had no slot for longer than the threshold. */
     Optional<Problem> problem(Job job) {
-        if (holders.containsKey(state.firstStep(job)) || ready(job) == 0) {
+        if (holders.containsKey(job) || ready(job) == 0) {
             return Optional.empty();
         }
-        Job step = JobWithSteps.of(job, state).step();
-        long since = step.stages().stream()
+        Step step = job.currentStep();
+        long since = job.stages().stream()
                 .flatMap(AttemptsView::attempts)
                 .mapToLong(Attempt::endedMillis)
-                .reduce(step.submittedMillis(), Math::max);
+                .reduce(step.beganMillis(), Math::max);
         if (nowMillis - since < WAIT_THRESHOLD_MILLIS) {
             return Optional.empty();
         }
@@ -132,7 +133,7 @@ public final class WaitReasons {
 
     /** Returns a clause if disk space keeps the job's tasks from every worker that has a free slot. */
     private Optional<String> diskShortage(Job job) {
-        Job step = JobWithSteps.of(job, state).step();
+        Step step = job.currentStep();
         DiskSpace space = soft.availability().diskSpace();
         if (!hasFreeSlots() || !withFreeSlots().allMatch(worker -> space.holdsBack(state, step, worker))) {
             return Optional.empty();

@@ -94,7 +94,7 @@ final class WorkerProblems {
     private static Map<WorkerId, String> excludedFromJobs(ClusterState state, Exclusion exclusion) {
         Map<WorkerId, String> excluded = new HashMap<>();
         for (Job job : state.liveJobs()) {
-            for (FailedAttempt failed : job.steps().isLaterStep() ? List.<FailedAttempt>of() : job.recentFailures()) {
+            for (FailedAttempt failed : job.recentFailures()) {
                 WorkerId worker = failed.worker().worker();
                 if (failed.failure().kind() == Failure.Kind.ENVIRONMENT) {
                     exclusion

@@ -1,15 +1,13 @@
 package dev.jangada.console.view.explain;
 
-import dev.jangada.api.internal.JobId;
 import dev.jangada.console.view.Phrases;
 import dev.jangada.core.event.HistoryEntry;
 import dev.jangada.core.event.JobHistoryEvent;
 import dev.jangada.core.policy.Uploads;
+import dev.jangada.core.state.ClusterState;
 import dev.jangada.core.state.Job;
 import dev.jangada.core.state.StepResult;
 import dev.jangada.core.state.StoredOutputs;
-import dev.jangada.core.value.Step;
-import dev.jangada.master.view.JobWithSteps;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -47,7 +45,7 @@ final class CheckpointFindings {
             }
         }
         List<String> findings = new ArrayList<>();
-        int written = job.steps().checkpoints().written();
+        int written = job.checkpoints().written();
         if (written > 0) {
             findings.add("The job has written " + Phrases.count(written, "checkpoint") + last + ".");
         }
@@ -55,8 +53,7 @@ final class CheckpointFindings {
             findings.add(Phrases.count(abandoned.size(), "checkpoint")
                     + " could not be written, and the job continued: " + abandoned.get(abandoned.size() - 1) + ".");
         }
-        boolean wentBack =
-                job.steps().taken().filter(taken -> taken.undone() > 0).isPresent();
+        boolean wentBack = job.taken().undone() > 0;
         if (wentBack && job.spec().output().isEmpty()) {
             findings.add("The job writes no checkpoints: they are stored next to "
                     + "the output, and the job has no output.");
@@ -67,9 +64,9 @@ final class CheckpointFindings {
     }
 
     /** Describes the uploads that the job waits for, and those that have failed. */
-    static List<String> uploads(JobWithSteps job, List<HistoryEntry> history) {
+    static List<String> uploads(Job job, ClusterState state, List<HistoryEntry> history) {
         List<String> findings = new ArrayList<>();
-        List<String> holders = StoredOutputs.awaited(job.state(), job.step()).stream()
+        List<String> holders = StoredOutputs.awaited(job.currentStep()).stream()
                 .flatMap(result -> StepResult.parts(result).stream())
                 .filter(part -> !part.isStored())
                 .map(part -> part.worker().worker().value())
@@ -80,7 +77,7 @@ final class CheckpointFindings {
                     + Phrases.count(holders.size(), "part") + " of its result must still be uploaded by "
                     + Phrases.list(workers, workers.size()) + ".");
         } else {
-            backlog(job).ifPresent(findings::add);
+            backlog(job, state).ifPresent(findings::add);
         }
         List<JobHistoryEvent.UploadFailed> failed = history.stream()
                 .map(HistoryEntry::event)
@@ -96,11 +93,10 @@ final class CheckpointFindings {
     }
 
     /** Describes the outputs that workers should have stored by now. */
-    private static Optional<String> backlog(JobWithSteps job) {
-        JobId first = Step.first(job.step().id());
-        List<String> holders = job.state().workers().stream()
-                .flatMap(worker -> Uploads.due(job.state(), worker, Integer.MAX_VALUE).stream())
-                .filter(output -> Step.first(output.task().id().job()).equals(first))
+    private static Optional<String> backlog(Job job, ClusterState state) {
+        List<String> holders = state.workers().stream()
+                .flatMap(worker -> Uploads.due(state, worker, Integer.MAX_VALUE).stream())
+                .filter(output -> output.task().id().job().equals(job.id()))
                 .map(output -> output.worker().worker().value())
                 .toList();
         List<String> workers = holders.stream().distinct().toList();

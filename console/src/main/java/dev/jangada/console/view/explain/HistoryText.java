@@ -3,7 +3,6 @@ package dev.jangada.console.view.explain;
 import dev.jangada.console.view.Phrases;
 import dev.jangada.core.event.JobHistoryEvent;
 import dev.jangada.core.event.RetryReason;
-import dev.jangada.core.lifecycle.JobState;
 import dev.jangada.protocol.v1.HistoryEntry;
 
 /** Converts the entries of a job's history to readable text. */
@@ -30,10 +29,7 @@ public final class HistoryText implements JobHistoryEvent.Visitor<HistoryText.Li
     @Override
     public Line jobStateChanged(JobHistoryEvent.JobStateChanged event) {
         String because = event.reason().isEmpty() ? "" : ": " + event.reason();
-        String state = event.to() == JobState.STEPPING
-                ? "running its later steps"
-                : event.to().toString();
-        return new Line("JOB_STATE", "The job is " + state + because + ".");
+        return new Line("JOB_STATE", "The job is " + event.to() + because + ".");
     }
 
     @Override
@@ -68,7 +64,7 @@ public final class HistoryText implements JobHistoryEvent.Visitor<HistoryText.Li
                 Phrases.count(event.count(), "finished map output") + " on " + event.holder()
                         + " " + (event.count() == 1 ? "is" : "are") + " lost (" + event.cause() + "): "
                         + Phrases.maps(event.maps(), event.count())
-                        + event.step().map(step -> " of " + step).orElse("") + ".");
+                        + (event.step().isFirst() ? "" : " of " + event.step()) + ".");
     }
 
     @Override

@@ -17,7 +17,7 @@ import dev.jangada.core.state.Task;
 import dev.jangada.master.codec.IdCodec;
 import dev.jangada.master.leader.SoftState;
 import dev.jangada.master.view.JobView;
-import dev.jangada.master.view.JobWithSteps;
+import dev.jangada.master.view.StepViews;
 import dev.jangada.protocol.v1.AttemptInfo;
 import dev.jangada.protocol.v1.ExplainJobResponse;
 import dev.jangada.protocol.v1.StageDistribution;
@@ -45,12 +45,10 @@ public final class JobExplanation {
         ExplainJobResponse.Builder explanation =
                 ExplainJobResponse.newBuilder().setJob(JobView.details(job, state, soft));
         job.history().forEach(entry -> explanation.addHistory(HistoryText.of(entry)));
-        for (Job step : JobWithSteps.of(job, state).known()) {
-            step.stages().forEach(stage -> addTasks(stage, explanation));
-        }
+        job.allStages().forEach(stage -> addTasks(stage, explanation));
         WaitReasons waiting = new WaitReasons(state, soft, nowMillis);
-        List<StageDistribution> spreads = Skew.of(JobWithSteps.of(job, state));
-        StepsView steps = new StepsView(JobWithSteps.of(job, state), nowMillis);
+        List<StageDistribution> spreads = Skew.of(job);
+        StepsView steps = new StepsView(job, nowMillis);
         return explanation
                 .setSummary(JobDiagnosis.of(job, state, soft, waiting))
                 .addAllDistributions(spreads)
@@ -59,13 +57,13 @@ public final class JobExplanation {
                 .addAllWaiting(waiting.reasons(job))
                 .addAllFindings(ConnectivityProblems.findings(job, state, soft))
                 .addAllFindings(adaptations(job))
-                .addAllFindings(joinStrategies(job, state))
+                .addAllFindings(joinStrategies(job))
                 .addAllFindings(spreads.stream()
                         .filter(StageDistribution::getSkewed)
                         .map(StageDistribution::getMessage)
                         .toList())
                 .addAllFindings(new JobFindings(job, state, soft.availability(), zone).all())
-                .addAllFindings(EngineNotices.of(JobWithSteps.of(job, state).stages(), soft))
+                .addAllFindings(EngineNotices.of(StepViews.stages(job), soft))
                 .addAllFindings(waiting.reasons(job));
     }
 
@@ -84,14 +82,14 @@ public final class JobExplanation {
     }
 
     /** Returns how each join was run and why. A join in a loop appears once, as it ran in the first iteration. */
-    private static List<String> joinStrategies(Job job, ClusterState state) {
+    private static List<String> joinStrategies(Job job) {
         List<StepLabel> labels = new ArrayList<>();
         for (var entry : job.history()) {
             if (entry.event() instanceof JobHistoryEvent.StepBegan began) {
                 began.done().ifPresent(labels::add);
             }
         }
-        JobWithSteps.of(job, state).label().ifPresent(labels::add);
+        job.currentStep().label().ifPresent(labels::add);
         return labels.stream()
                 .filter(label -> label.iteration() <= 1)
                 .flatMap(label -> label.joins().stream())
@@ -115,7 +113,7 @@ public final class JobExplanation {
                 .setStage(IdCodec.encode(stage.kind()))
                 .setIndex(index)
                 .setState(stage.state(index).name())
-                .setStep(stage.job().value());
+                .setStep(stage.step().value());
         stage.task(index).ifPresent(task -> task.attempts().forEach(attempt -> info.addAttempts(attempt(attempt))));
         return info.build();
     }

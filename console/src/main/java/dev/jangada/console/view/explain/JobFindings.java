@@ -1,8 +1,8 @@
 package dev.jangada.console.view.explain;
 
-import dev.jangada.api.internal.JobId;
 import dev.jangada.console.view.Phrases;
 import dev.jangada.console.view.diagnosis.WorkerLosses;
+import dev.jangada.core.StepId;
 import dev.jangada.core.TaskId;
 import dev.jangada.core.TaskKind;
 import dev.jangada.core.WorkerRef;
@@ -18,8 +18,7 @@ import dev.jangada.core.state.PublicationStatus;
 import dev.jangada.core.state.Stage;
 import dev.jangada.core.state.Task;
 import dev.jangada.core.state.Worker;
-import dev.jangada.core.value.Step;
-import dev.jangada.master.view.JobWithSteps;
+import dev.jangada.master.view.StepViews;
 import java.time.Instant;
 import java.time.ZoneId;
 import java.time.ZoneOffset;
@@ -43,7 +42,6 @@ final class JobFindings {
     private static final DateTimeFormatter TIME = DateTimeFormatter.ofPattern("yyyy-MM-dd HH:mm:ss");
 
     private final Job job;
-    private final JobWithSteps withSteps;
     private final ClusterState state;
     private final Availability availability;
     private final ZoneId zone;
@@ -55,12 +53,9 @@ final class JobFindings {
         this.job = job;
         this.state = state;
         this.zone = zone;
-        this.withSteps = JobWithSteps.of(job, state);
-        for (Job step : withSteps.known()) {
-            for (Stage stage : step.stages()) {
-                for (int i = 0; i < stage.size(); i++) {
-                    stage.task(i).ifPresent(tasks::add);
-                }
+        for (Stage stage : job.allStages()) {
+            for (int i = 0; i < stage.size(); i++) {
+                stage.task(i).ifPresent(tasks::add);
             }
         }
     }
@@ -70,15 +65,15 @@ final class JobFindings {
         findings.addAll(new FailoverFindings(job, state, tasks, this::at).all());
         steps(history);
         findings.addAll(CheckpointFindings.of(job, history));
-        findings.addAll(CheckpointFindings.uploads(withSteps, history));
+        findings.addAll(CheckpointFindings.uploads(job, state, history));
         losses(history).forEach(loss -> findings.add(loss.sentence()));
         failures(history);
         skips();
         storageRetries();
-        if (withSteps.hasUnconvergedLoop()) {
+        if (StepViews.hasUnconvergedLoop(job)) {
             findings.add("A loop reached its maximum number of iterations without converging. Allow more iterations.");
         }
-        findings.addAll(new SpeculationFindings(withSteps, this::at).all(history));
+        findings.addAll(new SpeculationFindings(job, this::at).all(history));
         exclusions();
         if (job.historyDropped() > 0) {
             findings.add(job.historyDropped() + " history entries were dropped, so these findings may be incomplete.");
@@ -94,8 +89,7 @@ final class JobFindings {
 
     /** Describes the current step, and the rollbacks caused by lost results of earlier steps. */
     private void steps(List<HistoryEntry> history) {
-        withSteps
-                .steps()
+        StepViews.position(job)
                 .filter(steps -> !job.isEnded() && !steps.getCall().isEmpty() && steps.getAll() != 1)
                 .ifPresent(steps -> findings.add(
                         "Step " + steps.getNumber() + " (" + steps.getId() + ") computes " + steps.getCall() + "."));
@@ -104,7 +98,7 @@ final class JobFindings {
         int last = 1;
         for (HistoryEntry entry : history) {
             if (entry.event() instanceof JobHistoryEvent.StepBegan began) {
-                last = Step.number(began.step());
+                last = began.step().number();
             } else if (entry.event() instanceof JobHistoryEvent.StepsUndone undone) {
                 int again = undone.rollback()
                         .map(JobHistoryEvent.Rollback::undoneSteps)
@@ -150,7 +144,7 @@ final class JobFindings {
     }
 
     private void storageRetries() {
-        Map<String, Long> counters = withSteps.counters().values();
+        Map<String, Long> counters = job.counters().values();
         long throttled = counters.getOrDefault("jangada.storage.throttled", 0L);
         long failed = counters.getOrDefault("jangada.storage.failed", 0L);
         if (throttled + failed > 0) {
@@ -168,7 +162,7 @@ final class JobFindings {
         Exclusion exclusion = Exclusion.of(state, state.timeMillis(), availability);
         for (Worker worker : state.workers()) {
             exclusion
-                    .forFailures(withSteps.step().id(), worker.id())
+                    .forFailures(job.id(), worker.id())
                     .ifPresent(reason -> findings.add("Worker " + worker.id() + " gets no tasks: " + reason + "."));
         }
     }
@@ -227,7 +221,7 @@ final class JobFindings {
             List<String> goOn = new ArrayList<>();
             List<String> over = new ArrayList<>();
             lost.forEach((task, millis) -> {
-                boolean isOver = state.job(task.job()).isEmpty();
+                boolean isOver = job.step(task.step()).isEmpty();
                 (isOver ? over : hasNewerAttempt(task, millis) ? again : goesOn(task, millis) ? goOn : open)
                         .add(Phrases.task(task));
             });
@@ -253,7 +247,7 @@ final class JobFindings {
          * committed.
          */
         private boolean goesOn(TaskId task, long timeMillis) {
-            return withSteps.task(task).stream()
+            return job.task(task).stream()
                     .flatMap(known -> known.attempts().stream())
                     .anyMatch(attempt -> attempt.assignedMillis() < timeMillis
                             && (attempt.isLive()
@@ -262,7 +256,7 @@ final class JobFindings {
         }
 
         private boolean hasNewerAttempt(TaskId task, long timeMillis) {
-            return withSteps.task(task).stream()
+            return job.task(task).stream()
                     .flatMap(known -> known.attempts().stream())
                     .anyMatch(attempt -> attempt.assignedMillis() >= timeMillis);
         }
@@ -275,7 +269,7 @@ final class JobFindings {
             if (entry.event() instanceof JobHistoryEvent.OutputsLost lost) {
                 Loss loss = lossFor(losses, lost.holder(), millis, lost.cause());
                 loss.outputs += lost.count();
-                JobId step = lost.step().orElse(job.id());
+                StepId step = lost.step();
                 lost.maps().forEach(map -> loss.lost.put(new TaskId(step, TaskKind.MAP, map), millis));
                 addUnreported(lost, step, loss, millis);
             } else if (entry.event() instanceof JobHistoryEvent.AttemptEnded ended
@@ -294,7 +288,7 @@ final class JobFindings {
 
     /** Adds the lost output of a reduce task. The history does not name its worker, so the task must still be known. */
     private void addLostPart(List<Loss> losses, TaskId reduce, long millis) {
-        withSteps.task(reduce).stream()
+        job.task(reduce).stream()
                 .flatMap(task -> task.attempts().stream())
                 .filter(attempt -> attempt.state() == AttemptState.OUTPUT_LOST && attempt.assignedMillis() <= millis)
                 .reduce((earlier, later) -> later)
@@ -323,10 +317,10 @@ final class JobFindings {
      * Adds the lost map tasks that the event does not name. An event names at most 100; the others are found by their
      * attempts.
      */
-    private void addUnreported(JobHistoryEvent.OutputsLost event, JobId step, Loss loss, long timeMillis) {
+    private void addUnreported(JobHistoryEvent.OutputsLost event, StepId step, Loss loss, long timeMillis) {
         int unreported = event.count() - event.maps().size();
         for (Task task : tasks) {
-            boolean isMap = task.id().kind() == TaskKind.MAP && task.id().job().equals(step);
+            boolean isMap = task.id().kind() == TaskKind.MAP && task.id().step().equals(step);
             if (unreported > 0 && isMap && hasLostOutput(task, event.holder())) {
                 unreported -= loss.lost.putIfAbsent(task.id(), timeMillis) == null ? 1 : 0;
             }
@@ -390,8 +384,7 @@ final class JobFindings {
 
     private String failure(TaskId task, List<JobHistoryEvent.AttemptEnded> failures) {
         JobHistoryEvent.AttemptEnded last = failures.get(failures.size() - 1);
-        String outcome = withSteps
-                .task(task)
+        String outcome = job.task(task)
                 .flatMap(Task::committed)
                 .map(winner -> "; attempt " + winner.number() + " succeeded on " + winner.worker())
                 .orElse("");

@@ -4,8 +4,8 @@ import dev.jangada.console.view.Phrases;
 import dev.jangada.core.event.HistoryEntry;
 import dev.jangada.core.event.JobHistoryEvent;
 import dev.jangada.core.state.Attempt;
+import dev.jangada.core.state.Job;
 import dev.jangada.core.state.Task;
-import dev.jangada.master.view.JobWithSteps;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -20,10 +20,10 @@ final class SpeculationFindings {
     /** Maximum number of speculative attempts to describe that have the same kind of reason and the same outcome. */
     private static final int MAX_NAMED_ALIKE = 3;
 
-    private final JobWithSteps job;
+    private final Job job;
     private final LongFunction<String> timeOfDay;
 
-    SpeculationFindings(JobWithSteps job, LongFunction<String> timeOfDay) {
+    SpeculationFindings(Job job, LongFunction<String> timeOfDay) {
         this.job = job;
         this.timeOfDay = timeOfDay;
     }

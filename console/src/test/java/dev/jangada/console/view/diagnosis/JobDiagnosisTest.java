@@ -10,7 +10,6 @@ import dev.jangada.core.command.Failure;
 import dev.jangada.core.command.PoisonRecord;
 import dev.jangada.core.state.Job;
 import dev.jangada.master.leader.SampleCluster;
-import dev.jangada.master.view.JobWithSteps;
 import dev.jangada.protocol.v1.Problem;
 import dev.jangada.protocol.v1.Severity;
 import dev.jangada.protocol.v1.StageDistribution;
@@ -28,7 +27,7 @@ class JobDiagnosisTest {
     }
 
     private StageDistribution spread() {
-        return Skew.of(JobWithSteps.of(job, cluster.state())).get(0);
+        return Skew.of(job).get(0);
     }
 
     private void failAtARecord() {

@@ -2,12 +2,13 @@ package dev.jangada.console.view.explain;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.jangada.api.internal.JobId;
 import dev.jangada.console.view.LogView;
 import dev.jangada.core.Blob;
 import dev.jangada.core.CounterSet;
 import dev.jangada.core.EntryPosition;
+import dev.jangada.core.JobId;
 import dev.jangada.core.LogFormat;
+import dev.jangada.core.StepId;
 import dev.jangada.core.TaskId;
 import dev.jangada.core.TaskKind;
 import dev.jangada.core.WorkerId;
@@ -21,6 +22,7 @@ import dev.jangada.core.command.PartMetadata;
 import dev.jangada.core.command.PlanSummary;
 import dev.jangada.core.command.Reply;
 import dev.jangada.core.command.StepLabel;
+import dev.jangada.core.command.UploadResult;
 import dev.jangada.core.command.WorkerProfile;
 import dev.jangada.core.decide.Coordinator;
 import dev.jangada.core.state.ClusterState;
@@ -44,8 +46,9 @@ import org.junit.jupiter.api.Test;
 /** Tests that a job with several steps appears as one job, although the masters store each step as a job. */
 class StepsViewTest {
     private static final JobId JOB = new JobId("job-1");
-    private static final JobId SECOND = new JobId("job-1-2");
-    private static final JobId AGAIN = new JobId("job-1-3");
+    private static final StepId FIRST = StepId.first(JOB);
+    private static final StepId SECOND = StepId.parse("job-1-2");
+    private static final StepId AGAIN = StepId.parse("job-1-3");
     private static final WorkerRef ONE = new WorkerRef(new WorkerId("w1"), 1);
     private static final WorkerRef TWO = new WorkerRef(new WorkerId("w2"), 1);
 
@@ -76,15 +79,10 @@ class StepsViewTest {
     }
 
     private int task(TaskId task) {
-        return coordinator
-                .state()
-                .job(task.job())
-                .flatMap(job -> job.task(task))
-                .map(known -> known.started())
-                .orElse(0);
+        return coordinator.state().task(task).map(known -> known.started()).orElse(0);
     }
 
-    private void plan(JobId step, boolean goesOn) {
+    private void plan(StepId step, boolean goesOn) {
         TaskId plan = new TaskId(step, TaskKind.PLAN, 0);
         after(new Command.AssignAttempt(plan, ONE, "test"));
         after(
@@ -99,11 +97,11 @@ class StepsViewTest {
                                 goesOn ? Optional.of(new NextStep(Blob.EMPTY, List.of())) : Optional.empty())));
     }
 
-    private static TaskId map(JobId step) {
+    private static TaskId map(StepId step) {
         return new TaskId(step, TaskKind.MAP, 0);
     }
 
-    private static TaskId reduce(JobId step) {
+    private static TaskId reduce(StepId step) {
         return new TaskId(step, TaskKind.REDUCE, 0);
     }
 
@@ -120,9 +118,9 @@ class StepsViewTest {
                         List.of(),
                         Optional.of(JobSpec.Output.files("/out")),
                         JobSpec.Options.DEFAULT)));
-        plan(JOB, true);
-        run(map(JOB), ONE, new AttemptResult.Mapped(words(3), 10, Optional.empty()));
-        run(reduce(JOB), TWO, new AttemptResult.Intermediate(words(4), 10, 1));
+        plan(FIRST, true);
+        run(map(FIRST), ONE, new AttemptResult.Mapped(words(3), 10, Optional.empty()));
+        run(reduce(FIRST), TWO, new AttemptResult.Intermediate(words(4), 10, 1));
     }
 
     private static Command register(String worker) {
@@ -207,7 +205,7 @@ class StepsViewTest {
         plan(AGAIN, true);
         run(map(AGAIN), ONE, new AttemptResult.Mapped(CounterSet.EMPTY, 10, Optional.empty()));
         run(reduce(AGAIN), ONE, new AttemptResult.Intermediate(CounterSet.EMPTY, 10, 1));
-        assertThat(coordinator.state().job(SECOND)).isEmpty();
+        assertThat(coordinator.state().step(SECOND)).isEmpty();
         assertThat(shown().getAttemptsFailed()).isEqualTo(1);
         assertThat(explained().getFindingsList())
                 .contains("Task map 0 of job-1-2 failed once, last on w1@1: no number.");
@@ -223,8 +221,11 @@ class StepsViewTest {
         index += 30; // Advances the time by 30 seconds.
         run(map(SECOND), ONE, new AttemptResult.Mapped(words(5), 10, Optional.empty()));
         run(reduce(SECOND), TWO, new AttemptResult.Intermediate(CounterSet.EMPTY, 10, 1));
-        assertThat(explained().getFindingsList()).contains("A checkpoint is being written (job-1-3).");
-        run(map(AGAIN), ONE, new AttemptResult.Mapped(CounterSet.EMPTY, 0, Optional.empty()));
+        assertThat(explained().getFindingsList()).anyMatch(finding -> finding.contains("waits for the storage"));
+        after(new Command.ReportUpload(reduce(SECOND).attempt(0), TWO, UploadResult.STORED, ""));
+        plan(AGAIN, true);
+        run(map(AGAIN), ONE, new AttemptResult.Mapped(CounterSet.EMPTY, 10, Optional.empty()));
+        run(reduce(AGAIN), TWO, new AttemptResult.Intermediate(CounterSet.EMPTY, 10, 1));
 
         after(new Command.FenceWorker(TWO, "silent"));
 
@@ -260,13 +261,13 @@ class StepsViewTest {
     @Test
     void timeToTheNextTaskOutlastsTheStepOfThatTask() {
         failover();
-        for (JobId step : List.of(SECOND, AGAIN)) {
+        for (StepId step : List.of(SECOND, AGAIN)) {
             plan(step, true);
             run(map(step), ONE, new AttemptResult.Mapped(CounterSet.EMPTY, 10, Optional.empty()));
             run(reduce(step), ONE, new AttemptResult.Intermediate(CounterSet.EMPTY, 10, 1));
         }
 
-        assertThat(coordinator.state().job(SECOND)).isEmpty();
+        assertThat(coordinator.state().step(SECOND)).isEmpty();
         assertThat(explained().getFindings(0)).contains("next task assigned 1.00 s after");
     }
 

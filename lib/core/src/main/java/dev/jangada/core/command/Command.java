@@ -1,8 +1,8 @@
 package dev.jangada.core.command;
 
-import dev.jangada.api.internal.JobId;
 import dev.jangada.core.AttemptId;
 import dev.jangada.core.Blob;
+import dev.jangada.core.JobId;
 import dev.jangada.core.LogFormat;
 import dev.jangada.core.TaskId;
 import dev.jangada.core.WorkerId;

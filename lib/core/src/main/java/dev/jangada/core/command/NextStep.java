@@ -1,7 +1,7 @@
 package dev.jangada.core.command;
 
-import dev.jangada.api.internal.JobId;
 import dev.jangada.core.Blob;
+import dev.jangada.core.StepId;
 import java.util.List;
 
 /**
@@ -10,7 +10,7 @@ import java.util.List;
  * @param from the position in the job definition at which the next step starts; only the planner interprets it
  * @param keeps the earlier steps whose results are still needed; the result of the current step is always kept
  */
-public record NextStep(Blob from, List<JobId> keeps) {
+public record NextStep(Blob from, List<StepId> keeps) {
     public NextStep {
         keeps = List.copyOf(keeps);
     }

@@ -1,6 +1,6 @@
 package dev.jangada.core.command;
 
-import dev.jangada.api.internal.JobId;
+import dev.jangada.core.StepId;
 import java.util.List;
 
 /**
@@ -10,7 +10,7 @@ import java.util.List;
  * @param merged the earlier steps whose results the reduce tasks read in addition to the map outputs
  * @param probeOutputs the number of run files on the probe side of a join whose partitions may be split; otherwise 0
  */
-public record ReduceSizing(int parallelism, List<JobId> merged, int probeOutputs) {
+public record ReduceSizing(int parallelism, List<StepId> merged, int probeOutputs) {
 
     public ReduceSizing {
         merged = List.copyOf(merged);

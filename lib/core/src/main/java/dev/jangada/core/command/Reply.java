@@ -1,6 +1,6 @@
 package dev.jangada.core.command;
 
-import dev.jangada.api.internal.JobId;
+import dev.jangada.core.JobId;
 import dev.jangada.core.WorkerRef;
 
 /** The core's response to a command. */

@@ -15,12 +15,14 @@ import dev.jangada.core.event.RetryReason;
 import dev.jangada.core.event.StopCause;
 import dev.jangada.core.lifecycle.AttemptState;
 import dev.jangada.core.lifecycle.JobState;
+import dev.jangada.core.lifecycle.StepState;
 import dev.jangada.core.lifecycle.TaskState;
 import dev.jangada.core.lifecycle.WorkerState;
 import dev.jangada.core.state.Attempt;
 import dev.jangada.core.state.CleanupPlacement;
 import dev.jangada.core.state.Job;
 import dev.jangada.core.state.Stage;
+import dev.jangada.core.state.Step;
 import dev.jangada.core.state.Task;
 import dev.jangada.core.state.Worker;
 import java.util.List;
@@ -33,20 +35,21 @@ final class AttemptDecisions {
 
     static Reply assign(CommandContext context, Command.AssignAttempt command) {
         TaskId task = command.task();
-        Optional<Job> found = context.state().job(task.job());
+        Optional<Step> found = context.state().step(task.step());
         if (found.isEmpty()) {
-            return JobDecisions.unknown(task.job().value());
+            return JobDecisions.unknown(task.step().value());
         }
-        Job job = found.get();
-        if (!runsIn(task.kind(), job.state())) {
-            return CommandContext.refused(
-                    Refusal.WRONG_STATE, job + " is " + job.state() + ", so this kind of task cannot be assigned");
+        Step step = found.get();
+        Job job = step.job();
+        if (!runsIn(task.kind(), step)) {
+            String state = job.state() == JobState.RUNNING ? step + " is " + step.state() : job + " is " + job.state();
+            return CommandContext.refused(Refusal.WRONG_STATE, state + ", so this kind of task cannot be assigned");
         }
         if (!context.state().isAssignable(job, task.kind())) {
             return CommandContext.refused(
                     Refusal.WRONG_STATE, job + " is paused, held, or waiting for the cleanup of another job");
         }
-        Optional<Stage> stage = job.stage(task.kind()).filter(known -> task.index() < known.size());
+        Optional<Stage> stage = job.stage(task.step(), task.kind()).filter(known -> task.index() < known.size());
         if (stage.isEmpty()) {
             return CommandContext.refused(Refusal.UNKNOWN_ATTEMPT, "there is no task " + task);
         }
@@ -68,13 +71,13 @@ final class AttemptDecisions {
         return CommandContext.accepted();
     }
 
-    private static boolean runsIn(TaskKind kind, JobState state) {
+    private static boolean runsIn(TaskKind kind, Step step) {
         return switch (kind) {
-            case PLAN -> state == JobState.SUBMITTED || state == JobState.PLANNING;
-            case MAP, REDUCE -> state == JobState.RUNNING;
-            case PUBLISH -> state == JobState.PUBLISHING;
-            case CHECK -> state.isWorking() || state == JobState.STEPPING;
-            case ABORT -> state.isStopping();
+            case PLAN -> step.state() == StepState.PLANNING;
+            case MAP, REDUCE -> step.state() == StepState.RUNNING;
+            case PUBLISH -> step.job().state() == JobState.PUBLISHING;
+            case CHECK -> step.job().state().isWorking();
+            case ABORT -> step.job().state().isStopping();
         };
     }
 
@@ -180,7 +183,7 @@ final class AttemptDecisions {
     static Reply timeOut(CommandContext context, Command.TimeOutAttempt command) {
         TaskKind kind = command.attempt().task().kind();
         return withOwnedAttempt(context, command.attempt(), command.worker(), attempt -> {
-            Job job = context.state().job(command.attempt().task().job()).orElseThrow();
+            Job job = context.job(command.attempt().task());
             long timeoutMillis = job.spec().options().timeoutMillis(kind);
             if (timeoutMillis == 0 || command.silentMillis() < timeoutMillis) {
                 return CommandContext.refused(
@@ -231,13 +234,12 @@ final class AttemptDecisions {
     /** Applies {@code then} to the attempt if it exists and belongs to {@code worker}. Otherwise returns a refusal. */
     static Reply withOwnedAttempt(
             CommandContext context, AttemptId id, WorkerRef worker, Function<Attempt, Reply> then) {
-        Optional<Job> job = context.state().job(id.task().job());
-        if (job.isEmpty()) {
-            return JobDecisions.unknown(id.task().job().value());
+        if (context.state().step(id.task().step()).isEmpty()) {
+            return JobDecisions.unknown(id.task().step().value());
         }
-        Optional<Attempt> attempt = job.get().attempt(id);
+        Optional<Attempt> attempt = context.state().attempt(id);
         if (attempt.isEmpty()) {
-            boolean was = job.get()
+            boolean was = context.state()
                     .task(id.task())
                     .filter(task -> id.number() < task.started())
                     .isPresent();

@@ -7,36 +7,36 @@ import dev.jangada.core.TaskKind;
 import dev.jangada.core.command.AttemptResult;
 import dev.jangada.core.command.PartMetadata;
 import dev.jangada.core.command.PlanSummary;
-import dev.jangada.core.state.Job;
+import dev.jangada.core.state.Step;
 import java.util.Locale;
 import java.util.Optional;
 
 /**
- * Checks that an attempt's result matches its task and its job's plan. If it does not, the commit is refused, and the
+ * Checks that an attempt's result matches its task and its step's plan. If it does not, the commit is refused, and the
  * worker must fail the attempt with the refusal's message.
  */
 final class AttemptResultValidator implements AttemptResult.Visitor<Optional<String>> {
     private static final int NAME_LENGTH = 200;
 
-    private final Job job;
+    private final Step step;
     private final AttemptId attempt;
     private final TaskKind kind;
     private final boolean isRuntimeJob;
 
-    private AttemptResultValidator(Job job, AttemptId attempt) {
-        this.job = job;
+    private AttemptResultValidator(Step step, AttemptId attempt) {
+        this.step = step;
         this.attempt = attempt;
         this.kind = attempt.task().kind();
-        this.isRuntimeJob = job.spec().isRuntimeJob();
+        this.isRuntimeJob = step.job().spec().isRuntimeJob();
     }
 
     /** Returns the first problem, or empty if the result is valid. */
-    static Optional<String> validate(Job job, AttemptId attempt, AttemptResult result) {
-        Optional<String> problem = result.accept(new AttemptResultValidator(job, attempt));
-        return problem.isPresent() ? problem : validate(job, result.counters());
+    static Optional<String> validate(Step step, AttemptId attempt, AttemptResult result) {
+        Optional<String> problem = result.accept(new AttemptResultValidator(step, attempt));
+        return problem.isPresent() ? problem : validate(step, result.counters());
     }
 
-    private static Optional<String> validate(Job job, CounterSet counters) {
+    private static Optional<String> validate(Step step, CounterSet counters) {
         if (counters.values().size() > Limits.COUNTERS_PER_ATTEMPT) {
             return Optional.of("an attempt may have at most " + Limits.COUNTERS_PER_ATTEMPT
                     + " counters: use fewer counter names");
@@ -46,9 +46,9 @@ final class AttemptResultValidator implements AttemptResult.Visitor<Optional<Str
             if (name.isEmpty() || name.length() > NAME_LENGTH) {
                 return Optional.of("a counter name must have 1 to " + NAME_LENGTH + " characters");
             }
-            fresh += job.hasCounter(name) ? 0 : 1;
+            fresh += step.hasCounter(name) ? 0 : 1;
         }
-        return job.counterNames() + fresh > Limits.COUNTERS_PER_JOB
+        return step.counterNames() + fresh > Limits.COUNTERS_PER_JOB
                 ? Optional.of("a job may have at most " + Limits.COUNTERS_PER_JOB
                         + " different counters: do not derive their names from the data")
                 : Optional.empty();
@@ -60,9 +60,9 @@ final class AttemptResultValidator implements AttemptResult.Visitor<Optional<Str
         if (kind != TaskKind.PLAN) {
             return wrongKind("a plan");
         }
-        if (plan.maps() != job.splits().size()) {
-            return Optional.of(
-                    "the plan has " + plan.maps() + " maps, but " + job.splits().size() + " splits were added");
+        if (plan.maps() != step.splits().size()) {
+            return Optional.of("the plan has " + plan.maps() + " maps, but "
+                    + step.splits().size() + " splits were added");
         }
         if (plan.reduces() < 0 || plan.maxReduces() > Limits.REDUCES_PER_JOB) {
             return Optional.of("the plan has " + plan.maxReduces() + " reduces: the number must be 0 to "
@@ -75,7 +75,7 @@ final class AttemptResultValidator implements AttemptResult.Visitor<Optional<Str
         if (isRuntimeJob && (result.next().isPresent() || plan.isTentative())) {
             return Optional.of("the plan allows a next step, but a runtime job has only one step");
         }
-        if (plan.publishes() && job.spec().output().isEmpty() && !isRuntimeJob) {
+        if (plan.publishes() && step.job().spec().output().isEmpty() && !isRuntimeJob) {
             return Optional.of("the plan publishes an output, but the job has none");
         }
         if (plan.shared().size() > Limits.SHARED_BYTES) {
@@ -95,12 +95,12 @@ final class AttemptResultValidator implements AttemptResult.Visitor<Optional<Str
         if (result.outputBytes() < 0) {
             return Optional.of("the map output has a negative length");
         }
-        PlanSummary plan = job.plan().orElseThrow();
+        PlanSummary plan = step.plan().orElseThrow();
         boolean makesPart = plan.reduces() == 0 && plan.publishes() && !hasNextStep();
         boolean allowsSideFile = isRuntimeJob
                 && plan.reduces() > 0
                 && plan.publishes()
-                && job.spec().output().isPresent();
+                && step.job().spec().output().isPresent();
         if (result.part().isPresent() != makesPart && !allowsSideFile) {
             return Optional.of(
                     makesPart
@@ -116,14 +116,14 @@ final class AttemptResultValidator implements AttemptResult.Visitor<Optional<Str
             return wrongKind("a reduce output");
         }
         Optional<String> problem = validateVersion(result.consumedVersion());
-        boolean publishes = job.plan().orElseThrow().publishes();
+        boolean publishes = step.plan().orElseThrow().publishes();
         return publishes && problem.isEmpty() ? validate("part-r", result.part()) : problem;
     }
 
     @Override
     public Optional<String> kept(AttemptResult.Intermediate result) {
         if (kind != TaskKind.REDUCE
-                || !(hasNextStep() || job.plan().orElseThrow().isTentative())) {
+                || !(hasNextStep() || step.plan().orElseThrow().isTentative())) {
             return wrongKind("a result for the next step");
         }
         return result.outputBytes() < 0
@@ -132,16 +132,16 @@ final class AttemptResultValidator implements AttemptResult.Visitor<Optional<Str
     }
 
     private boolean hasNextStep() {
-        return job.steps().next().isPresent();
+        return step.next().isPresent();
     }
 
     private Optional<String> validateVersion(long consumed) {
-        long version = job.mapOutputsVersion();
+        long version = step.mapOutputsVersion();
         if (consumed < 0 || consumed > version) {
             return Optional.of("the attempt read version " + consumed
                     + " of the map outputs, but the current version is " + version);
         }
-        return !job.isDeterministic() && consumed != version
+        return !step.isDeterministic() && consumed != version
                 ? Optional.of("the attempt read version " + consumed
                         + " of nondeterministic map outputs, but the current version is " + version)
                 : Optional.empty();

@@ -5,15 +5,14 @@ import dev.jangada.core.Limits;
 import dev.jangada.core.command.Command;
 import dev.jangada.core.command.Failure;
 import dev.jangada.core.command.FetchErrorKind;
-import dev.jangada.core.command.PlanSummary;
 import dev.jangada.core.command.Reply;
 import dev.jangada.core.command.StepLabel;
 import dev.jangada.core.event.Event;
 import dev.jangada.core.state.Attempt;
 import dev.jangada.core.state.Job;
+import dev.jangada.core.state.Step;
 import dev.jangada.core.value.Checkpoint;
 import dev.jangada.core.value.Checkpoints;
-import dev.jangada.core.value.Step;
 import dev.jangada.core.value.StepsTaken;
 import java.util.List;
 import java.util.Optional;
@@ -34,13 +33,12 @@ final class CheckpointDecisions {
      * Returns whether a checkpoint is due after the step that just ended. A job without output has no staging
      * directory, so it writes none.
      */
-    static boolean isDue(CommandContext context, Job first) {
-        long interval = first.spec().options().checkpointMillis();
-        long since = Math.max(first.startedMillis(), first.steps().checkpoints().sinceMillis());
+    static boolean isDue(CommandContext context, Job job) {
+        long interval = job.spec().options().checkpointMillis();
+        long since = Math.max(job.startedMillis(), job.checkpoints().sinceMillis());
         return interval > 0
-                && first.plan().orElseThrow().publishes()
-                && context.state().timeMillis() - since
-                        >= currentInterval(first.steps().checkpoints(), interval);
+                && job.firstStep().plan().orElseThrow().publishes()
+                && context.state().timeMillis() - since >= currentInterval(job.checkpoints(), interval);
     }
 
     /**
@@ -55,35 +53,32 @@ final class CheckpointDecisions {
     }
 
     /** Records a checkpoint after {@code done}, whose {@code results} are stored. It costs nothing, so it need not be due. */
-    static void record(CommandContext context, Job done, Blob from, List<Checkpoint.Result> results) {
-        Job first = context.state().firstStep(done);
+    static void record(CommandContext context, Step done, Blob from, List<Checkpoint.Result> results) {
+        Job job = done.job();
         boolean hasFiles = results.stream().anyMatch(result -> result.parts() > 0);
-        if (isDue(context, first) || (hasFiles && first.spec().options().checkpointMillis() > 0)) {
-            context.emit(new Event.CheckpointWritten(first.id(), after(context, done, from, results)));
+        if (isDue(context, job) || (hasFiles && job.spec().options().checkpointMillis() > 0)) {
+            context.emit(new Event.CheckpointWritten(job.id(), after(done, from, results)));
         }
     }
 
-    private static Checkpoint after(CommandContext context, Job before, Blob from, List<Checkpoint.Result> results) {
-        StepsTaken taken = context.state().firstStep(before).steps().taken().orElseThrow();
+    private static Checkpoint after(Step before, Blob from, List<Checkpoint.Result> results) {
+        StepsTaken taken = before.job().taken();
         return new Checkpoint(
                 from,
                 results,
-                before.stepCounters(),
+                before.counters(),
                 taken.counters(),
                 taken.skips(),
                 taken.counted(),
-                before.plan()
-                        .flatMap(PlanSummary::label)
-                        .map(StepLabel::iteration)
-                        .orElse(0));
+                before.label().map(StepLabel::iteration).orElse(0));
     }
 
     /** Returns whether the report is about a result that the reader's step reads from the checkpoint. */
     static boolean concernsCheckpoint(CommandContext context, Command.ReportOutputLost report) {
         return context.state()
-                .job(report.reader().task().job())
+                .step(report.reader().task().step())
                 .filter(step ->
-                        StepDecisions.stored(step).contains(report.lost().task().job()))
+                        step.spec().stored().contains(report.lost().task().step()))
                 .isPresent();
     }
 
@@ -105,7 +100,7 @@ final class CheckpointDecisions {
         }
         String cause = "its checkpoint can't be read, reported by " + report.reader() + " on " + report.worker() + ": "
                 + report.cause();
-        context.emit(new Event.CheckpointLost(Step.first(report.reader().task().job())));
+        context.emit(new Event.CheckpointLost(report.reader().task().job()));
         StepDecisions.rollBack(context, reader, Limits.truncate(cause, Limits.REASON_LENGTH));
     }
 

@@ -1,10 +1,13 @@
 package dev.jangada.core.decide;
 
 import dev.jangada.core.EntryPosition;
+import dev.jangada.core.TaskId;
 import dev.jangada.core.command.Refusal;
 import dev.jangada.core.command.Reply;
 import dev.jangada.core.event.Event;
 import dev.jangada.core.state.ClusterState;
+import dev.jangada.core.state.Job;
+import dev.jangada.core.state.Step;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -30,6 +33,16 @@ final class CommandContext {
     /** Returns the log format of this command. A decision that changes between releases must check it. */
     int format() {
         return position.format();
+    }
+
+    /** Returns the step that the id of a task names. It must be in the state. */
+    Step step(TaskId task) {
+        return state.step(task.step()).orElseThrow();
+    }
+
+    /** Returns the job of a task. It must be in the state. */
+    Job job(TaskId task) {
+        return state.job(task.job()).orElseThrow();
     }
 
     List<Event> events() {

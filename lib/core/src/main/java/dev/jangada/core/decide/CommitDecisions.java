@@ -16,10 +16,12 @@ import dev.jangada.core.event.Event;
 import dev.jangada.core.event.StopCause;
 import dev.jangada.core.lifecycle.AttemptState;
 import dev.jangada.core.lifecycle.JobState;
+import dev.jangada.core.lifecycle.StepState;
 import dev.jangada.core.lifecycle.TaskState;
 import dev.jangada.core.state.Attempt;
 import dev.jangada.core.state.Job;
 import dev.jangada.core.state.Stage;
+import dev.jangada.core.state.Step;
 import java.util.List;
 import java.util.Optional;
 
@@ -58,28 +60,32 @@ final class CommitDecisions {
             if (!attempt.isLive()) {
                 return AttemptDecisions.notLive(context, attempt);
             }
-            Job job = context.state().job(command.attempt().task().job()).orElseThrow();
+            Step step = context.step(command.attempt().task());
             AttemptResult result = normalize(command.result());
-            Optional<String> problem = AttemptResultValidator.validate(job, command.attempt(), result)
-                    .or(() -> SizingDecisions.validate(context, job, result));
+            Optional<String> problem = AttemptResultValidator.validate(step, command.attempt(), result)
+                    .or(() -> SizingDecisions.validate(step, result));
             if (problem.isPresent()) {
                 return CommandContext.refused(Refusal.INVALID, problem.get());
             }
             if (result instanceof AttemptResult.Planned planned) {
-                Optional<Reply> refusal = checkPlan(context, job, planned);
+                Optional<Reply> refusal = checkPlan(context, step, planned);
                 if (refusal.isPresent()) {
                     return refusal.get();
                 }
             }
             if (result instanceof AttemptResult.Checked checked) {
                 Optional<Reply> refusal = StateQuota.checkBytes(
-                        context, job.spec(), "resuming " + job, checked.inputs().size(), "use --from-step 1");
+                        context,
+                        step.job().spec(),
+                        "resuming " + step,
+                        checked.inputs().size(),
+                        "use --from-step 1");
                 if (refusal.isPresent()) {
                     return refusal.get();
                 }
             }
             commitWinner(context, attempt, result, normalize(context, attempt, command.statistics()));
-            advanceJob(context, job, command.attempt().task().kind(), result);
+            advanceJob(context, step, command.attempt().task().kind(), result);
             return CommandContext.accepted();
         });
     }
@@ -101,15 +107,15 @@ final class CommitDecisions {
                 planned.plan().withLabel(label).withOutline(outline), planned.next(), planned.counters());
     }
 
-    private static Optional<Reply> checkPlan(CommandContext context, Job job, AttemptResult.Planned planned) {
-        Optional<Reply> unfit = StepDecisions.checkPlan(context, job, planned);
+    private static Optional<Reply> checkPlan(CommandContext context, Step step, AttemptResult.Planned planned) {
+        Optional<Reply> unfit = StepDecisions.checkPlan(step, planned);
         long from = planned.next().map(next -> next.from().size()).orElse(0);
         return unfit.isPresent()
                 ? unfit
                 : StateQuota.checkBytes(
                         context,
-                        job.spec(),
-                        "the plan of " + job,
+                        step.job().spec(),
+                        "the plan of " + step,
                         planned.plan().shared().size()
                                 + planned.plan().outline().bytes()
                                 + from,
@@ -134,25 +140,28 @@ final class CommitDecisions {
         }
     }
 
-    private static void advanceJob(CommandContext context, Job job, TaskKind done, AttemptResult result) {
+    private static void advanceJob(CommandContext context, Step step, TaskKind done, AttemptResult result) {
         switch (done) {
             case PLAN -> {
                 AttemptResult.Planned planned = (AttemptResult.Planned) result;
-                context.emit(new Event.JobPlanned(job.id(), planned.plan(), planned.next()));
-                context.emit(new Event.JobStateChanged(job.id(), JobState.RUNNING, Optional.empty()));
-                afterTask(context, job);
+                context.emit(new Event.StepPlanned(step.id(), planned.plan(), planned.next()));
+                if (step.job().state() == JobState.PLANNING) {
+                    context.emit(new Event.JobStateChanged(step.job().id(), JobState.RUNNING, Optional.empty()));
+                }
+                afterTask(context, step);
             }
             case MAP, REDUCE -> {
                 if (result instanceof AttemptResult.Intermediate
-                        && job.plan().orElseThrow().isTentative()) {
-                    SizingDecisions.distribute(context, job);
+                        && step.plan().orElseThrow().isTentative()) {
+                    SizingDecisions.distribute(context, step);
                 } else {
-                    afterTask(context, job);
+                    afterTask(context, step);
                 }
             }
-            case PUBLISH -> context.emit(new Event.JobStateChanged(job.id(), JobState.SUCCEEDED, Optional.empty()));
-            case CHECK -> ResumeDecisions.checked(context, job, (AttemptResult.Checked) result);
-            case ABORT -> JobTermination.cleanedUp(context, job, result);
+            case PUBLISH ->
+                context.emit(new Event.JobStateChanged(step.job().id(), JobState.SUCCEEDED, Optional.empty()));
+            case CHECK -> ResumeDecisions.checked(context, step.job(), (AttemptResult.Checked) result);
+            case ABORT -> JobTermination.cleanedUp(context, step.job(), result);
         }
     }
 
@@ -163,41 +172,37 @@ final class CommitDecisions {
      * <p>A lost map is rerun even if all reduces have already read its output, because the job's counters must include
      * it.
      */
-    private static void afterTask(CommandContext context, Job job) {
-        if (!job.isCommitted(TaskKind.MAP)) {
+    private static void afterTask(CommandContext context, Step step) {
+        if (!step.isCommitted(TaskKind.MAP)) {
             return;
         }
-        SizingDecisions.sizeReduces(context, job);
-        Stage reduces = job.stage(TaskKind.REDUCE).orElseThrow();
+        SizingDecisions.sizeReduces(context, step);
+        Stage reduces = step.stage(TaskKind.REDUCE).orElseThrow();
         if (!reduces.isCommitted()) {
             if (reduces.count(TaskState.BLOCKED) > 0) {
-                context.emit(new Event.StageReady(job.id(), TaskKind.REDUCE));
+                context.emit(new Event.StageReady(step.id(), TaskKind.REDUCE));
             }
             return;
         }
-        if (job.steps().next().isPresent()) {
-            UploadDecisions.endOrWait(context, job);
+        if (step.next().isPresent()) {
+            UploadDecisions.endOrWait(context, step);
 
         } else {
-            publish(context, job);
+            publish(context, step);
         }
     }
 
-    /**
-     * The first step publishes the output of the whole job. A later last step has no PUBLISH task and succeeds
-     * immediately.
-     */
-    private static void publish(CommandContext context, Job job) {
+    /** Ends the last step of a job, and publishes the output. A job without a PUBLISH task succeeds immediately. */
+    private static void publish(CommandContext context, Step last) {
+        Job job = last.job();
+        context.emit(new Event.StepEnded(last.id(), StepState.FINISHED));
+        StepDecisions.releaseReads(context, last);
         context.emit(new Event.JobStateChanged(job.id(), JobState.PUBLISHING, Optional.empty()));
-        if (job.isCommitted(TaskKind.PUBLISH)) {
-            context.emit(new Event.JobStateChanged(job.id(), JobState.SUCCEEDED, Optional.empty()));
-        } else {
-            context.emit(new Event.StageReady(job.id(), TaskKind.PUBLISH));
-        }
-        if (job.steps().isLaterStep()) {
-            StepDecisions.releaseReads(context, job);
-            publish(context, context.state().firstStep(job));
-        }
+        Stage publish = job.stage(TaskKind.PUBLISH).orElseThrow();
+        context.emit(
+                publish.isCommitted()
+                        ? new Event.JobStateChanged(job.id(), JobState.SUCCEEDED, Optional.empty())
+                        : new Event.StageReady(publish.step(), TaskKind.PUBLISH));
     }
 
     static Reply addSplits(CommandContext context, Command.AddSplits command) {
@@ -212,13 +217,13 @@ final class CommitDecisions {
             if (!attempt.isLive()) {
                 return AttemptDecisions.notLive(context, attempt);
             }
-            Job job = context.state().job(command.attempt().task().job()).orElseThrow();
-            return addSplits(context, job, command);
+            Step step = context.step(command.attempt().task());
+            return addSplits(context, step, command);
         });
     }
 
-    private static Reply addSplits(CommandContext context, Job job, Command.AddSplits command) {
-        List<Blob> known = job.splits();
+    private static Reply addSplits(CommandContext context, Step step, Command.AddSplits command) {
+        List<Blob> known = step.splits();
         int first = command.firstIndex();
         if (first < 0 || first > known.size()) {
             return CommandContext.refused(
@@ -239,7 +244,7 @@ final class CommitDecisions {
                     Refusal.LIMIT, "a step may have at most " + Limits.TASKS_PER_JOB + " splits: raise --split-size");
         }
         Optional<Reply> tooLarge = StateQuota.checkBytes(
-                context, job.spec(), "the plan of " + job, bytes, "raise --split-size or read fewer files");
+                context, step.job().spec(), "the plan of " + step, bytes, "raise --split-size or read fewer files");
         if (tooLarge.isPresent()) {
             return tooLarge.get();
         }

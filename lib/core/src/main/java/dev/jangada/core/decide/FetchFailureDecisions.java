@@ -12,10 +12,10 @@ import dev.jangada.core.command.Refusal;
 import dev.jangada.core.command.Reply;
 import dev.jangada.core.event.Event;
 import dev.jangada.core.lifecycle.AttemptState;
-import dev.jangada.core.lifecycle.JobState;
+import dev.jangada.core.lifecycle.StepState;
 import dev.jangada.core.lifecycle.WorkerState;
 import dev.jangada.core.state.Attempt;
-import dev.jangada.core.state.Job;
+import dev.jangada.core.state.Step;
 import dev.jangada.core.state.StepResult;
 import dev.jangada.core.state.Task;
 import dev.jangada.core.state.Worker;
@@ -50,7 +50,7 @@ final class FetchFailureDecisions {
         TaskId map = command.lost().task();
         boolean isOfItsStep = reader.kind() == TaskKind.REDUCE
                 && map.kind() == TaskKind.MAP
-                && map.job().equals(reader.job());
+                && map.step().equals(reader.step());
         if (!isOfItsStep && !mayReadResult(context, reader, map)) {
             return CommandContext.refused(
                     Refusal.INVALID,
@@ -69,17 +69,16 @@ final class FetchFailureDecisions {
     /** Returns whether {@code part} belongs to the result of an earlier step that the reader's step may read. */
     private static boolean mayReadResult(CommandContext context, TaskId reader, TaskId part) {
         return context.state()
-                .job(reader.job())
-                .flatMap(step -> step.steps().step())
-                .filter(stepInfo -> stepInfo.reads().contains(part.job()))
-                .flatMap(stepInfo -> context.state().job(part.job()))
+                .step(reader.step())
+                .filter(step -> step.spec().reads().contains(part.step()))
+                .flatMap(step -> context.state().step(part.step()))
                 .filter(result -> StepResult.producerKind(result) == part.kind())
                 .isPresent();
     }
 
     private static Reply report(CommandContext context, Command.ReportOutputLost command, Attempt reader) {
-        Job job = context.state().job(command.lost().task().job()).orElseThrow();
-        Optional<Attempt> found = job.attempt(command.lost());
+        Step step = context.step(command.lost().task());
+        Optional<Attempt> found = context.state().attempt(command.lost());
         if (found.isEmpty()) {
             return AttemptDecisions.unknown(command.lost());
         }
@@ -94,16 +93,16 @@ final class FetchFailureDecisions {
         boolean isUnreachable =
                 command.errorKind() == FetchErrorKind.UNREACHABLE || command.errorKind() == FetchErrorKind.CUT_OFF;
         if (isUnreachable && output.isStored()) {
-            storageUnreachable(context, job, reader, output, command.cause());
+            storageUnreachable(context, step, reader, output, command.cause());
         } else if (command.errorKind() == FetchErrorKind.UNREACHABLE) {
-            unreachable(context, job, reader, output.worker(), command.cause());
+            unreachable(context, step, reader, output.worker(), command.cause());
         } else if (command.errorKind() == FetchErrorKind.CUT_OFF) {
             String cause = "its holder " + output.worker() + " is cut off from " + command.worker() + ", reported by "
                     + command.reader() + ": " + command.cause();
-            loseHolder(context, job, output.worker(), cause);
+            loseHolder(context, step, output.worker(), cause);
         } else {
             String cause = "reported by " + command.reader() + " on " + command.worker() + ": " + command.cause();
-            LossDecisions.outputLost(context, job, output, Limits.truncate(cause, Limits.REASON_LENGTH));
+            LossDecisions.outputLost(context, step, output, Limits.truncate(cause, Limits.REASON_LENGTH));
         }
         return CommandContext.accepted();
     }
@@ -113,25 +112,25 @@ final class FetchFailureDecisions {
      * recomputed together, because one at a time would exhaust the reader's loss budget.
      */
     private static void storageUnreachable(
-            CommandContext context, Job job, Attempt reader, Attempt output, String why) {
+            CommandContext context, Step step, Attempt reader, Attempt output, String why) {
         if (CheckpointDecisions.mayReadAgain(reader)) {
             return;
         }
         String cause =
                 Limits.truncate("its stored copy could not be read by " + reader + ": " + why, Limits.REASON_LENGTH);
-        if (job.steps().isResultNeeded()) {
-            LossDecisions.outputLost(context, job, output, cause);
+        if (step.isResultNeeded()) {
+            LossDecisions.outputLost(context, step, output, cause);
         } else {
             LossDecisions.outputsLost(
-                    context, job, output.worker(), LossDecisions.outputsOf(job, output.worker(), true), cause);
+                    context, step, output.worker(), LossDecisions.outputsOf(step, output.worker(), true), cause);
         }
     }
 
-    /** {@code job} is the step that produced the output: the reader's own step or an earlier one. */
-    private static void unreachable(CommandContext context, Job job, Attempt reader, WorkerRef holder, String why) {
-        Job step = context.state().job(reader.id().task().job()).orElseThrow();
-        context.emit(new Event.HolderUnreachable(step.id(), reader.worker(), holder));
-        List<WorkerRef> reporters = reporters(step, holder);
+    /** {@code step} is the one that produced the output: the reader's own step or an earlier one. */
+    private static void unreachable(CommandContext context, Step step, Attempt reader, WorkerRef holder, String why) {
+        Step reading = context.step(reader.id().task());
+        context.emit(new Event.HolderUnreachable(reading.id(), reader.worker(), holder));
+        List<WorkerRef> reporters = reporters(reading, holder);
         boolean isAgreed = reporters.size() > 1;
         if (!isAgreed && canRetryElsewhere(context, reader)) {
             return;
@@ -141,23 +140,23 @@ final class FetchFailureDecisions {
                 : reader.worker() + ", and nobody else could try";
         String cause = "its holder " + holder + " could not be reached by " + who + ", last reported by " + reader.id()
                 + ": " + why;
-        loseHolder(context, job, holder, cause);
+        loseHolder(context, step, holder, cause);
     }
 
-    private static void loseHolder(CommandContext context, Job job, WorkerRef holder, String cause) {
+    private static void loseHolder(CommandContext context, Step step, WorkerRef holder, String cause) {
         String reason = Limits.truncate(cause, Limits.REASON_LENGTH);
-        LossDecisions.resultsLost(context, job, holder, reason);
-        if (job.state() == JobState.RUNNING) {
-            LossDecisions.outputsLost(context, job, holder, LossDecisions.outputsOn(job, holder), reason);
+        LossDecisions.resultsLost(context, step, holder, reason);
+        if (step.state() == StepState.RUNNING) {
+            LossDecisions.outputsLost(context, step, holder, LossDecisions.outputsOn(step, holder), reason);
         }
     }
 
     /** Returns the workers that could not reach the holder, except those that are blamed themselves. */
-    private static List<WorkerRef> reporters(Job job, WorkerRef holder) {
+    private static List<WorkerRef> reporters(Step step, WorkerRef holder) {
         List<WorkerRef> reporters = new ArrayList<>();
-        for (FetchFailure failure : job.fetchFailures()) {
+        for (FetchFailure failure : step.fetchFailures()) {
             if (failure.holder().equals(holder)
-                    && unreachableOnlyFrom(job, failure.reader()).size() < MIN_HOLDERS_TO_BLAME_READER) {
+                    && unreachableOnlyFrom(step, failure.reader()).size() < MIN_HOLDERS_TO_BLAME_READER) {
                 reporters.add(failure.reader());
             }
         }
@@ -165,14 +164,14 @@ final class FetchFailureDecisions {
     }
 
     /** Returns the holders that only this reader has failed to reach. */
-    private static Set<WorkerRef> unreachableOnlyFrom(Job job, WorkerRef reader) {
+    private static Set<WorkerRef> unreachableOnlyFrom(Step step, WorkerRef reader) {
         Set<WorkerRef> missed = new LinkedHashSet<>();
-        for (FetchFailure failure : job.fetchFailures()) {
+        for (FetchFailure failure : step.fetchFailures()) {
             if (failure.reader().equals(reader)) {
                 missed.add(failure.holder());
             }
         }
-        for (FetchFailure failure : job.fetchFailures()) {
+        for (FetchFailure failure : step.fetchFailures()) {
             if (!failure.reader().equals(reader)) {
                 missed.remove(failure.holder());
             }
@@ -203,8 +202,8 @@ final class FetchFailureDecisions {
         if (failure.kind() != Failure.Kind.FETCH) {
             return failure;
         }
-        Job job = context.state().job(reader.id().task().job()).orElseThrow();
-        Set<WorkerRef> missed = unreachableOnlyFrom(job, reader.worker());
+        Step step = context.step(reader.id().task());
+        Set<WorkerRef> missed = unreachableOnlyFrom(step, reader.worker());
         if (missed.size() < MIN_HOLDERS_TO_BLAME_READER) {
             return failure;
         }

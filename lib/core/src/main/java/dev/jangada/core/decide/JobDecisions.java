@@ -1,5 +1,6 @@
 package dev.jangada.core.decide;
 
+import dev.jangada.core.JobId;
 import dev.jangada.core.Limits;
 import dev.jangada.core.command.Command;
 import dev.jangada.core.command.JobSpec;
@@ -13,6 +14,7 @@ import dev.jangada.core.value.FailureCause;
 import dev.jangada.core.value.ForgottenJob;
 import dev.jangada.core.value.StateBytes;
 import java.util.Optional;
+import java.util.function.Function;
 
 /** Decides the commands that submit, cancel, expire and forget jobs. */
 final class JobDecisions {
@@ -51,12 +53,12 @@ final class JobDecisions {
                     Refusal.OUTPUT_IN_USE,
                     other.get().id().value() + " writes to "
                             + spec.output().orElseThrow().describe() + " and is "
-                            + (state.isSuspended(other.get())
+                            + (other.get().isSuspended()
                                     ? "paused or held: resume it with jangada jobs resume"
                                     : other.get().state() + ": wait for it")
                             + ", cancel it, or choose another output");
         }
-        if (state.liveSubmitted() >= Limits.LIVE_JOBS) {
+        if (state.liveJobs().size() >= Limits.LIVE_JOBS) {
             return CommandContext.refused(
                     Refusal.LIMIT, "there are " + Limits.LIVE_JOBS + " live jobs: wait until one of them ends");
         }
@@ -79,81 +81,61 @@ final class JobDecisions {
     }
 
     static Reply cancel(CommandContext context, Command.CancelJob command) {
-        Optional<Job> found = context.state().job(command.job());
-        if (found.isEmpty()) {
-            return unknown(command.job().value());
-        }
-        Job job = found.get();
-        if (job.steps().isLaterStep()) {
-            return refuseLaterStep(context, job);
-        }
-        String reason = Limits.truncate(command.reason(), Limits.REASON_LENGTH);
-        if (job.state().canBeStopped()) {
-            JobTermination.stop(context, job, JobState.CANCELLING, FailureCause.cancelled(reason));
-        }
-        if (command.isForced() && job.state().isStopping()) {
+        return withJob(context, command.job(), job -> {
+            String reason = Limits.truncate(command.reason(), Limits.REASON_LENGTH);
+            if (job.state().canBeStopped()) {
+                JobTermination.stop(context, job, JobState.CANCELLING, FailureCause.cancelled(reason));
+            }
+            if (command.isForced() && job.state().isStopping()) {
 
-            JobTermination.skipCleanup(context, job, "the job was ended by force (" + reason + ")");
-            return CommandContext.accepted();
-        }
-        return switch (job.state()) {
-            case CANCELLING, CANCELLED -> CommandContext.accepted();
+                JobTermination.skipCleanup(context, job, "the job was ended by force (" + reason + ")");
+                return CommandContext.accepted();
+            }
+            return switch (job.state()) {
+                case CANCELLING, CANCELLED -> CommandContext.accepted();
 
-            case SUBMITTED, PLANNING, RUNNING, STEPPING, PUBLISHING, FAILING, FAILED, SUCCEEDED ->
-                CommandContext.refused(
-                        Refusal.WRONG_STATE, job + " is " + job.state() + ": there is nothing to cancel");
-        };
+                case SUBMITTED, PLANNING, RUNNING, PUBLISHING, FAILING, FAILED, SUCCEEDED ->
+                    CommandContext.refused(
+                            Refusal.WRONG_STATE, job + " is " + job.state() + ": there is nothing to cancel");
+            };
+        });
     }
 
     static Reply expire(CommandContext context, Command.ExpireJob command) {
-        Optional<Job> found = context.state().job(command.job());
-        if (found.isEmpty()) {
-            return unknown(command.job().value());
-        }
-        Job job = found.get();
-        if (job.steps().isLaterStep()) {
-            return refuseLaterStep(context, job);
-        }
-        if (job.heldUntilMillis()
-                .filter(end -> context.position().timeMillis() >= end)
-                .isPresent()) {
-            SuspensionDecisions.endHold(context, job);
+        return withJob(context, command.job(), job -> {
+            if (job.heldUntilMillis()
+                    .filter(end -> context.position().timeMillis() >= end)
+                    .isPresent()) {
+                SuspensionDecisions.endHold(context, job);
+                return CommandContext.accepted();
+            }
+            long deadline = job.spec().options().deadlineMillis();
+            long took = context.position().timeMillis() - job.submittedMillis();
+            if (!job.state().canBeStopped()) {
+                return CommandContext.refused(
+                        Refusal.WRONG_STATE, job + " is " + job.state() + ", so its deadline no longer applies");
+            }
+            if (deadline == 0 || took < deadline) {
+                return CommandContext.refused(Refusal.WRONG_STATE, job + " has not exceeded its deadline");
+            }
+            JobTermination.stop(context, job, JobState.FAILING, FailureCause.deadlinePassed(deadline));
             return CommandContext.accepted();
-        }
-        long deadline = job.spec().options().deadlineMillis();
-        long took = context.position().timeMillis() - job.submittedMillis();
-        if (!job.state().canBeStopped()) {
-            return CommandContext.refused(
-                    Refusal.WRONG_STATE, job + " is " + job.state() + ", so its deadline no longer applies");
-        }
-        if (deadline == 0 || took < deadline) {
-            return CommandContext.refused(Refusal.WRONG_STATE, job + " has not exceeded its deadline");
-        }
-        JobTermination.stop(context, job, JobState.FAILING, FailureCause.deadlinePassed(deadline));
-        return CommandContext.accepted();
+        });
     }
 
     static Reply forget(CommandContext context, Command.ForgetJob command) {
-        Optional<Job> found = context.state().job(command.job());
-        if (found.isEmpty()) {
-            return unknown(command.job().value());
-        }
-        if (!found.get().isEnded()) {
-            return CommandContext.refused(
-                    Refusal.WRONG_STATE, found.get() + " is " + found.get().state() + ": it has not ended");
-        }
-        if (found.get().steps().isLaterStep()) {
-            return refuseLaterStep(context, found.get());
-        }
-        context.state().lastStep(found.get()).ifPresent(last -> context.emit(new Event.JobForgotten(last.id())));
-        context.emit(new Event.JobForgotten(command.job()));
-        return CommandContext.accepted();
+        return withJob(context, command.job(), job -> {
+            if (!job.isEnded()) {
+                return CommandContext.refused(Refusal.WRONG_STATE, job + " is " + job.state() + ": it has not ended");
+            }
+            context.emit(new Event.JobForgotten(command.job()));
+            return CommandContext.accepted();
+        });
     }
 
-    static Reply refuseLaterStep(CommandContext context, Job step) {
-        return CommandContext.refused(
-                Refusal.WRONG_STATE,
-                step + " is a step of " + context.state().firstStep(step) + ": use the id of that job instead");
+    /** Applies {@code then} to the job if it exists. Otherwise returns a refusal. */
+    static Reply withJob(CommandContext context, JobId id, Function<Job, Reply> then) {
+        return context.state().job(id).map(then).orElseGet(() -> unknown(id.value()));
     }
 
     static Reply unknown(String job) {

@@ -8,11 +8,13 @@ import dev.jangada.core.event.Event;
 import dev.jangada.core.event.RetryReason;
 import dev.jangada.core.event.StopCause;
 import dev.jangada.core.lifecycle.JobState;
+import dev.jangada.core.lifecycle.StepState;
 import dev.jangada.core.lifecycle.TaskState;
 import dev.jangada.core.state.Attempt;
 import dev.jangada.core.state.Job;
 import dev.jangada.core.state.PublicationStatus;
 import dev.jangada.core.state.Stage;
+import dev.jangada.core.state.Step;
 import dev.jangada.core.state.Task;
 import dev.jangada.core.value.FailureCause;
 import java.util.Optional;
@@ -32,7 +34,7 @@ final class JobTermination {
             return;
         }
         TaskId task = ended.id().task();
-        Job job = context.state().job(task.job()).orElseThrow();
+        Job job = context.job(task);
         Optional<FailureCause> spent = RetryBudgets.checkExhausted(job, task.kind(), ended, reason);
         if (spent.isPresent()) {
             failTask(context, job, task, spent.get());
@@ -42,14 +44,14 @@ final class JobTermination {
     }
 
     static TaskState stateToWaitIn(Job job, TaskKind kind) {
-        boolean waitsForMaps = kind == TaskKind.REDUCE && !job.isCommitted(TaskKind.MAP);
+        boolean waitsForMaps = kind == TaskKind.REDUCE && !job.currentStep().isCommitted(TaskKind.MAP);
         return waitsForMaps ? TaskState.BLOCKED : TaskState.READY;
     }
 
     /** Handles a failed attempt in the same way, except that a permanent failure fails the job immediately. */
     static void retryOrFail(CommandContext context, Attempt failed, Failure failure) {
         TaskId task = failed.id().task();
-        Job job = context.state().job(task.job()).orElseThrow();
+        Job job = context.job(task);
         boolean isPermanent = failure.kind() == Failure.Kind.PERMANENT;
         if (failed.task().hasLiveAttempt() && !isPermanent) {
             return;
@@ -82,7 +84,7 @@ final class JobTermination {
 
     private static void failTask(CommandContext context, Job job, TaskId task, FailureCause failureCause) {
         if (task.kind() != TaskKind.CHECK && SuspensionDecisions.holdsAfterFailure(context, job)) {
-            SuspensionDecisions.suspend(context, context.state().firstStep(job), Optional.of(failureCause));
+            SuspensionDecisions.suspend(context, job, Optional.of(failureCause));
             return;
         }
         job.task(task).ifPresent(known -> stopLive(context, known));
@@ -99,14 +101,20 @@ final class JobTermination {
     }
 
     /**
-     * Stops all steps and attempts of a job. If the job may have staged files, its first step queues an ABORT task to
+     * Stops the attempts and the current step of a job. If the job may have staged files, it queues an ABORT task to
      * remove them. A runtime job may have staged files even if it has no output. Like any task, the ABORT task waits
      * until a worker is available.
      */
-    static void stop(CommandContext context, Job step, JobState to, FailureCause failureCause) {
-        Job job = context.state().firstStep(step);
-        StepDecisions.stopLive(context, job, to, failureCause);
-        stopStep(context, job, to, failureCause);
+    static void stop(CommandContext context, Job job, JobState to, FailureCause failureCause) {
+        context.emit(new Event.JobStateChanged(job.id(), to, Optional.of(failureCause)));
+        job.stages().forEach(stage -> stopLive(context, stage));
+        context.emit(new Event.TasksDropped(job.id()));
+        Step step = job.currentStep();
+        if (step.state().isWorking()) {
+            context.emit(
+                    new Event.StepEnded(step.id(), to == JobState.FAILING ? StepState.FAILED : StepState.CANCELLED));
+            StepDecisions.releaseReads(context, step);
+        }
         boolean mayHaveLeft = job.counts().started() > 0
                 && (job.spec().output().isPresent() || job.spec().isRuntimeJob());
         if (mayHaveLeft) {
@@ -116,13 +124,10 @@ final class JobTermination {
         }
     }
 
-    /** Stops the attempts and drops the unfinished tasks of one step. */
-    static void stopStep(CommandContext context, Job job, JobState to, FailureCause failureCause) {
-        context.emit(new Event.JobStateChanged(job.id(), to, Optional.of(failureCause)));
-        for (Stage stage : job.stages()) {
-            stopLive(context, stage);
-        }
-        context.emit(new Event.TasksDropped(job.id()));
+    /** Stops the attempts of a running step, and ends it so that another step can take its place. */
+    static void discard(CommandContext context, Step step) {
+        step.stages().forEach(stage -> stopLive(context, stage));
+        context.emit(new Event.StepEnded(step.id(), StepState.DISCARDED));
     }
 
     private static void stopLive(CommandContext context, Stage stage) {

@@ -9,10 +9,11 @@ import dev.jangada.core.event.Event;
 import dev.jangada.core.event.RetryReason;
 import dev.jangada.core.event.StopCause;
 import dev.jangada.core.lifecycle.JobState;
+import dev.jangada.core.lifecycle.StepState;
 import dev.jangada.core.lifecycle.TaskState;
 import dev.jangada.core.state.Attempt;
-import dev.jangada.core.state.Job;
 import dev.jangada.core.state.Stage;
+import dev.jangada.core.state.Step;
 import dev.jangada.core.state.StepResult;
 import dev.jangada.core.state.Task;
 import dev.jangada.core.state.Worker;
@@ -51,23 +52,26 @@ final class LossDecisions {
                 JobTermination.retryOrFail(context, attempt, RetryReason.ATTEMPT_LOST, cause);
             }
         }
-        for (Job job : List.copyOf(context.state().liveJobs())) {
-            resultsLost(context, job, ref, cause);
-            if (worker.neededOutputs(job.id()) > 0) {
-                outputsLost(context, job, ref, outputsOn(job, ref), cause);
+        List<Step> steps = context.state().liveJobs().stream()
+                .flatMap(job -> job.steps().stream())
+                .toList();
+        for (Step step : steps) {
+            resultsLost(context, step, ref, cause);
+            if (worker.neededOutputs(step.id()) > 0) {
+                outputsLost(context, step, ref, outputsOn(step, ref), cause);
             }
         }
     }
 
     /** Returns the maps whose output exists only on {@code holder}. */
-    static List<Integer> outputsOn(Job job, WorkerRef holder) {
-        return outputsOf(job, holder, false);
+    static List<Integer> outputsOn(Step step, WorkerRef holder) {
+        return outputsOf(step, holder, false);
     }
 
     /** Returns the maps that {@code holder} committed: either those whose output is stored, or the others. */
-    static List<Integer> outputsOf(Job job, WorkerRef holder, boolean stored) {
+    static List<Integer> outputsOf(Step step, WorkerRef holder, boolean stored) {
         List<Integer> maps = new ArrayList<>();
-        Stage stage = job.stage(TaskKind.MAP).orElseThrow();
+        Stage stage = step.stage(TaskKind.MAP).orElseThrow();
         for (int i = 0; i < stage.size(); i++) {
             if (stage.state(i) == TaskState.COMMITTED) {
                 Attempt winner = stage.task(i).flatMap(Task::committed).orElseThrow();
@@ -79,38 +83,62 @@ final class LossDecisions {
         return maps;
     }
 
-    /** Handles the loss of one needed output of the step {@code job}, whether it was stored or not. */
-    static void outputLost(CommandContext context, Job job, Attempt output, String cause) {
-        if (job.steps().isResultNeeded()) {
+    /** Handles the loss of one needed output of {@code step}, whether it was stored or not. */
+    static void outputLost(CommandContext context, Step step, Attempt output, String cause) {
+        if (step.isResultNeeded()) {
             StepDecisions.rollBack(context, output, cause);
         } else if (output.task().kind() == TaskKind.REDUCE) {
-            rerunReduces(context, job, List.of(output), cause);
+            rerunReduces(context, step, List.of(output), cause);
         } else {
-            outputsLost(context, job, output.worker(), List.of(output.task().index()), cause);
+            outputsLost(context, step, output.worker(), List.of(output.task().index()), cause);
         }
     }
 
     /** Handles the loss of the committed outputs of {@code maps}, which were on {@code holder} and are still needed. */
-    static void outputsLost(CommandContext context, Job job, WorkerRef holder, List<Integer> maps, String cause) {
-        context.emit(new Event.MapOutputsLost(job.id(), holder, maps, cause));
-        Stage reduces = job.stage(TaskKind.REDUCE).orElseThrow();
+    static void outputsLost(CommandContext context, Step step, WorkerRef holder, List<Integer> maps, String cause) {
+        context.emit(new Event.MapOutputsLost(step.id(), holder, maps, cause));
+        Stage reduces = step.stage(TaskKind.REDUCE).orElseThrow();
         if (reduces.count(TaskState.READY) > 0) {
-            context.emit(new Event.StageBlocked(job.id(), TaskKind.REDUCE));
+            context.emit(new Event.StageBlocked(step.id(), TaskKind.REDUCE));
         }
-        Stage stage = job.stage(TaskKind.MAP).orElseThrow();
+        Stage stage = step.stage(TaskKind.MAP).orElseThrow();
         for (int map : maps) {
             Task task = stage.task(map).orElseThrow();
-            if (task.losses() >= RetryBudgets.lossBudget(job, TaskKind.MAP)) {
+            if (task.losses() >= RetryBudgets.lossBudget(step.job(), TaskKind.MAP)) {
                 Attempt last = task.attempts().get(task.attempts().size() - 1);
                 context.emit(new Event.TaskFailed(task.id()));
                 FailureCause failureCause =
                         RetryBudgets.failureCause(FailureCause.Kind.LOSS_BUDGET_SPENT, last, task.losses(), cause);
-                JobTermination.stop(context, job, JobState.FAILING, failureCause);
+                JobTermination.stop(context, step.job(), JobState.FAILING, failureCause);
                 return;
             }
         }
-        if (!job.isDeterministic() || ResumeDecisions.isRevised(context, job)) {
+        if (!step.isDeterministic() || ResumeDecisions.isRevised(step)) {
             resetReduces(context, reduces);
+        }
+    }
+
+    /**
+     * Records the loss of map outputs whose workers have left while no reduce needed them. Call it before committed
+     * reduces run again. Otherwise:
+     *
+     * <ol>
+     *   <li>All reduces of the last step are committed, and the step waits for a lost map only for its counters.
+     *   <li>Another worker leaves. Its map outputs are not needed, so they do not count as lost.
+     *   <li>The job resumes with new code, and its reduces wait for outputs on a worker that no longer exists.
+     * </ol>
+     */
+    static void loseUnwatchedOutputs(CommandContext context, Step step) {
+        Stage maps = step.stage(TaskKind.MAP).orElseThrow();
+        boolean hasReduces = StepResult.producerKind(step) == TaskKind.REDUCE;
+        for (int i = 0; hasReduces && i < maps.size(); i++) {
+            maps.task(i)
+                    .flatMap(Task::committed)
+                    .filter(output -> output.keepsRunFile() && !output.isStored())
+                    .map(Attempt::worker)
+                    .filter(holder -> context.state().trusted(holder).isEmpty())
+                    .ifPresent(holder -> context.emit(new Event.MapOutputsLost(
+                            step.id(), holder, outputsOn(step, holder), "worker " + holder + " has left")));
         }
     }
 
@@ -146,43 +174,42 @@ final class LossDecisions {
     }
 
     /**
-     * Handles the loss of the result parts that {@code holder} stores for later steps. If the step {@code job} is still
+     * Handles the loss of the result parts that {@code holder} stores for later steps. If {@code step} is still
      * running, the reduces that produced them are rerun. If a later step already reads them, the job rolls back.
      */
-    static void resultsLost(CommandContext context, Job job, WorkerRef holder, String cause) {
-        boolean isLeaving =
-                job.state() == JobState.RUNNING && job.steps().next().isPresent();
-        if (!isLeaving && !job.steps().isResultNeeded()) {
+    static void resultsLost(CommandContext context, Step step, WorkerRef holder, String cause) {
+        boolean isLeaving = step.state() == StepState.RUNNING && step.next().isPresent();
+        if (!isLeaving && !step.isResultNeeded()) {
             return;
         }
-        List<Attempt> lost = new ArrayList<>(StepResult.parts(job));
+        List<Attempt> lost = new ArrayList<>(StepResult.parts(step));
         lost.removeIf(part -> !part.worker().equals(holder) || part.isStored());
         if (lost.isEmpty()) {
             return;
         }
-        if (job.steps().isResultNeeded()) {
+        if (step.isResultNeeded()) {
             StepDecisions.rollBack(context, lost.get(0), cause);
-        } else if (StepResult.producerKind(job) == TaskKind.REDUCE) {
-            rerunReduces(context, job, lost, cause);
+        } else if (StepResult.producerKind(step) == TaskKind.REDUCE) {
+            rerunReduces(context, step, lost, cause);
         } // Otherwise maps produced the result, and they are rerun like any lost map.
     }
 
-    private static void rerunReduces(CommandContext context, Job job, List<Attempt> lost, String cause) {
+    private static void rerunReduces(CommandContext context, Step step, List<Attempt> lost, String cause) {
         List<Integer> reduces = lost.stream().map(part -> part.task().index()).toList();
-        context.emit(new Event.ReduceOutputsLost(job.id(), lost.get(0).worker(), reduces, cause));
+        context.emit(new Event.ReduceOutputsLost(step.id(), lost.get(0).worker(), reduces, cause));
         for (Attempt part : lost) {
             Task task = part.task();
-            if (task.losses() >= RetryBudgets.lossBudget(job, TaskKind.REDUCE)) {
+            if (task.losses() >= RetryBudgets.lossBudget(step.job(), TaskKind.REDUCE)) {
                 context.emit(new Event.TaskFailed(task.id()));
                 FailureCause failureCause =
                         RetryBudgets.failureCause(FailureCause.Kind.LOSS_BUDGET_SPENT, part, task.losses(), cause);
-                JobTermination.stop(context, job, JobState.FAILING, failureCause);
+                JobTermination.stop(context, step.job(), JobState.FAILING, failureCause);
                 return;
             }
         }
-        Stage maps = job.stage(TaskKind.MAP).orElseThrow();
+        Stage maps = step.stage(TaskKind.MAP).orElseThrow();
         if (!maps.isCommitted()) {
-            context.emit(new Event.StageBlocked(job.id(), TaskKind.REDUCE));
+            context.emit(new Event.StageBlocked(step.id(), TaskKind.REDUCE));
         }
     }
 }

@@ -5,9 +5,8 @@ import dev.jangada.core.command.Failure;
 import dev.jangada.core.command.PoisonRecord;
 import dev.jangada.core.event.Event;
 import dev.jangada.core.state.Attempt;
-import dev.jangada.core.state.Job;
+import dev.jangada.core.state.Step;
 import dev.jangada.core.value.RetryRestrictions;
-import dev.jangada.core.value.StepsTaken;
 
 /**
  * Skips records on which user code keeps failing, if the job allows it. See "Skipping Bad Records" in Dean and
@@ -31,17 +30,9 @@ final class RecordSkipping {
             return failure;
         }
         PoisonRecord record = failure.record().get();
-        Job job = context.state().job(failed.id().task().job()).orElseThrow();
-        int allowed = Math.min(job.spec().options().skippableRecords(), Limits.SKIPS_PER_JOB);
-        int before = job.steps().isLaterStep()
-                ? context.state()
-                        .firstStep(job)
-                        .steps()
-                        .taken()
-                        .map(StepsTaken::skips)
-                        .orElse(0)
-                : 0;
-        if (before + job.skips() < allowed) {
+        Step step = context.step(failed.id().task());
+        int allowed = Math.min(step.job().spec().options().skippableRecords(), Limits.SKIPS_PER_JOB);
+        if (step.job().taken().skips() + step.skips() < allowed) {
             context.emit(new Event.RecordSkipped(failed.id().task(), record, restrictions.consecutiveFailures()));
             return failure;
         }

@@ -1,7 +1,7 @@
 package dev.jangada.core.decide;
 
-import dev.jangada.api.internal.JobId;
 import dev.jangada.core.Limits;
+import dev.jangada.core.StepId;
 import dev.jangada.core.TaskKind;
 import dev.jangada.core.command.AttemptResult;
 import dev.jangada.core.command.Command;
@@ -9,14 +9,13 @@ import dev.jangada.core.command.Refusal;
 import dev.jangada.core.command.Reply;
 import dev.jangada.core.command.ResumeRequest;
 import dev.jangada.core.event.Event;
-import dev.jangada.core.lifecycle.JobState;
+import dev.jangada.core.lifecycle.StepState;
 import dev.jangada.core.state.Job;
 import dev.jangada.core.state.ResumePoint;
 import dev.jangada.core.state.Stage;
+import dev.jangada.core.state.Step;
 import dev.jangada.core.value.Checkpoint;
-import dev.jangada.core.value.FailureCause;
 import dev.jangada.core.value.ResumeState;
-import dev.jangada.core.value.Step;
 import dev.jangada.core.value.Suspension;
 import java.util.List;
 import java.util.Optional;
@@ -39,7 +38,7 @@ final class ResumeDecisions {
             return CommandContext.accepted();
         }
         return SuspensionDecisions.withOpenJob(context, command.job(), "resumed", job -> {
-            if (!context.state().isSuspended(job)) {
+            if (!job.isSuspended()) {
                 return CommandContext.refused(Refusal.WRONG_STATE, job + " is neither paused nor held");
             }
             if (job.resume().pending().isPresent()) {
@@ -51,11 +50,11 @@ final class ResumeDecisions {
             boolean needsCheck =
                     request.changesJob() || job.resume().heldFailure().isPresent();
             Optional<String> problem = JobSpecValidator.validate(request.token(), request.applyTo(job.spec()))
-                    .or(() -> needsCheck ? validate(context, job, request) : Optional.empty());
+                    .or(() -> needsCheck ? validate(job, request) : Optional.empty());
             if (problem.isPresent()) {
                 return CommandContext.refused(Refusal.INVALID, problem.get());
             }
-            context.emit(needsCheck ? new Event.CheckQueued(job.id(), request) : resumed(context, job, request));
+            context.emit(needsCheck ? new Event.CheckQueued(job.id(), request) : resumed(job, request));
             return CommandContext.accepted();
         });
     }
@@ -69,7 +68,7 @@ final class ResumeDecisions {
                         .isPresent();
     }
 
-    private static Optional<String> validate(CommandContext context, Job job, ResumeRequest request) {
+    private static Optional<String> validate(Job job, ResumeRequest request) {
         if (job.stage(TaskKind.CHECK).map(Stage::size).orElse(0) >= Limits.CHECKS_PER_JOB) {
             return Optional.of("a job may be resumed at most " + Limits.CHECKS_PER_JOB + " times: run it again");
         }
@@ -77,15 +76,14 @@ final class ResumeDecisions {
         if (wanted != 0 && job.spec().isRuntimeJob()) {
             return Optional.of(job + " is a runtime job and cannot start over: omit --from-step, or run it again");
         }
-        int current = context.state().currentStepNumber(job);
+        int current = job.position();
         if (wanted < 0 || wanted > current) {
             return Optional.of(job + " is in step " + current + ", so --from-step must be 1 to " + current);
         }
-        if (ResumePoint.of(context.state(), job, wanted).isPresent()) {
+        if (ResumePoint.of(job, wanted).isPresent()) {
             return Optional.empty();
         }
-        int earlier = job.steps()
-                .checkpoints()
+        int earlier = job.checkpoints()
                 .latest()
                 .map(checkpoint -> checkpoint.steps() + 1)
                 .filter(step -> step < wanted)
@@ -97,25 +95,26 @@ final class ResumeDecisions {
     static void checked(CommandContext context, Job job, AttemptResult.Checked result) {
         Suspension.Pending pending = job.resume().pending().orElseThrow();
         ResumeRequest request = pending.request();
-        Job step = context.state().currentStep(job);
-        Optional<ResumePoint> point = ResumePoint.of(context.state(), job, request.fromStep());
+        Step step = job.currentStep();
+        Optional<ResumePoint> point = ResumePoint.of(job, request.fromStep());
         if (!step.id().equals(pending.step()) || point.isEmpty()) {
             // The job has moved to another step, for example after a loss, so the check was about other results.
-            validate(context, job, request)
+            validate(job, request)
                     .ifPresentOrElse(
                             problem -> refuse(context, job, problem),
                             () -> context.emit(new Event.CheckQueued(job.id(), request)));
             return;
         }
-        if (step.state() == JobState.RUNNING && !step.isCommitted(TaskKind.MAP)) {
+        if (step.state() == StepState.RUNNING && !step.isCommitted(TaskKind.MAP)) {
             // Committed reduces have read a map output that is lost, and that may now come out different.
+            LossDecisions.loseUnwatchedOutputs(context, step);
             LossDecisions.resetReduces(context, step.stage(TaskKind.REDUCE).orElseThrow());
         }
         context.emit(new Event.JobRevised(job.id(), result.inputs()));
         if (!point.get().keepsCurrentStep()) {
             discard(context, job, step, point.get());
         }
-        context.emit(resumed(context, job, request));
+        context.emit(resumed(job, request));
     }
 
     /** Refuses the pending request. The job stays suspended and keeps its results. */
@@ -123,43 +122,31 @@ final class ResumeDecisions {
         context.emit(new Event.ResumeRefused(job.id(), reason));
     }
 
-    private static Event resumed(CommandContext context, Job job, ResumeRequest request) {
-        return new Event.JobResumed(job.id(), request.token(), ResumePoint.describeKept(context.state(), job));
+    private static Event resumed(Job job, ResumeRequest request) {
+        return new Event.JobResumed(job.id(), request.token(), ResumePoint.describeKept(job));
     }
 
     /** Replaces the current step with a new one that starts at {@code point}. */
-    private static void discard(CommandContext context, Job job, Job step, ResumePoint point) {
-        Optional<Step> repeated = step.steps()
-                .step()
-                .filter(same -> point.keptSteps() == context.state().currentStepNumber(job) - 1);
-        if (step.steps().isLaterStep()) {
-            JobTermination.stopStep(context, step, JobState.CANCELLING, FailureCause.cancelled("it is discarded"));
-            JobTermination.finish(context, step);
-            if (repeated.isEmpty()) {
-                StepDecisions.releaseReads(context, step);
-            }
-
-        } else {
-            context.emit(new Event.JobStateChanged(job.id(), JobState.STEPPING, Optional.empty()));
+    private static void discard(CommandContext context, Job job, Step step, ResumePoint point) {
+        boolean isRepeated = point.keptSteps() == job.position() - 1;
+        JobTermination.discard(context, step);
+        if (!isRepeated) {
+            StepDecisions.releaseReads(context, step);
         }
         context.emit(new Event.StepsDiscarded(job.id(), point.keptSteps()));
-        if (step.steps().isLaterStep()) {
-            context.emit(new Event.JobForgotten(step.id()));
-        }
-        List<JobId> checkpointed =
-                job.steps().checkpoints().latest().map(Checkpoint::ids).orElse(List.of());
+        List<StepId> checkpointed =
+                job.checkpoints().latest().map(Checkpoint::ids).orElse(List.of());
         StepDecisions.begin(
                 context,
                 job,
                 point.from(),
-                repeated.map(Step::reads).orElse(List.of()),
-                repeated.map(Step::stored).orElse(checkpointed));
+                isRepeated ? step.spec().reads() : List.of(),
+                isRepeated ? step.spec().stored() : checkpointed);
     }
 
     /** Returns whether the job's code or inputs may have changed while {@code step} was running. */
-    static boolean isRevised(CommandContext context, Job step) {
-        return context.state()
-                .firstStep(step)
+    static boolean isRevised(Step step) {
+        return step.job()
                 .resume()
                 .revision()
                 .filter(revision -> revision.step().equals(step.id()))

@@ -7,8 +7,8 @@ import dev.jangada.core.command.PlanSummary;
 import dev.jangada.core.command.ReduceSizing;
 import dev.jangada.core.command.ShuffleSize;
 import dev.jangada.core.event.Event;
-import dev.jangada.core.lifecycle.JobState;
-import dev.jangada.core.state.Job;
+import dev.jangada.core.lifecycle.StepState;
+import dev.jangada.core.state.Step;
 import dev.jangada.core.value.Checkpoint;
 import dev.jangada.core.value.ReduceLayout;
 import java.util.List;
@@ -20,7 +20,7 @@ final class SizingDecisions {
     private SizingDecisions() {}
 
     /** Returns the first problem with the sizing of a plan or with the size of an output. */
-    static Optional<String> validate(CommandContext context, Job job, AttemptResult result) {
+    static Optional<String> validate(Step step, AttemptResult result) {
         if (!(result instanceof AttemptResult.Planned planned)) {
             return isValid(result.shuffled())
                     ? Optional.empty()
@@ -30,7 +30,7 @@ final class SizingDecisions {
         boolean isSingleTask = plan.maps() == 0
                 && plan.maxReduces() == 1
                 && planned.next().isEmpty()
-                && !job.steps().isLaterStep();
+                && step.id().isFirst();
         if (plan.isTentative() && !isSingleTask) {
             return Optional.of("only a plan with one task for the whole job can be tentative");
         }
@@ -38,7 +38,7 @@ final class SizingDecisions {
             if (plan.reduces() == 0 || sizing.parallelism() < 1 || sizing.probeOutputs() < 0) {
                 return Optional.of("the sizing of the plan needs at least one partition and one task");
             }
-            return merged(context, job, sizing).size() == sizing.merged().size()
+            return merged(step, sizing).size() == sizing.merged().size()
                     ? Optional.empty()
                     : Optional.of("the plan merges a result twice, or one that the step may not read");
         });
@@ -53,29 +53,29 @@ final class SizingDecisions {
                 && size.hotPartitions().values().stream().allMatch(bytes -> bytes >= 0 && bytes <= size.bytes());
     }
 
-    private static List<Checkpoint.Result> merged(CommandContext context, Job job, ReduceSizing sizing) {
-        return StepDecisions.results(context, job).stream()
+    private static List<Checkpoint.Result> merged(Step step, ReduceSizing sizing) {
+        return StepDecisions.results(step).stream()
                 .filter(result -> sizing.merged().contains(result.step()))
                 .toList();
     }
 
     /** Chooses the reduce tasks of a step whose maps are all committed. They stay the same if a map runs again. */
-    static void sizeReduces(CommandContext context, Job job) {
-        PlanSummary plan = job.plan().orElseThrow();
-        if (plan.sizing().isEmpty() || job.shuffle().layout().isPresent()) {
+    static void sizeReduces(CommandContext context, Step step) {
+        PlanSummary plan = step.plan().orElseThrow();
+        if (plan.sizing().isEmpty() || step.shuffle().layout().isPresent()) {
             return;
         }
-        ShuffleSize input = job.shuffle().mapOutputs();
-        for (Checkpoint.Result result : merged(context, job, plan.sizing().get())) {
+        ShuffleSize input = step.shuffle().mapOutputs();
+        for (Checkpoint.Result result : merged(step, plan.sizing().get())) {
             input = input.plus(result.size());
         }
         context.emit(new Event.ReducesSized(
-                job.id(), input, ReduceLayout.of(plan.reduces(), plan.sizing().get(), input)));
+                step.id(), input, ReduceLayout.of(plan.reduces(), plan.sizing().get(), input)));
     }
 
     /** Starts a job from its beginning in ordinary steps, because its data has outgrown the single task. */
-    static void distribute(CommandContext context, Job first) {
-        context.emit(new Event.JobStateChanged(first.id(), JobState.STEPPING, Optional.empty()));
-        StepDecisions.begin(context, first, Blob.EMPTY, List.of(), List.of());
+    static void distribute(CommandContext context, Step first) {
+        context.emit(new Event.StepEnded(first.id(), StepState.FINISHED));
+        StepDecisions.begin(context, first.job(), Blob.EMPTY, List.of(), List.of());
     }
 }

@@ -43,9 +43,8 @@ final class StateQuota {
 
     /** Returns a refusal if the submitter of {@code spec} already has the maximum number of live jobs. */
     static Optional<Reply> checkLiveJobs(CommandContext context, JobSpec spec) {
-        long live = liveOfSubmitter(context, spec)
-                .filter(job -> !job.steps().isLaterStep())
-                .count();
+        long live = liveOfSubmitter(context, spec).count();
+
         return hasSubmitterQuota(spec) && live >= Limits.LIVE_JOBS_PER_SUBMITTER
                 ? Optional.of(
                         CommandContext.refused(

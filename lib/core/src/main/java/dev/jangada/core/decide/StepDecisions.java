@@ -1,8 +1,8 @@
 package dev.jangada.core.decide;
 
-import dev.jangada.api.internal.JobId;
 import dev.jangada.core.Blob;
 import dev.jangada.core.Limits;
+import dev.jangada.core.StepId;
 import dev.jangada.core.TaskKind;
 import dev.jangada.core.command.AttemptResult;
 import dev.jangada.core.command.NextStep;
@@ -10,15 +10,16 @@ import dev.jangada.core.command.Refusal;
 import dev.jangada.core.command.Reply;
 import dev.jangada.core.event.Event;
 import dev.jangada.core.lifecycle.JobState;
+import dev.jangada.core.lifecycle.StepState;
 import dev.jangada.core.state.Attempt;
 import dev.jangada.core.state.Job;
+import dev.jangada.core.state.Step;
 import dev.jangada.core.state.StepResult;
 import dev.jangada.core.state.StoredOutputs;
 import dev.jangada.core.value.Checkpoint;
 import dev.jangada.core.value.Checkpoints;
 import dev.jangada.core.value.FailureCause;
-import dev.jangada.core.value.Step;
-import dev.jangada.core.value.StepsTaken;
+import dev.jangada.core.value.StepSpec;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -35,27 +36,22 @@ final class StepDecisions {
     private StepDecisions() {}
 
     /** Returns a refusal if the plan is inconsistent with the job's other steps or exceeds a limit. */
-    static Optional<Reply> checkPlan(CommandContext context, Job job, AttemptResult.Planned planned) {
-        Job first = context.state().firstStep(job);
-        boolean publishes = first.plan().orElse(planned.plan()).publishes();
+    static Optional<Reply> checkPlan(Step step, AttemptResult.Planned planned) {
+        boolean publishes = step.job().firstStep().plan().orElse(planned.plan()).publishes();
         if (planned.plan().publishes() != publishes) {
             return refused(
                     Refusal.INVALID,
-                    job
+                    step
                             + (publishes
                                     ? " must publish an output, like the first step of its job"
                                     : " must not publish, because its job has no output"));
         }
         return planned.next()
                 .flatMap(next -> checkPlan(
-                        context,
-                        job,
-                        planned.plan().maps(),
-                        (int) planned.plan().maxReduces(),
-                        next));
+                        step, planned.plan().maps(), (int) planned.plan().maxReduces(), next));
     }
 
-    private static Optional<Reply> checkPlan(CommandContext context, Job job, int maps, int reduces, NextStep next) {
+    private static Optional<Reply> checkPlan(Step step, int maps, int reduces, NextStep next) {
         if (next.from().size() > Limits.STEP_FROM_BYTES) {
             return refused(
                     Refusal.INVALID,
@@ -63,30 +59,30 @@ final class StepDecisions {
                             + " bytes, but has " + next.from().size()
                             + ": use fewer data sets and broadcast variables, or divide the job");
         }
-        List<JobId> reads = new ArrayList<>(stored(job));
-        reads.addAll(reads(job));
+        List<StepId> reads = new ArrayList<>(step.spec().stored());
+        reads.addAll(step.spec().reads());
         if (!reads.containsAll(next.keeps())
                 || new LinkedHashSet<>(next.keeps()).size() < next.keeps().size()) {
             return refused(
                     Refusal.INVALID,
-                    "the plan of " + job + " keeps the results of " + next.keeps() + ", but may read only " + reads);
+                    "the plan of " + step + " keeps the results of " + next.keeps() + ", but may read only " + reads);
         }
-        Set<JobId> kept = new LinkedHashSet<>(next.keeps());
+        Set<StepId> kept = new LinkedHashSet<>(next.keeps());
         long parts = reduces > 0 ? reduces : maps;
-        for (Checkpoint.Result result : results(context, job)) {
+        for (Checkpoint.Result result : results(step)) {
             parts += kept.contains(result.step()) ? result.parts() : 0;
         }
         if (parts > Limits.PARTS_PER_STEP) {
             return refused(
                     Refusal.LIMIT,
-                    "a step may read at most " + Limits.PARTS_PER_STEP + " result parts, but the step after " + job
+                    "a step may read at most " + Limits.PARTS_PER_STEP + " result parts, but the step after " + step
                             + " would read " + parts
                             + (reduces > 0
                                     ? ": lower --reducers, or raise --split-size"
                                     : ": raise --split-size, or lower --reducers"));
         }
-        Job first = context.state().firstStep(job);
-        return last(first) < Limits.STEPS_PER_JOB
+
+        return step.id().number() < Limits.STEPS_PER_JOB
                 ? Optional.empty()
                 : refused(
                         Refusal.LIMIT,
@@ -95,54 +91,36 @@ final class StepDecisions {
     }
 
     /** Returns all results that a step may read, from the checkpoint or from workers, oldest first. */
-    static List<Checkpoint.Result> results(CommandContext context, Job step) {
-        return results(context, context.state().firstStep(step), stored(step), reads(step));
+    static List<Checkpoint.Result> results(Step step) {
+        return results(step.job(), step.spec().stored(), step.spec().reads());
     }
 
-    private static List<Checkpoint.Result> results(
-            CommandContext context, Job first, List<JobId> stored, List<JobId> reads) {
-        List<Checkpoint.Result> results =
-                new ArrayList<>(first.steps().checkpoints().resultsOf(stored));
-        for (JobId id : reads) {
-            Job result = context.state().job(id).orElseThrow();
+    private static List<Checkpoint.Result> results(Job job, List<StepId> stored, List<StepId> reads) {
+        List<Checkpoint.Result> results = new ArrayList<>(job.checkpoints().resultsOf(stored));
+        for (StepId id : reads) {
+            Step result = job.step(id).orElseThrow();
+            int parts =
+                    result.stage(StepResult.producerKind(result)).orElseThrow().size();
             results.add(new Checkpoint.Result(
-                    id,
-                    parts(context, id),
-                    StoredOutputs.filesOf(result),
-                    result.shuffle().result()));
+                    id, parts, StoredOutputs.filesOf(result), result.shuffle().result()));
         }
         return results;
-    }
-
-    /** Returns the number of parts of a result that is stored on workers. */
-    static int parts(CommandContext context, JobId result) {
-        Job step = context.state().job(result).orElseThrow();
-        return step.stage(StepResult.producerKind(step)).orElseThrow().size();
     }
 
     private static Optional<Reply> refused(Refusal code, String message) {
         return Optional.of(CommandContext.refused(code, message));
     }
 
-    /** Returns the steps whose results {@code step} may read from the checkpoint. */
-    static List<JobId> stored(Job step) {
-        return step.steps().step().map(Step::stored).orElse(List.of());
-    }
-
-    /** Returns the steps whose results {@code step} may read from workers. */
-    private static List<JobId> reads(Job step) {
-        return step.steps().step().map(Step::reads).orElse(List.of());
-    }
-
     /**
      * Ends the step {@code done}, whose tasks are all committed, and starts the next step. If all that it may read is
      * stored, that is a checkpoint.
      */
-    static void advance(CommandContext context, Job done, NextStep next) {
-        boolean isStored = StoredOutputs.awaited(context.state(), done).isEmpty();
-        context.emit(new Event.JobStateChanged(done.id(), JobState.STEPPING, Optional.empty()));
-        List<JobId> kept = new ArrayList<>();
-        for (JobId earlier : reads(done)) {
+    static void advance(CommandContext context, Step done) {
+        NextStep next = done.next().orElseThrow();
+        boolean isStored = StoredOutputs.awaited(done).isEmpty();
+        context.emit(new Event.StepEnded(done.id(), StepState.FINISHED));
+        List<StepId> kept = new ArrayList<>();
+        for (StepId earlier : done.spec().reads()) {
             if (next.keeps().contains(earlier)) {
                 kept.add(earlier);
             } else {
@@ -150,40 +128,24 @@ final class StepDecisions {
             }
         }
         kept.add(done.id());
-        List<JobId> stored =
-                stored(done).stream().filter(next.keeps()::contains).toList();
-        Job first = context.state().firstStep(done);
+        List<StepId> stored =
+                done.spec().stored().stream().filter(next.keeps()::contains).toList();
         if (isStored) {
-            CheckpointDecisions.record(context, done, next.from(), results(context, first, stored, kept));
+            CheckpointDecisions.record(context, done, next.from(), results(done.job(), stored, kept));
         }
-        begin(context, first, next.from(), kept, stored);
+        begin(context, done.job(), next.from(), kept, stored);
     }
 
-    /** Starts a step. */
-    static void begin(CommandContext context, Job first, Blob from, List<JobId> reads, List<JobId> stored) {
-        int number = last(first) + 1;
-        context.emit(new Event.StepBegan(new Step(first.id(), number, from, reads, stored)));
-    }
-
-    private static int last(Job first) {
-        return first.steps().taken().map(StepsTaken::last).orElse(1);
+    /** Starts the next step of a job whose current step has ended. */
+    static void begin(CommandContext context, Job job, Blob from, List<StepId> reads, List<StepId> stored) {
+        StepId id = new StepId(job.id(), job.taken().last() + 1);
+        context.emit(new Event.StepBegan(new StepSpec(id, from, reads, stored)));
     }
 
     /** Releases the results that {@code step} was allowed to read. */
-    static void releaseReads(CommandContext context, Job step) {
-        for (JobId result : reads(step)) {
+    static void releaseReads(CommandContext context, Step step) {
+        for (StepId result : step.spec().reads()) {
             context.emit(new Event.ResultReleased(result));
-        }
-    }
-
-    /** Stops the job's running later step, if there is one. Later steps need no cleanup. */
-    static void stopLive(CommandContext context, Job first, JobState to, FailureCause failureCause) {
-        Optional<Job> live =
-                context.state().lastStep(first).filter(step -> step.state().isWorking());
-        if (live.isPresent()) {
-            JobTermination.stopStep(context, live.get(), to, failureCause);
-            JobTermination.finish(context, live.get());
-            releaseReads(context, live.get());
         }
     }
 
@@ -194,25 +156,20 @@ final class StepDecisions {
      * @param lost an attempt that produced the result or, for a checkpoint, the attempt that could not read it
      */
     static void rollBack(CommandContext context, Attempt lost, String cause) {
-        Job first = context.state()
-                .firstStep(context.state().job(lost.id().task().job()).orElseThrow());
-        Job undone = context.state().lastStep(first).orElseThrow();
-        stopLive(
-                context,
-                first,
-                JobState.CANCELLING,
-                FailureCause.cancelled("a result that it may read is lost: " + cause));
-        context.emit(new Event.StepsUndone(first.id(), cause));
-        int times = rollbacksCharged(first);
-        if (times >= RetryBudgets.lossBudget(first, TaskKind.PLAN)) {
+        Job job = context.job(lost.id().task());
+        Step undone = job.currentStep();
+        JobTermination.discard(context, undone);
+        releaseReads(context, undone);
+        context.emit(new Event.StepsUndone(job.id(), cause));
+        int times = rollbacksCharged(job);
+        if (times >= RetryBudgets.lossBudget(job, TaskKind.PLAN)) {
             FailureCause failureCause = RetryBudgets.failureCause(FailureCause.Kind.RESULTS_LOST, lost, times, cause);
-            JobTermination.stop(context, first, JobState.FAILING, failureCause);
+            JobTermination.stop(context, job, JobState.FAILING, failureCause);
             return;
         }
-        context.emit(new Event.JobForgotten(undone.id()));
-        Optional<Checkpoint> to = first.steps().checkpoints().latest();
+        Optional<Checkpoint> to = job.checkpoints().latest();
         Blob from = to.map(Checkpoint::from).orElse(Blob.EMPTY);
-        begin(context, first, from, List.of(), to.map(Checkpoint::ids).orElse(List.of()));
+        begin(context, job, from, List.of(), to.map(Checkpoint::ids).orElse(List.of()));
     }
 
     /**
@@ -220,10 +177,10 @@ final class StepDecisions {
      * count. All count again if the checkpoint is lost. Otherwise storage that corrupts every checkpoint would keep the
      * job running forever.
      */
-    private static int rollbacksCharged(Job first) {
-        Checkpoints checkpoints = first.steps().checkpoints();
+    private static int rollbacksCharged(Job job) {
+        Checkpoints checkpoints = job.checkpoints();
         return checkpoints.latest().isPresent()
                 ? checkpoints.rollbacks()
-                : first.steps().taken().map(StepsTaken::undone).orElseThrow();
+                : job.taken().undone();
     }
 }

@@ -1,6 +1,6 @@
 package dev.jangada.core.decide;
 
-import dev.jangada.api.internal.JobId;
+import dev.jangada.core.JobId;
 import dev.jangada.core.command.Command;
 import dev.jangada.core.command.HoldPolicy;
 import dev.jangada.core.command.JobOrigin;
@@ -33,25 +33,20 @@ final class SuspensionDecisions {
             if (job.resume().pending().isPresent()) {
                 stopAttempts(context, job);
                 context.emit(new Event.ResumeRefused(job.id(), "the request was withdrawn by pausing the job"));
-            } else if (!context.state().isSuspended(job)) {
+            } else if (!job.isSuspended()) {
                 suspend(context, job, Optional.empty());
             }
             return CommandContext.accepted();
         });
     }
 
-    /** Applies {@code then} to a submitted job that still has tasks to run. Otherwise returns a refusal. */
+    /** Applies {@code then} to a job that still has a step to run. Otherwise returns a refusal. */
     static Reply withOpenJob(CommandContext context, JobId id, String action, Function<Job, Reply> then) {
-        Job job = context.state().job(id).orElse(null);
-        if (job == null) {
-            return JobDecisions.unknown(id.value());
-        }
-        if (job.steps().isLaterStep()) {
-            return JobDecisions.refuseLaterStep(context, job);
-        }
-        if (job.state().isWorking() || job.state() == JobState.STEPPING) {
-            return then.apply(job);
-        }
+        return JobDecisions.withJob(
+                context, id, job -> job.state().isWorking() ? then.apply(job) : tooLate(job, action));
+    }
+
+    private static Reply tooLate(Job job, String action) {
         String advice = job.failureCause().isEmpty()
                 ? ""
                 : ": its results are not kept, so run it again; --hold-after and --hold-for determine whether and how long a failed job is held";
@@ -60,26 +55,25 @@ final class SuspensionDecisions {
     }
 
     /**
-     * Returns whether the failure of a task of {@code step} holds the job. A job without output has no place for its
+     * Returns whether the failure of a task holds its job. A job without output has no place for its
      * results.
      */
-    static boolean holdsAfterFailure(CommandContext context, Job step) {
-        Job job = context.state().firstStep(step);
+    static boolean holdsAfterFailure(CommandContext context, Job job) {
         HoldPolicy policy = job.spec().options().hold();
-        return step.state().isWorking()
-                && StoredOutputs.isPossible(job)
+        return job.state().isWorking()
+                && StoredOutputs.isPossible(job.firstStep())
                 && policy.forMillis() > 0
                 && context.position().timeMillis() - job.startedMillis() >= policy.afterMillis();
     }
 
     /** Holds a job after {@code failure}, or pauses it if there is none. */
     static void suspend(CommandContext context, Job job, Optional<FailureCause> failure) {
-        stopAttempts(context, context.state().currentStep(job));
+        stopAttempts(context, job);
         context.emit(new Event.JobSuspended(job.id(), failure));
     }
 
-    private static void stopAttempts(CommandContext context, Job step) {
-        for (Stage stage : step.stages()) {
+    private static void stopAttempts(CommandContext context, Job job) {
+        for (Stage stage : job.stages()) {
             for (int i = 0; i < stage.size(); i++) {
                 if (stage.state(i) == TaskState.RUNNING) {
                     for (Attempt attempt : stage.task(i).orElseThrow().liveAttempts()) {
@@ -87,7 +81,7 @@ final class SuspensionDecisions {
                                 attempt.id(), StopCause.JOB_SUSPENDED, "the job is paused or held"));
                     }
                     context.emit(new Event.TaskRequeued(
-                            stage.id(i), JobTermination.stateToWaitIn(step, stage.kind()), RetryReason.JOB_SUSPENDED));
+                            stage.id(i), JobTermination.stateToWaitIn(job, stage.kind()), RetryReason.JOB_SUSPENDED));
                 }
             }
         }

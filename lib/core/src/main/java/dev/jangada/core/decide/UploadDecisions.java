@@ -7,7 +7,7 @@ import dev.jangada.core.command.Reply;
 import dev.jangada.core.command.WorkerProfile;
 import dev.jangada.core.event.Event;
 import dev.jangada.core.state.Attempt;
-import dev.jangada.core.state.Job;
+import dev.jangada.core.state.Step;
 import dev.jangada.core.state.StepResult;
 import dev.jangada.core.state.StoredOutputs;
 import java.util.List;
@@ -28,7 +28,7 @@ final class UploadDecisions {
                     || context.state().trusted(report.worker()).isEmpty()) {
                 return WorkerDecisions.stale(report.worker());
             }
-            Job step = context.state().job(report.output().task().job()).orElseThrow();
+            Step step = context.step(report.output().task());
             if (!output.keepsRunFile()
                     || !StoredOutputs.isPossible(step)
                     || !StepResult.isOutputNeeded(step, output.task().kind())) {
@@ -45,23 +45,21 @@ final class UploadDecisions {
         });
     }
 
-    private static void stored(CommandContext context, Job step, Attempt output) {
+    private static void stored(CommandContext context, Step step, Attempt output) {
         context.emit(new Event.OutputStored(output.id()));
-        Job current = currentStep(context, step);
-        if (StoredOutputs.isWaiting(current)
-                && StoredOutputs.awaited(context.state(), current).isEmpty()) {
-            advance(context, current);
+        Step current = step.job().currentStep();
+        if (StoredOutputs.isWaiting(current) && StoredOutputs.awaited(current).isEmpty()) {
+            StepDecisions.advance(context, current);
         }
     }
 
-    private static void failed(CommandContext context, Job step, Attempt output, int failures, String cause) {
+    private static void failed(CommandContext context, Step step, Attempt output, int failures, String cause) {
         if (output.uploadFailures() < Limits.UPLOAD_FAILURES) {
             context.emit(new Event.UploadFailed(output.id(), failures, cause));
         }
-        boolean isAwaited =
-                output.task().kind() == StepResult.producerKind(step) && StoredOutputs.isAwaited(context.state(), step);
+        boolean isAwaited = output.task().kind() == StepResult.producerKind(step) && StoredOutputs.isAwaited(step);
         if (isAwaited && hasFailedTooOften(context, step, output)) {
-            stopWaiting(context, currentStep(context, step), output + " could not be stored: " + cause);
+            stopWaiting(context, step.job().currentStep(), output + " could not be stored: " + cause);
         }
     }
 
@@ -69,15 +67,15 @@ final class UploadDecisions {
      * Ends a step whose tasks are all committed, unless its result must be stored first. That is the case if a
      * checkpoint is due, or if a preemptible worker holds a part.
      */
-    static void endOrWait(CommandContext context, Job step) {
-        List<Attempt> parts = StoredOutputs.awaited(context.state(), step).stream()
+    static void endOrWait(CommandContext context, Step step) {
+        List<Attempt> parts = StoredOutputs.awaited(step).stream()
                 .flatMap(result -> StepResult.parts(result).stream())
                 .filter(part -> !part.isStored())
                 .toList();
-        boolean isWanted = CheckpointDecisions.isDue(context, context.state().firstStep(step))
+        boolean isWanted = CheckpointDecisions.isDue(context, step.job())
                 || parts.stream().anyMatch(part -> holder(context, part).isPreemptible());
         if (parts.isEmpty() || !StoredOutputs.isPossible(step) || !isWanted) {
-            advance(context, step);
+            StepDecisions.advance(context, step);
             return;
         }
         parts.stream()
@@ -89,29 +87,19 @@ final class UploadDecisions {
     }
 
     /** A step waits longer for a preemptible worker, whose loss is likely. */
-    private static boolean hasFailedTooOften(CommandContext context, Job step, Attempt part) {
+    private static boolean hasFailedTooOften(CommandContext context, Step step, Attempt part) {
         return part.uploadFailures() >= Limits.UPLOAD_FAILURES
                 || (!holder(context, part).isPreemptible()
-                        && part.uploadFailures() >= step.spec().options().failureBudget());
+                        && part.uploadFailures() >= step.job().spec().options().failureBudget());
     }
 
     /** The wait must end, because the job's own files may be what fills the storage, and only the next step deletes them. */
-    private static void stopWaiting(CommandContext context, Job step, String reason) {
-        context.emit(
-                new Event.CheckpointAbandoned(context.state().firstStep(step).id(), reason));
-        advance(context, step);
-    }
-
-    private static void advance(CommandContext context, Job step) {
-        StepDecisions.advance(context, step, step.steps().next().orElseThrow());
+    private static void stopWaiting(CommandContext context, Step step, String reason) {
+        context.emit(new Event.CheckpointAbandoned(step.job().id(), reason));
+        StepDecisions.advance(context, step);
     }
 
     private static WorkerProfile holder(CommandContext context, Attempt part) {
         return context.state().worker(part.worker().worker()).orElseThrow().profile();
-    }
-
-    private static Job currentStep(CommandContext context, Job step) {
-        Job first = context.state().firstStep(step);
-        return context.state().lastStep(first).orElse(first);
     }
 }

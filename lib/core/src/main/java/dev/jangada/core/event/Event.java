@@ -1,8 +1,9 @@
 package dev.jangada.core.event;
 
-import dev.jangada.api.internal.JobId;
 import dev.jangada.core.AttemptId;
 import dev.jangada.core.Blob;
+import dev.jangada.core.JobId;
+import dev.jangada.core.StepId;
 import dev.jangada.core.TaskId;
 import dev.jangada.core.TaskKind;
 import dev.jangada.core.WorkerId;
@@ -19,12 +20,13 @@ import dev.jangada.core.command.ResumeRequest;
 import dev.jangada.core.command.ShuffleSize;
 import dev.jangada.core.command.WorkerProfile;
 import dev.jangada.core.lifecycle.JobState;
+import dev.jangada.core.lifecycle.StepState;
 import dev.jangada.core.lifecycle.TaskState;
 import dev.jangada.core.value.Checkpoint;
 import dev.jangada.core.value.FailureCause;
 import dev.jangada.core.value.Incarnation;
 import dev.jangada.core.value.ReduceLayout;
-import dev.jangada.core.value.Step;
+import dev.jangada.core.value.StepSpec;
 import java.util.List;
 import java.util.Optional;
 
@@ -60,7 +62,7 @@ public sealed interface Event {
         }
     }
 
-    /** A job was created, with a ready PLAN task. */
+    /** A job was created, with its first step. */
     record JobSubmitted(JobId job, String token, JobSpec spec) implements Event {
         @Override
         public void accept(Visitor visitor) {
@@ -82,7 +84,7 @@ public sealed interface Event {
 
     /** An event in the suspension or resumption of a job. */
     sealed interface OfSuspension extends Event {
-        /** Returns the id of the job's first step. */
+
         JobId job();
 
         @Override
@@ -117,7 +119,7 @@ public sealed interface Event {
         }
     }
 
-    /** A PLAN attempt added splits to its job. */
+    /** A PLAN attempt added splits to its step. */
     record SplitsAdded(AttemptId attempt, int firstIndex, List<Blob> splits) implements Event {
         public SplitsAdded {
             splits = List.copyOf(splits);
@@ -130,19 +132,20 @@ public sealed interface Event {
     }
 
     /**
-     * A job's map, reduce and publish tasks were created. The maps are ready and the others are blocked.
+     * A step's plan was committed. Its maps are ready, and its reduces are blocked. The plan of the first step also
+     * creates the job's PUBLISH task.
      *
      * @param next the step that follows, if any
      */
-    record JobPlanned(JobId job, PlanSummary plan, Optional<NextStep> next) implements Event {
+    record StepPlanned(StepId step, PlanSummary plan, Optional<NextStep> next) implements Event {
         @Override
         public void accept(Visitor visitor) {
-            visitor.jobPlanned(this);
+            visitor.stepPlanned(this);
         }
     }
 
     /** All blocked tasks of a stage became ready. */
-    record StageReady(JobId job, TaskKind stage) implements Event {
+    record StageReady(StepId step, TaskKind stage) implements Event {
         @Override
         public void accept(Visitor visitor) {
             visitor.stageReady(this);
@@ -150,7 +153,7 @@ public sealed interface Event {
     }
 
     /** All maps of a step are committed for the first time, and their measured size determines the reduce tasks. */
-    record ReducesSized(JobId job, ShuffleSize input, ReduceLayout layout) implements Event {
+    record ReducesSized(StepId step, ShuffleSize input, ReduceLayout layout) implements Event {
         @Override
         public void accept(Visitor visitor) {
             visitor.reducesSized(this);
@@ -158,7 +161,7 @@ public sealed interface Event {
     }
 
     /** All ready tasks of a stage became blocked. */
-    record StageBlocked(JobId job, TaskKind stage) implements Event {
+    record StageBlocked(StepId step, TaskKind stage) implements Event {
         @Override
         public void accept(Visitor visitor) {
             visitor.stageBlocked(this);
@@ -269,7 +272,7 @@ public sealed interface Event {
     }
 
     /** Committed map outputs were lost. Their tasks become ready, and the loss counts against their loss budgets. */
-    record MapOutputsLost(JobId job, WorkerRef holder, List<Integer> maps, String cause) implements Event {
+    record MapOutputsLost(StepId step, WorkerRef holder, List<Integer> maps, String cause) implements Event {
         public MapOutputsLost {
             maps = List.copyOf(maps);
         }
@@ -284,7 +287,7 @@ public sealed interface Event {
      * Committed reduce outputs for the next step were lost. Their tasks become ready, and the loss counts against their
      * loss budgets.
      */
-    record ReduceOutputsLost(JobId job, WorkerRef holder, List<Integer> reduces, String cause) implements Event {
+    record ReduceOutputsLost(StepId step, WorkerRef holder, List<Integer> reduces, String cause) implements Event {
         public ReduceOutputsLost {
             reduces = List.copyOf(reduces);
         }
@@ -295,11 +298,19 @@ public sealed interface Event {
         }
     }
 
-    /** A later step of a job was created. It has a ready PLAN task. */
-    record StepBegan(Step step) implements Event {
+    /** The next step of a job was created, with a ready PLAN task. It replaces a step that was discarded. */
+    record StepBegan(StepSpec step) implements Event {
         @Override
         public void accept(Visitor visitor) {
             visitor.stepBegan(this);
+        }
+    }
+
+    /** A step ended. It has no live attempts, and its unfinished tasks are dropped. */
+    record StepEnded(StepId step, StepState state) implements Event {
+        @Override
+        public void accept(Visitor visitor) {
+            visitor.stepEnded(this);
         }
     }
 
@@ -328,7 +339,7 @@ public sealed interface Event {
     }
 
     /** All tasks of a step are committed, and the step waits until its result is stored. */
-    record ResultAwaited(JobId step) implements Event {
+    record ResultAwaited(StepId step) implements Event {
         @Override
         public void accept(Visitor visitor) {
             visitor.resultAwaited(this);
@@ -360,17 +371,18 @@ public sealed interface Event {
     }
 
     /**
-     * A step's result is no longer needed, so workers may delete it. A later step is removed together with its result.
+     * A step's result is no longer needed, so workers may delete it. The step is removed too, unless it is
+     * the first.
      */
-    record ResultReleased(JobId step) implements Event {
+    record ResultReleased(StepId step) implements Event {
         @Override
         public void accept(Visitor visitor) {
             visitor.resultReleased(this);
         }
     }
 
-    /** An attempt on {@code reader} could not reach {@code holder}, which stores outputs of the job. */
-    record HolderUnreachable(JobId job, WorkerRef reader, WorkerRef holder) implements Event {
+    /** An attempt on {@code reader} could not reach {@code holder}, which stores outputs that the step reads. */
+    record HolderUnreachable(StepId step, WorkerRef reader, WorkerRef holder) implements Event {
         @Override
         public void accept(Visitor visitor) {
             visitor.holderUnreachable(this);
@@ -495,7 +507,7 @@ public sealed interface Event {
 
         void splitsAdded(SplitsAdded event);
 
-        void jobPlanned(JobPlanned event);
+        void stepPlanned(StepPlanned event);
 
         void stageReady(StageReady event);
 
@@ -532,6 +544,8 @@ public sealed interface Event {
         void reduceOutputsLost(ReduceOutputsLost event);
 
         void stepBegan(StepBegan event);
+
+        void stepEnded(StepEnded event);
 
         void stepsUndone(StepsUndone event);
 

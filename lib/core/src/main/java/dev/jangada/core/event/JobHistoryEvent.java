@@ -1,7 +1,7 @@
 package dev.jangada.core.event;
 
-import dev.jangada.api.internal.JobId;
 import dev.jangada.core.AttemptId;
+import dev.jangada.core.StepId;
 import dev.jangada.core.TaskId;
 import dev.jangada.core.WorkerRef;
 import dev.jangada.core.command.Failure;
@@ -66,7 +66,7 @@ public sealed interface JobHistoryEvent {
      * @param count the number of lost outputs
      * @param maps the indexes of the first 100 of them
      */
-    record OutputsLost(Optional<JobId> step, WorkerRef holder, int count, List<Integer> maps, String cause)
+    record OutputsLost(StepId step, WorkerRef holder, int count, List<Integer> maps, String cause)
             implements JobHistoryEvent {
         public OutputsLost {
             maps = List.copyOf(maps);
@@ -115,7 +115,7 @@ public sealed interface JobHistoryEvent {
      *
      * @param done the label of the previous step; empty after a rollback or if unknown
      */
-    record StepBegan(JobId step, Optional<StepLabel> done) implements JobHistoryEvent {
+    record StepBegan(StepId step, Optional<StepLabel> done) implements JobHistoryEvent {
         @Override
         public <R> R accept(Visitor<R> visitor) {
             return visitor.stepBegan(this);
@@ -137,7 +137,7 @@ public sealed interface JobHistoryEvent {
     }
 
     /** The hot keys of a join overloaded {@code ranges} reduce tasks, which were replaced by {@code tasks} tasks. */
-    record JoinSplit(JobId step, int ranges, int tasks) implements JobHistoryEvent {
+    record JoinSplit(StepId step, int ranges, int tasks) implements JobHistoryEvent {
         @Override
         public <R> R accept(Visitor<R> visitor) {
             return visitor.joinSplit(this);

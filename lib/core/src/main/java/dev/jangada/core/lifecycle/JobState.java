@@ -4,8 +4,7 @@ package dev.jangada.core.lifecycle;
 public enum JobState implements DocumentedState {
     SUBMITTED("The job is accepted, and its PLAN task is waiting for a worker."),
     PLANNING("A worker is running the job definition and dividing the inputs into splits."),
-    RUNNING("The map and reduce tasks are running."),
-    STEPPING("This step's tasks are committed, and a later step is running."),
+    RUNNING("The steps of the job are running, one after the other."),
     PUBLISHING("All output parts are committed and are being made visible."),
     SUCCEEDED("The complete output is visible."),
     CANCELLING("The job was cancelled. Its attempts are stopped, and its staged files are being removed."),
@@ -29,14 +28,14 @@ public enum JobState implements DocumentedState {
         return this == SUCCEEDED || this == CANCELLED || this == FAILED;
     }
 
-    /** Returns whether the step's own planning, maps or reduces are unfinished. */
+    /** Returns whether the job has a step that has not ended. */
     public boolean isWorking() {
         return this == SUBMITTED || this == PLANNING || this == RUNNING;
     }
 
     /** Returns whether a cancellation or the deadline can stop a job in this state. */
     public boolean canBeStopped() {
-        return isWorking() || this == STEPPING || this == PUBLISHING;
+        return isWorking() || this == PUBLISHING;
     }
 
     /** Returns whether the job is cancelling or failing. */

@@ -7,7 +7,7 @@ public final class StatesPage {
     /** Returns the page as Markdown. */
     public static String markdown() {
         StringBuilder page = new StringBuilder("# Lifecycle states\n\n");
-        page.append("This page lists the states of jobs, tasks, attempts and workers. It is generated from ");
+        page.append("This page lists the states of jobs, steps, tasks, attempts and workers. It is generated from ");
         page.append("`Transitions.java` by\n`tests/run StatesPageTest -Dstates.update=true`.\n");
         for (Transitions<?> table : Transitions.all()) {
             append(page, table);

@@ -10,40 +10,55 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * The table of allowed state transitions for jobs, tasks, attempts or workers. Every state change is checked against
+ * The table of allowed state transitions for jobs, steps, tasks, attempts or workers. Every state change is checked against
  * these tables, and {@link StatesPage} generates the documentation from them.
  */
 public final class Transitions<S extends Enum<S> & DocumentedState> {
     /** The lifecycle of a job. */
     public static final Transitions<JobState> JOB = new Builder<>("Job", JobState.class)
             .startsIn(JobState.SUBMITTED)
-            .edge(JobState.SUBMITTED, JobState.PLANNING, "its PLAN task is assigned")
-            .edge(JobState.PLANNING, JobState.RUNNING, "the plan is committed")
-            .edge(JobState.RUNNING, JobState.PUBLISHING, "every map and reduce task is committed")
-            .edge(JobState.RUNNING, JobState.STEPPING, "every map and reduce task is committed, and a step follows")
-            .edge(JobState.STEPPING, JobState.PUBLISHING, "its last step is done")
+            .edge(JobState.SUBMITTED, JobState.PLANNING, "the PLAN task of its first step is assigned")
+            .edge(JobState.PLANNING, JobState.RUNNING, "the plan of its first step is committed")
+            .edge(JobState.RUNNING, JobState.PUBLISHING, "its last step is finished")
             .edge(
                     JobState.PUBLISHING,
                     JobState.SUCCEEDED,
                     "the PUBLISH task is committed, or there is nothing to publish")
             .edge(JobState.SUBMITTED, JobState.CANCELLING, "it is cancelled")
             .edge(JobState.PLANNING, JobState.CANCELLING, "it is cancelled")
-            .edge(JobState.RUNNING, JobState.CANCELLING, "it is cancelled, or a result that it reads is lost")
-            .edge(JobState.STEPPING, JobState.CANCELLING, "it is cancelled")
+            .edge(JobState.RUNNING, JobState.CANCELLING, "it is cancelled")
             .edge(JobState.CANCELLING, JobState.CANCELLED, "the cleanup has finished, failed or been skipped")
             .edge(JobState.SUBMITTED, JobState.FAILING, "its deadline passes")
             .edge(JobState.PLANNING, JobState.FAILING, "planning fails, or its deadline passes")
-            .edge(JobState.RUNNING, JobState.FAILING, "a task fails, or its deadline passes")
             .edge(
-                    JobState.STEPPING,
+                    JobState.RUNNING,
                     JobState.FAILING,
-                    "a later step fails, results are lost too often, or its deadline passes")
+                    "a task fails, results are lost too often, or its deadline passes")
             .edge(JobState.PUBLISHING, JobState.FAILING, "the PUBLISH task fails, or its deadline passes")
             .edge(JobState.PUBLISHING, JobState.CANCELLING, "it is cancelled")
             .edge(JobState.CANCELLING, JobState.SUCCEEDED, "the cleanup finds its output published")
             .edge(JobState.FAILING, JobState.SUCCEEDED, "the cleanup finds its output published")
             .edge(JobState.CANCELLING, JobState.FAILED, "it is not known whether its output is published")
             .edge(JobState.FAILING, JobState.FAILED, "the cleanup has finished, failed or been skipped")
+            .build();
+
+    /** The lifecycle of a step. */
+    public static final Transitions<StepState> STEP = new Builder<>("Step", StepState.class)
+            .startsIn(StepState.PLANNING)
+            .edge(StepState.PLANNING, StepState.RUNNING, "its plan is committed")
+            .edge(StepState.RUNNING, StepState.FINISHED, "every map and reduce task is committed")
+            .edge(
+                    StepState.PLANNING,
+                    StepState.DISCARDED,
+                    "a result that it may read is lost, or its job resumes from an earlier step")
+            .edge(
+                    StepState.RUNNING,
+                    StepState.DISCARDED,
+                    "a result that it may read is lost, or its job resumes without it")
+            .edge(StepState.PLANNING, StepState.CANCELLED, "its job is cancelled")
+            .edge(StepState.RUNNING, StepState.CANCELLED, "its job is cancelled")
+            .edge(StepState.PLANNING, StepState.FAILED, "its job fails")
+            .edge(StepState.RUNNING, StepState.FAILED, "its job fails")
             .build();
 
     /** The lifecycle of a task. */
@@ -66,9 +81,9 @@ public final class Transitions<S extends Enum<S> & DocumentedState> {
                     "its output is lost, and a reduce task or a later step needs it")
             .edge(TaskState.COMMITTED, TaskState.BLOCKED, "it read a nondeterministic map output that is now lost")
             .edge(TaskState.READY, TaskState.FAILED, "its output was lost too often")
-            .edge(TaskState.BLOCKED, TaskState.DROPPED, "its job is cancelled or fails")
-            .edge(TaskState.READY, TaskState.DROPPED, "its job is cancelled or fails")
-            .edge(TaskState.RUNNING, TaskState.DROPPED, "its job is cancelled or fails")
+            .edge(TaskState.BLOCKED, TaskState.DROPPED, "its job is cancelled or fails, or its step is discarded")
+            .edge(TaskState.READY, TaskState.DROPPED, "its job is cancelled or fails, or its step is discarded")
+            .edge(TaskState.RUNNING, TaskState.DROPPED, "its job is cancelled or fails, or its step is discarded")
             .build();
 
     /** The lifecycle of an attempt. */
@@ -128,7 +143,7 @@ public final class Transitions<S extends Enum<S> & DocumentedState> {
 
     /** Returns all tables, in documentation order. */
     public static List<Transitions<?>> all() {
-        return List.of(JOB, TASK, ATTEMPT, WORKER);
+        return List.of(JOB, STEP, TASK, ATTEMPT, WORKER);
     }
 
     /** Returns the name of the entity, such as {@code Job}. */

@@ -8,12 +8,11 @@ import dev.jangada.core.WorkerRef;
 import dev.jangada.core.lifecycle.WorkerState;
 import dev.jangada.core.state.Attempt;
 import dev.jangada.core.state.ClusterState;
-import dev.jangada.core.state.Job;
 import dev.jangada.core.state.Stage;
+import dev.jangada.core.state.Step;
 import dev.jangada.core.state.StepResult;
 import dev.jangada.core.state.Task;
 import dev.jangada.core.state.Worker;
-import dev.jangada.core.value.Step;
 import dev.jangada.core.value.StoredSplit;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
@@ -34,40 +33,38 @@ final class Affinity {
 
     private Affinity() {}
 
-    /** Returns the preferred workers of the job's first ready map tasks, in task order. */
-    static Map<TaskId, WorkerRef> preferredWorkers(ClusterState state, Job job) {
+    /** Returns the preferred workers of the step's first ready map tasks, in task order. */
+    static Map<TaskId, WorkerRef> preferredWorkers(ClusterState state, Step step) {
         Map<TaskId, WorkerRef> preferred = new LinkedHashMap<>();
-        Optional<Stage> maps = job.stage(TaskKind.MAP);
+        Optional<Stage> maps = step.stage(TaskKind.MAP);
         int index = maps.map(stage -> stage.nextReady(0)).orElse(-1);
         for (;
-                index >= 0 && preferred.size() < WINDOW && hasAffinity(job, index);
+                index >= 0 && preferred.size() < WINDOW && hasAffinity(step, index);
                 index = maps.get().nextReady(index + 1)) {
             TaskId task = maps.get().id(index);
             StoredSplit.Affinity affinity =
-                    StoredSplit.affinity(job.splits().get(index)).orElseThrow();
+                    StoredSplit.affinity(step.splits().get(index)).orElseThrow();
             (affinity instanceof StoredSplit.Cached cached
                             ? owner(state, cached.key())
-                            : holder(state, job, (StoredSplit.ResultPart) affinity))
+                            : holder(step, (StoredSplit.ResultPart) affinity))
                     .ifPresent(worker -> preferred.put(task, worker));
         }
         return preferred;
     }
 
-    private static boolean hasAffinity(Job job, int index) {
-        List<Blob> splits = job.splits();
+    private static boolean hasAffinity(Step step, int index) {
+        List<Blob> splits = step.splits();
         return index < splits.size() && StoredSplit.affinity(splits.get(index)).isPresent();
     }
 
     /** The affinity comes from a planner that runs user code, so it may name a part that does not exist. */
-    private static Optional<WorkerRef> holder(ClusterState state, Job job, StoredSplit.ResultPart result) {
+    private static Optional<WorkerRef> holder(Step step, StoredSplit.ResultPart result) {
         int number = result.step();
         int part = result.index();
-        return job.steps().step().stream()
-                .flatMap(step -> step.reads().stream())
-                .filter(read -> Step.number(read) == number)
+        return step.job().results(step).stream()
+                .filter(read -> read.id().number() == number)
                 .findFirst()
-                .flatMap(state::job)
-                .flatMap(step -> step.stage(StepResult.producerKind(step)))
+                .flatMap(read -> read.stage(StepResult.producerKind(read)))
                 .filter(stage -> part >= 0 && part < stage.size())
                 .flatMap(stage -> stage.task(part))
                 .flatMap(Task::committed)

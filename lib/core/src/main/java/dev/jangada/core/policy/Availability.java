@@ -174,7 +174,7 @@ public final class Availability {
     private static Set<WorkerId> failing(ClusterState state) {
         Map<WorkerId, Integer> failures = new TreeMap<>();
         for (Job job : state.liveJobs()) {
-            for (FailedAttempt failed : job.steps().isLaterStep() ? List.<FailedAttempt>of() : job.recentFailures()) {
+            for (FailedAttempt failed : job.recentFailures()) {
                 if (failed.failure().kind() == Failure.Kind.ENVIRONMENT
                         && state.trusted(failed.worker()).isPresent()) {
                     failures.merge(failed.worker().worker(), 1, Integer::sum);
@@ -202,15 +202,14 @@ public final class Availability {
 
     /** Returns the worker that the report describes as unreachable, or empty for any other kind of report. */
     public static Optional<Worker> unreachableHolder(ClusterState state, Command.ReportOutputLost report) {
-        boolean isOfCheckpoint = state.job(report.reader().task().job())
-                .flatMap(step -> step.steps().step())
-                .filter(step -> step.stored().contains(report.lost().task().job()))
+        boolean isOfCheckpoint = state.step(report.reader().task().step())
+                .filter(step ->
+                        step.spec().stored().contains(report.lost().task().step()))
                 .isPresent();
         if (report.errorKind() != FetchErrorKind.UNREACHABLE || isOfCheckpoint) {
             return Optional.empty();
         }
-        return state.job(report.lost().task().job())
-                .flatMap(job -> job.attempt(report.lost()))
+        return state.attempt(report.lost())
                 .filter(output -> !output.isStored())
                 .flatMap(output -> state.trusted(output.worker()));
     }

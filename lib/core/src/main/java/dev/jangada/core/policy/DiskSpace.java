@@ -1,6 +1,6 @@
 package dev.jangada.core.policy;
 
-import dev.jangada.api.internal.JobId;
+import dev.jangada.core.StepId;
 import dev.jangada.core.TaskId;
 import dev.jangada.core.TaskKind;
 import dev.jangada.core.WorkerId;
@@ -10,6 +10,7 @@ import dev.jangada.core.state.Attempt;
 import dev.jangada.core.state.ClusterState;
 import dev.jangada.core.state.Job;
 import dev.jangada.core.state.Stage;
+import dev.jangada.core.state.Step;
 import dev.jangada.core.state.Task;
 import dev.jangada.core.state.Worker;
 import java.util.LinkedHashMap;
@@ -44,7 +45,7 @@ public final class DiskSpace {
     private static final int COPIES_DURING_MERGE = 2;
 
     private final Map<WorkerId, Long> freeBytes;
-    private final Map<JobId, Outputs> outputs;
+    private final Map<StepId, Outputs> outputs;
 
     /** The mean output sizes of a step, and the number of map outputs on each worker. */
     private record Outputs(long mapBytes, long reduceBytes, Map<WorkerRef, Long> mapsByHolder) {}
@@ -56,7 +57,7 @@ public final class DiskSpace {
      */
     public record Shortage(WorkerId worker, long neededBytes, long freeBytes) {}
 
-    private DiskSpace(Map<WorkerId, Long> freeBytes, Map<JobId, Outputs> outputs) {
+    private DiskSpace(Map<WorkerId, Long> freeBytes, Map<StepId, Outputs> outputs) {
         this.freeBytes = freeBytes;
         this.outputs = outputs;
     }
@@ -70,51 +71,53 @@ public final class DiskSpace {
         if (freeBytes.isEmpty()) {
             return UNKNOWN;
         }
-        Map<JobId, Outputs> outputs = new LinkedHashMap<>();
+        Map<StepId, Outputs> outputs = new LinkedHashMap<>();
         for (Job job : state.liveJobs()) {
+            Step step = job.currentStep();
             outputs.put(
-                    job.id(),
+                    step.id(),
                     new Outputs(
-                            meanOutput(job, TaskKind.MAP),
-                            meanOutput(job, TaskKind.REDUCE),
-                            committed(job, TaskKind.MAP)
+                            meanOutput(step, TaskKind.MAP),
+                            meanOutput(step, TaskKind.REDUCE),
+                            committed(step, TaskKind.MAP)
                                     .collect(Collectors.groupingBy(
                                             Attempt::worker, TreeMap::new, Collectors.counting()))));
         }
         return new DiskSpace(new TreeMap<>(freeBytes), outputs);
     }
 
-    private static long meanOutput(Job job, TaskKind kind) {
-        return (long) committed(job, kind)
+    private static long meanOutput(Step step, TaskKind kind) {
+        return (long) committed(step, kind)
                 .mapToLong(attempt -> Math.min(MAX_COUNTED_BYTES, attempt.outputBytes()))
                 .average()
                 .orElse(0);
     }
 
-    private static Stream<Attempt> committed(Job job, TaskKind kind) {
-        return job.stage(kind).stream()
+    private static Stream<Attempt> committed(Step step, TaskKind kind) {
+        return step.stage(kind).stream()
                 .flatMap(stage -> IntStream.range(0, stage.size()).mapToObj(stage::task))
                 .flatMap(task -> task.flatMap(Task::committed).stream());
     }
 
-    private long neededBytes(Job job, TaskKind kind, Worker worker) {
-        Outputs mean = outputs.get(job.id());
+    private long neededBytes(Step step, TaskKind kind, Worker worker) {
+        Outputs mean = outputs.get(step.id());
         if (mean == null) {
             return 0;
         }
         long bytes = switch (kind) {
             case MAP -> mean.mapBytes();
             case REDUCE -> {
-                long remoteMaps = tasks(job, TaskKind.MAP) - mean.mapsByHolder().getOrDefault(worker.ref(), 0L);
-                yield Math.max(mean.reduceBytes(), mean.mapBytes() * remoteMaps / Math.max(1, tasks(job, kind)));
+                long remoteMaps =
+                        tasks(step, TaskKind.MAP) - mean.mapsByHolder().getOrDefault(worker.ref(), 0L);
+                yield Math.max(mean.reduceBytes(), mean.mapBytes() * remoteMaps / Math.max(1, tasks(step, kind)));
             }
             case PLAN, PUBLISH, ABORT, CHECK -> 0;
         };
         return bytes < MIN_COUNTED_BYTES ? 0 : Math.min(bytes, MAX_COUNTED_BYTES);
     }
 
-    private static int tasks(Job job, TaskKind kind) {
-        return job.stage(kind).map(Stage::size).orElse(0);
+    private static int tasks(Step step, TaskKind kind) {
+        return step.stage(kind).map(Stage::size).orElse(0);
     }
 
     /**
@@ -142,20 +145,20 @@ public final class DiskSpace {
     }
 
     private long neededBytes(ClusterState state, TaskId task, Worker worker) {
-        return state.job(task.job())
-                .map(job -> neededBytes(job, task.kind(), worker))
+        return state.step(task.step())
+                .map(step -> neededBytes(step, task.kind(), worker))
                 .orElse(0L);
     }
 
     /** Returns whether a ready task of a step does not fit next to the attempts that a worker has now. */
-    public boolean holdsBack(ClusterState state, Job step, Worker worker) {
+    public boolean holdsBack(ClusterState state, Step step, Worker worker) {
         return readyStages(step)
                 .anyMatch(stage ->
                         !fits(state, stage.id(0), worker.id(), worker.profile().slots()));
     }
 
     /** Returns the shortage if a worker is too full for a ready task of a step, even when it runs nothing else. */
-    public Optional<Shortage> shortage(Job step, Worker worker) {
+    public Optional<Shortage> shortage(Step step, Worker worker) {
         long free = freeBytes.getOrDefault(worker.id(), Long.MAX_VALUE);
         return readyStages(step)
                 .map(stage -> new Shortage(worker.id(), neededBytes(step, stage.kind(), worker), free))
@@ -163,7 +166,7 @@ public final class DiskSpace {
                 .findFirst();
     }
 
-    private static Stream<Stage> readyStages(Job step) {
+    private static Stream<Stage> readyStages(Step step) {
         return step.stages().stream().filter(stage -> stage.count(TaskState.READY) > 0);
     }
 }

@@ -1,20 +1,18 @@
 package dev.jangada.core.policy;
 
-import dev.jangada.api.internal.JobId;
+import dev.jangada.core.JobId;
 import dev.jangada.core.TaskId;
 import dev.jangada.core.TaskKind;
 import dev.jangada.core.WorkerId;
 import dev.jangada.core.command.Command;
 import dev.jangada.core.command.Failure;
 import dev.jangada.core.event.JobHistoryEvent;
-import dev.jangada.core.lifecycle.JobState;
 import dev.jangada.core.state.Attempt;
 import dev.jangada.core.state.ClusterState;
 import dev.jangada.core.state.Job;
 import dev.jangada.core.state.Task;
 import dev.jangada.core.state.Worker;
 import dev.jangada.core.value.FailedAttempt;
-import dev.jangada.core.value.Step;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
@@ -51,12 +49,11 @@ public final class Exclusion {
 
     private final Map<WorkerId, String> everywhere;
 
-    /** Keyed by the id of the job's first step. */
     private final Map<JobId, Map<WorkerId, String>> byJob;
 
     private final Availability availability;
 
-    /** The workers that cannot reach a job's storage, by the id of the job's first step. */
+    /** The workers that cannot reach a job's storage. */
     private final Map<JobId, Map<WorkerId, String>> withoutStorage = new LinkedHashMap<>();
 
     private Exclusion(
@@ -77,9 +74,8 @@ public final class Exclusion {
         Map<WorkerId, Set<JobId>> recentJobs = new TreeMap<>();
         for (Job job : state.jobs()) {
             boolean isOld = job.isEnded() && nowMillis - job.endedMillis() > CLUSTER_MILLIS;
-            // The first step also records the failures of later steps.
-            for (FailedAttempt failed :
-                    isOld || job.steps().isLaterStep() ? List.<FailedAttempt>of() : job.recentFailures()) {
+
+            for (FailedAttempt failed : isOld ? List.<FailedAttempt>of() : job.recentFailures()) {
                 WorkerId worker = failed.worker().worker();
                 if (!concernsWorker(state, failed) || availability.unavailable().containsKey(worker)) {
                     continue;
@@ -108,9 +104,6 @@ public final class Exclusion {
 
     /** Excludes the workers that cannot reach the job's storage, unless that would leave the job no worker. */
     private void excludeWithoutStorage(ClusterState state, Job job) {
-        if (job.steps().isLaterStep()) {
-            return;
-        }
         Map<WorkerId, String> excluded = new TreeMap<>();
         availability.storageOutages().stream()
                 .filter(outage -> outage.affects(job.spec()))
@@ -129,8 +122,7 @@ public final class Exclusion {
     private Optional<String> forStorage(JobId job, WorkerId worker) {
         return withoutStorage.isEmpty()
                 ? Optional.empty()
-                : Optional.ofNullable(
-                        withoutStorage.getOrDefault(Step.first(job), Map.of()).get(worker));
+                : Optional.ofNullable(withoutStorage.getOrDefault(job, Map.of()).get(worker));
     }
 
     /**
@@ -164,25 +156,20 @@ public final class Exclusion {
         return !isOthersFault && state.trusted(failed.worker()).isPresent();
     }
 
-    private static Optional<Task> task(ClusterState state, TaskId id) {
-        return state.job(id.job()).flatMap(step -> step.task(id));
-    }
-
     /** Returns the failed attempt if another worker has committed its task. */
     private static Optional<Attempt> succeededElsewhere(ClusterState state, FailedAttempt failed) {
         TaskId id = failed.attempt().task();
-        return task(state, id)
+        return state.task(id)
                 .flatMap(Task::committed)
                 .filter(winner ->
                         !winner.worker().worker().equals(failed.worker().worker()))
-                .flatMap(winner -> state.job(id.job()))
-                .flatMap(step -> step.attempt(failed.attempt()));
+                .flatMap(winner -> state.attempt(failed.attempt()));
     }
 
-    private static boolean isRecentInDroppedStep(ClusterState state, Job first, FailedAttempt failed, long nowMillis) {
-        return first.state() == JobState.STEPPING
-                && task(state, failed.attempt().task()).isEmpty()
-                && first.history().stream()
+    private static boolean isRecentInDroppedStep(ClusterState state, Job job, FailedAttempt failed, long nowMillis) {
+        return job.state().isWorking()
+                && state.task(failed.attempt().task()).isEmpty()
+                && job.history().stream()
                         .anyMatch(entry -> nowMillis - entry.timeMillis() <= CLUSTER_MILLIS
                                 && entry.event() instanceof JobHistoryEvent.AttemptEnded ended
                                 && ended.attempt().equals(failed.attempt()));
@@ -232,13 +219,13 @@ public final class Exclusion {
         List<String> named =
                 tasks.stream().limit(MAX_TASKS_IN_REASON).map(TaskId::toString).toList();
         int more = tasks.size() - named.size();
-        boolean areAllKnown = tasks.stream().allMatch(id -> task(state, id).isPresent());
+        boolean areAllKnown = tasks.stream().allMatch(id -> state.task(id).isPresent());
         return "excluded from " + job.value() + ": " + String.join(", ", named)
                 + (more > 0 ? " and " + more + " more" : "") + " failed there"
                 + (areAllKnown ? " and succeeded elsewhere" : "");
     }
 
-    /** Returns why a worker is excluded from a job, or empty if it is not. {@code job} may be the id of any step. */
+    /** Returns why a worker is excluded from a job, or empty if it is not.  */
     public Optional<String> from(JobId job, WorkerId worker) {
         return unavailable(worker).or(() -> forStorage(job, worker)).or(() -> forFailures(job, worker));
     }
@@ -248,8 +235,7 @@ public final class Exclusion {
         Optional<String> fromAll = fromAll(worker);
         return fromAll.isPresent() || byJob.isEmpty()
                 ? fromAll
-                : Optional.ofNullable(
-                        byJob.getOrDefault(Step.first(job), Map.of()).get(worker));
+                : Optional.ofNullable(byJob.getOrDefault(job, Map.of()).get(worker));
     }
 
     private Optional<String> unavailable(WorkerId worker) {

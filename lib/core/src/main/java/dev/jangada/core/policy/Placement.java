@@ -138,7 +138,7 @@ public final class Placement {
             JobQueue queue = new JobQueue(
                     job,
                     order++,
-                    state.isSuspended(job) ? new LinkedHashMap<>() : Affinity.preferredWorkers(state, job));
+                    job.isSuspended() ? new LinkedHashMap<>() : Affinity.preferredWorkers(state, job.currentStep()));
             SubmitterQueue share =
                     bySubmitter.computeIfAbsent(job.spec().origin().submitter(), first -> new SubmitterQueue());
             share.live += queue.live;
@@ -308,7 +308,10 @@ public final class Placement {
                 && state.workers().stream()
                         .anyMatch(other -> other.state() == WorkerState.ACTIVE
                                 && !failedOn(task, other.id())
-                                && exclusion.diskSpace().shortage(job, other).isEmpty()
+                                && exclusion
+                                        .diskSpace()
+                                        .shortage(job.currentStep(), other)
+                                        .isEmpty()
                                 && exclusion.from(job.id(), other.id()).isEmpty());
     }
 

@@ -83,9 +83,9 @@ public record Retention(int minJobs, long jobsKeptMillis, int maxJobs, long maxB
         List<Job> byEnd = new ArrayList<>();
         long bytes = 0;
         for (Job job : state.jobs()) {
-            if (job.isEnded() && !job.steps().isLaterStep()) {
+            if (job.isEnded()) {
                 byEnd.add(job);
-                bytes += bytesOf(state, job);
+                bytes += bytesOf(job);
             }
         }
         int ended = byEnd.size();
@@ -99,17 +99,14 @@ public record Retention(int minJobs, long jobsKeptMillis, int maxJobs, long maxB
             boolean isOld = ended - i > minJobs && (age > jobsKeptMillis || ended - i > maxJobs);
             if (isOld || (bytes > maxBytes && age > MIN_RETENTION_MILLIS)) {
                 commands.add(new Command.ForgetJob(job.id()));
-                bytes -= bytesOf(state, job);
+                bytes -= bytesOf(job);
             }
         }
     }
 
-    /** Includes the job's last step, which is forgotten together with the job. */
-    private static long bytesOf(ClusterState state, Job job) {
-        return bytesOf(job) + state.lastStep(job).map(Retention::bytesOf).orElse(0L);
-    }
-
     private static long bytesOf(Job job) {
-        return job.stateBytes() + (long) ATTEMPT_BYTES * job.counts().started();
+        long attempts =
+                job.steps().stream().mapToLong(step -> step.counts().started()).sum();
+        return job.stateBytes() + ATTEMPT_BYTES * attempts;
     }
 }

@@ -6,7 +6,7 @@ import dev.jangada.core.WorkerId;
 import dev.jangada.core.WorkerRef;
 import dev.jangada.core.command.Command;
 import dev.jangada.core.lifecycle.AttemptState;
-import dev.jangada.core.lifecycle.JobState;
+import dev.jangada.core.lifecycle.StepState;
 import dev.jangada.core.state.Attempt;
 import dev.jangada.core.state.ClusterState;
 import dev.jangada.core.state.Stage;
@@ -116,11 +116,11 @@ public final class Speculation {
      * wait on any worker.
      */
     private Optional<Stage> stageOf(TaskId task) {
-        return state.job(task.job())
-                .filter(job -> job.state() == JobState.RUNNING)
-                .filter(job -> job.spec().options().speculation())
-                .filter(job -> task.kind() == TaskKind.MAP || job.isCommitted(TaskKind.MAP))
-                .flatMap(job -> job.stage(task.kind()));
+        return state.step(task.step())
+                .filter(step -> step.state() == StepState.RUNNING
+                        && step.job().spec().options().speculation())
+                .filter(step -> task.kind() == TaskKind.MAP || step.isCommitted(TaskKind.MAP))
+                .flatMap(step -> step.stage(task.kind()));
     }
 
     private List<Command.AssignAttempt> choose(int free) {

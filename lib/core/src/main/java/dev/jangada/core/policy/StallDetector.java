@@ -1,11 +1,10 @@
 package dev.jangada.core.policy;
 
-import dev.jangada.api.internal.JobId;
+import dev.jangada.core.JobId;
 import dev.jangada.core.lifecycle.TaskState;
 import dev.jangada.core.state.ClusterState;
 import dev.jangada.core.state.Job;
 import dev.jangada.core.value.JobCounts;
-import dev.jangada.core.value.StepsTaken;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -31,7 +30,6 @@ public final class StallDetector {
     /**
      * A job that is stalled.
      *
-     * @param job the id of its first step
      * @param failures attempts that failed or were lost since it last made progress
      * @param millis the time since the first of them
      */
@@ -66,21 +64,16 @@ public final class StallDetector {
         Map<JobId, JobProgress> live = new LinkedHashMap<>();
         List<Stall> stalls = new ArrayList<>();
         for (Job job : state.liveJobs()) {
-            if (job.steps().isLaterStep() || state.isSuspended(job)) {
+            if (job.isSuspended()) {
                 continue;
             }
-            Job step = state.lastStep(job).orElse(job);
-            StepsTaken taken = job.steps().taken().orElse(StepsTaken.NONE);
-            JobCounts counts = job.counts().plus(taken.attempts());
-            if (step.steps().isLaterStep() && step.state().isWorking()) {
-                counts = counts.plus(step.counts());
-            }
-            long committed = step.stages().stream()
+            JobCounts counts = job.counts();
+            long committed = job.stages().stream()
                     .mapToLong(stage -> stage.count(TaskState.COMMITTED))
                     .sum();
             JobProgress mark = progressByJob.getOrDefault(job.id(), new JobProgress());
             mark.update(
-                    ((long) taken.counted() << Integer.SIZE) + committed, counts.failed() + counts.lost(), nowMillis);
+                    ((long) job.position() << Integer.SIZE) + committed, counts.failed() + counts.lost(), nowMillis);
             live.put(job.id(), mark);
             if (mark.failures >= MIN_FAILURES && mark.lastFailureMillis - mark.firstFailureMillis >= MIN_SPAN_MILLIS) {
                 stalls.add(new Stall(job.id(), mark.failures, nowMillis - mark.firstFailureMillis));

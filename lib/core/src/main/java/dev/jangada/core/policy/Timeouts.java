@@ -48,8 +48,7 @@ public final class Timeouts {
         List<Command.ExpireJob> late = new ArrayList<>();
         for (Job job : state.liveJobs()) {
             long deadline = job.spec().options().deadlineMillis();
-            boolean isOpen = job.state().canBeStopped();
-            boolean mayExpire = isOpen && !job.steps().isLaterStep(); // The deadline covers all steps.
+            boolean mayExpire = job.state().canBeStopped();
             boolean isHoldOver =
                     job.heldUntilMillis().filter(end -> nowMillis >= end).isPresent();
             if (isHoldOver || (mayExpire && deadline > 0 && nowMillis - job.submittedMillis() >= deadline)) {

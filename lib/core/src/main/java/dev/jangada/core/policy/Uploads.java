@@ -4,7 +4,7 @@ import dev.jangada.core.TaskKind;
 import dev.jangada.core.lifecycle.WorkerState;
 import dev.jangada.core.state.Attempt;
 import dev.jangada.core.state.ClusterState;
-import dev.jangada.core.state.Job;
+import dev.jangada.core.state.Step;
 import dev.jangada.core.state.StepResult;
 import dev.jangada.core.state.StoredOutputs;
 import dev.jangada.core.state.Worker;
@@ -27,9 +27,9 @@ public final class Uploads {
         List<Attempt> parts = new ArrayList<>();
         List<Attempt> mapOutputs = new ArrayList<>();
         worker.unstoredOutputs().forEach((id, outputs) -> {
-            Job step = state.job(id).orElseThrow();
-            boolean storesAll = StoredOutputs.isPossible(step) && storesAll(state, worker, step);
-            if (storesAll || StoredOutputs.isAwaited(state, step)) {
+            Step step = state.step(id).orElseThrow();
+            boolean storesAll = StoredOutputs.isPossible(step) && storesAll(worker, step);
+            if (storesAll || StoredOutputs.isAwaited(step)) {
                 TaskKind producer = StepResult.producerKind(step);
                 for (Attempt output : outputs) {
                     if (output.task().kind() == producer) {
@@ -44,8 +44,10 @@ public final class Uploads {
     }
 
     /** Returns whether the worker stores every needed output of the step, and not only the parts of a checkpoint. */
-    static boolean storesAll(ClusterState state, Worker worker, Job step) {
-        return worker.profile().isPreemptible() || worker.state() == WorkerState.DRAINING || state.isSuspended(step);
+    static boolean storesAll(Worker worker, Step step) {
+        return worker.profile().isPreemptible()
+                || worker.state() == WorkerState.DRAINING
+                || step.job().isSuspended();
     }
 
     /** Returns the pause after a failed upload of {@code output}. It doubles from 1 s up to 30 s. */

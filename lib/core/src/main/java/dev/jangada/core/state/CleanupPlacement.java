@@ -11,7 +11,7 @@ import java.util.Optional;
 /**
  * Determines on which worker a job's ABORT task must run.
  *
- * <p>A PLAN attempt creates the staging directory. If the core has stopped the attempt, its worker may not know that
+ * <p>The first PLAN task creates the staging directory. If the core has stopped the attempt, its worker may not know that
  * yet, and could create the directory after another worker has removed it. The cleanup therefore runs on the same
  * worker, which starts it only after the PLAN attempt has ended. This does not apply once that worker is fenced.
  */
@@ -23,7 +23,7 @@ public final class CleanupPlacement {
 
     /** Returns the only worker that may run the job's ABORT task, or empty if any worker may. */
     public static Optional<WorkerRef> requiredWorker(ClusterState state, Job job) {
-        List<Attempt> plans = attempts(job, TaskKind.PLAN);
+        List<Attempt> plans = attempts(job.firstStep().stage(TaskKind.PLAN));
         for (int i = plans.size() - 1; i >= 0; i--) {
             Attempt plan = plans.get(i);
             if (mayStillRun(plan) && takesWork(state, plan.worker()) && !hasCleanupFailedOn(job, plan.worker())) {
@@ -38,18 +38,15 @@ public final class CleanupPlacement {
      * draining worker, which cannot take the ABORT task.
      */
     public static boolean isTooEarly(ClusterState state, Job job, long nowMillis) {
-        return attempts(job, TaskKind.PLAN).stream()
+        return attempts(job.firstStep().stage(TaskKind.PLAN)).stream()
                 .anyMatch(plan -> mayStillRun(plan)
                         && state.trusted(plan.worker()).isPresent()
                         && !takesWork(state, plan.worker())
                         && nowMillis < plan.endedMillis() + STOP_TIMEOUT_MILLIS);
     }
 
-    private static List<Attempt> attempts(Job job, TaskKind kind) {
-        return job.stage(kind)
-                .flatMap(stage -> stage.task(0))
-                .map(Task::attempts)
-                .orElse(List.of());
+    private static List<Attempt> attempts(Optional<Stage> stage) {
+        return stage.flatMap(found -> found.task(0)).map(Task::attempts).orElse(List.of());
     }
 
     /** Returns whether the core ended the attempt without a report from its worker. */
@@ -66,7 +63,7 @@ public final class CleanupPlacement {
 
     /** Returns whether an ABORT attempt has failed on the worker. If so, the PLAN attempt there had already ended. */
     private static boolean hasCleanupFailedOn(Job job, WorkerRef worker) {
-        return attempts(job, TaskKind.ABORT).stream()
+        return attempts(job.stage(TaskKind.ABORT)).stream()
                 .anyMatch(abort ->
                         abort.state() == AttemptState.FAILED && abort.worker().equals(worker));
     }

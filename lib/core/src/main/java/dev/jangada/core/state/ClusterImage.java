@@ -1,7 +1,7 @@
 package dev.jangada.core.state;
 
-import dev.jangada.api.internal.JobId;
 import dev.jangada.core.Blob;
+import dev.jangada.core.JobId;
 import dev.jangada.core.StableHash;
 import dev.jangada.core.TaskKind;
 import dev.jangada.core.WorkerRef;
@@ -15,6 +15,7 @@ import dev.jangada.core.command.WorkerProfile;
 import dev.jangada.core.event.HistoryEntry;
 import dev.jangada.core.lifecycle.AttemptState;
 import dev.jangada.core.lifecycle.JobState;
+import dev.jangada.core.lifecycle.StepState;
 import dev.jangada.core.lifecycle.TaskState;
 import dev.jangada.core.lifecycle.WorkerState;
 import dev.jangada.core.summary.StepSummaries;
@@ -29,7 +30,7 @@ import dev.jangada.core.value.ResumeState;
 import dev.jangada.core.value.RetryRestrictions;
 import dev.jangada.core.value.Revocation;
 import dev.jangada.core.value.ShuffleState;
-import dev.jangada.core.value.Step;
+import dev.jangada.core.value.StepSpec;
 import dev.jangada.core.value.StepsTaken;
 import dev.jangada.core.value.TermRecord;
 import java.util.List;
@@ -84,13 +85,10 @@ public record ClusterImage(
      * An immutable copy of a {@link Job}.
      *
      * @param incarnation the cluster incarnation in which the job was submitted; empty if that had no name
-     * @param splits the splits; empty once they are no longer needed
-     * @param stages the stages that exist so far, in the order of {@link TaskKind}
-     * @param counterNames the names of the values in {@link AttemptImage#counters}
+     * @param steps the steps that are still in the state, oldest first
+     * @param stages the job's own stages that exist so far, in the order of {@link TaskKind}
      * @param history the first and the last history entries
      * @param historyDropped the number of entries omitted between them
-     * @param fetchFailures the unreachable holders that were reported, oldest first
-     * @param steps the state of a multi-step job
      * @param resume the state of a job that has been paused or held
      */
     public record JobImage(
@@ -103,37 +101,54 @@ public record ClusterImage(
             String incarnation,
             long startedMillis,
             long endedMillis,
-            Optional<PlanSummary> plan,
-            List<Blob> splits,
+            List<StepImage> steps,
             List<StageImage> stages,
-            long mapOutputsVersion,
-            List<String> counterNames,
             int failovers,
             JobCounts counts,
             List<FailedAttempt> recentFailures,
             List<HistoryEntry> history,
             long historyDropped,
-            ShuffleState shuffle,
-            List<FetchFailure> fetchFailures,
-            StepsImage steps,
+            StepsTaken taken,
+            Checkpoints checkpoints,
+            StepSummaries summaries,
             ResumeState resume) {
         public JobImage {
-            splits = List.copyOf(splits);
+            steps = List.copyOf(steps);
             stages = List.copyOf(stages);
-            counterNames = List.copyOf(counterNames);
             recentFailures = List.copyOf(recentFailures);
             history = List.copyOf(history);
-            fetchFailures = List.copyOf(fetchFailures);
         }
     }
 
-    /** An immutable copy of a {@link JobSteps}. A single-step job has only summaries. */
-    public record StepsImage(
-            Optional<Step> step,
+    /**
+     * An immutable copy of a {@link Step}.
+     *
+     * @param splits the splits; empty once they are no longer needed
+     * @param stages the stages that exist so far, in the order of {@link TaskKind}
+     * @param counterNames the names of the values in {@link AttemptImage#counters}
+     * @param fetchFailures the unreachable holders that were reported, oldest first
+     */
+    public record StepImage(
+            StepSpec spec,
+            StepState state,
+            long beganMillis,
+            long startedMillis,
+            Optional<PlanSummary> plan,
             Optional<NextStep> next,
-            Optional<StepsTaken> taken,
-            Checkpoints checkpoints,
-            StepSummaries summaries) {}
+            List<Blob> splits,
+            List<StageImage> stages,
+            long mapOutputsVersion,
+            List<String> counterNames,
+            JobCounts counts,
+            ShuffleState shuffle,
+            List<FetchFailure> fetchFailures) {
+        public StepImage {
+            splits = List.copyOf(splits);
+            stages = List.copyOf(stages);
+            counterNames = List.copyOf(counterNames);
+            fetchFailures = List.copyOf(fetchFailures);
+        }
+    }
 
     /**
      * An immutable copy of a {@link Stage}.
@@ -166,7 +181,7 @@ public record ClusterImage(
     /**
      * An immutable copy of an {@link Attempt}.
      *
-     * @param counters the values, indexed like {@link JobImage#counterNames}; the list may be shorter
+     * @param counters the values, indexed like {@link StepImage#counterNames}; the list may be shorter
      */
     public record AttemptImage(
             int number,

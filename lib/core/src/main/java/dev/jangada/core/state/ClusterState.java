@@ -1,10 +1,12 @@
 package dev.jangada.core.state;
 
-import dev.jangada.api.internal.JobId;
+import dev.jangada.core.AttemptId;
 import dev.jangada.core.EntryPosition;
-import dev.jangada.core.InvariantViolation;
+import dev.jangada.core.JobId;
 import dev.jangada.core.Limits;
 import dev.jangada.core.LogFormat;
+import dev.jangada.core.StepId;
+import dev.jangada.core.TaskId;
 import dev.jangada.core.TaskKind;
 import dev.jangada.core.WorkerId;
 import dev.jangada.core.WorkerRef;
@@ -14,8 +16,6 @@ import dev.jangada.core.lifecycle.TransitionListener;
 import dev.jangada.core.value.ForgottenJob;
 import dev.jangada.core.value.Incarnation;
 import dev.jangada.core.value.Revocation;
-import dev.jangada.core.value.Step;
-import dev.jangada.core.value.StepsTaken;
 import dev.jangada.core.value.TermRecord;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -85,9 +85,7 @@ public final class ClusterState {
         image.revocations().forEach(each -> state.revoke(each.subject(), each.issuedBeforeMillis()));
         image.forgotten().forEach(job -> state.forgotten.put(job.token(), job));
         image.workers().forEach(worker -> state.workers.put(worker.ref().worker(), Worker.of(worker)));
-        image.jobs().forEach(job -> state.jobs.put(job.id(), Job.of(job)));
-        state.jobs.values().forEach(state::markNeededResults);
-        List.copyOf(state.jobs.values()).forEach(state::index);
+        image.jobs().forEach(job -> state.index(Job.of(job)));
         return state;
     }
 
@@ -182,70 +180,30 @@ public final class ClusterState {
         return new JobId("job-" + (jobsSubmitted + 1));
     }
 
-    /** Returns all retained jobs and steps, in submission order. */
+    /** Returns all retained jobs, in submission order. */
     public Collection<Job> jobs() {
         return Collections.unmodifiableCollection(jobs.values());
     }
 
-    /** Returns the unfinished jobs and steps, in submission order. */
+    /** Returns the unfinished jobs, in submission order. */
     public Collection<Job> liveJobs() {
         return Collections.unmodifiableCollection(liveJobs.values());
-    }
-
-    /** Returns the number of unfinished jobs, not counting later steps. */
-    public long liveSubmitted() {
-        return liveJobs.values().stream()
-                .filter(job -> !job.steps().isLaterStep())
-                .count();
-    }
-
-    /** Returns the submitted job to which {@code job} belongs. That is {@code job} itself unless it is a later step. */
-    public Job firstStep(Job job) {
-        JobId id = job.steps().step().map(Step::first).orElse(job.id());
-        Job first = jobs.get(id);
-        if (first == null) {
-            throw new InvariantViolation(job + " is a step of " + id + ", which does not exist");
-        }
-        return first;
-    }
-
-    /** Returns the most recent later step of a job, or empty if the job is still in its first step. */
-    public Optional<Job> lastStep(Job first) {
-        return first.steps()
-                .taken()
-                .filter(taken -> taken.last() > 1)
-                .flatMap(taken -> job(Step.id(first.id(), taken.last())));
-    }
-
-    /** Returns the step that is running or ran last, given the first step. */
-    public Job currentStep(Job first) {
-        return lastStep(first).orElse(first);
-    }
-
-    /** Returns the number of a job's current step as users see it, from 1.  */
-    public int currentStepNumber(Job first) {
-        return first.steps().taken().map(StepsTaken::counted).orElse(1);
-    }
-
-    /** Returns whether the job to which {@code step} belongs is paused or held. */
-    public boolean isSuspended(Job step) {
-        return firstStep(step).resume().suspension().isPresent();
     }
 
     /**
      * Returns whether the ready tasks of a stage may be assigned. A suspended job runs only its check. A job that
      * replaces a held job waits until that job is cleaned up.
      */
-    public boolean isAssignable(Job step, TaskKind kind) {
-        if (isSuspended(step)) {
+    public boolean isAssignable(Job job, TaskKind kind) {
+        if (job.isSuspended()) {
             return kind == TaskKind.CHECK;
         }
-        return kind != TaskKind.PLAN || predecessor(step).isEmpty();
+        return kind != TaskKind.PLAN || predecessor(job).isEmpty();
     }
 
-    /** Returns the earlier live job with the same output, whose cleanup the job of {@code step} waits for. */
-    public Optional<Job> predecessor(Job step) {
-        return step.spec().output().flatMap(this::jobByOutput).filter(owner -> !owner.equals(firstStep(step)));
+    /** Returns the earlier live job with the same output, whose cleanup {@code job} waits for. */
+    public Optional<Job> predecessor(Job job) {
+        return job.spec().output().flatMap(this::jobByOutput).filter(owner -> !owner.equals(job));
     }
 
     /** Returns the total size that counts against {@link Limits#STATE_BYTES}. */
@@ -261,9 +219,19 @@ public final class ClusterState {
         return Optional.ofNullable(jobs.get(id));
     }
 
-    @Nullable
-    Job jobOrNull(JobId id) {
-        return jobs.get(id);
+    /** Returns the step, if it is still in the state. */
+    public Optional<Step> step(StepId id) {
+        return job(id.job()).flatMap(job -> job.step(id));
+    }
+
+    /** Returns the task, if it is in the state and has been assigned at least once. */
+    public Optional<Task> task(TaskId id) {
+        return job(id.job()).flatMap(job -> job.task(id));
+    }
+
+    /** Returns the attempt, if it is still retained. */
+    public Optional<Attempt> attempt(AttemptId id) {
+        return task(id.task()).flatMap(task -> task.attempt(id.number()));
     }
 
     /** Returns the job that was submitted with {@code token}, unless it has been forgotten. */
@@ -333,33 +301,6 @@ public final class ClusterState {
         index(job);
     }
 
-    /** Adds a later step of the job {@code first}, and marks the results that it reads as needed. */
-    void begin(Job first, Job step) {
-        Step stepInfo = step.steps().step().orElseThrow();
-        if (stepInfo.number() <= first.steps().taken().map(StepsTaken::last).orElse(1)) {
-            throw new InvariantViolation(step.id() + " begins, but its step number was already used");
-        }
-        first.steps().begun(stepInfo);
-        index(step);
-        for (JobId id : stepInfo.reads()) {
-            Job result = jobs.get(id);
-            if (result != null && !result.steps().isResultNeeded()) {
-                result.steps().setResultNeeded(true);
-                result.stage(StepResult.producerKind(result)).ifPresent(this::index);
-            }
-        }
-    }
-
-    /** Releases the result of {@code step}. A later step is removed from the state entirely. */
-    void release(Job step) {
-        step.steps().setResultNeeded(false);
-        workers.values().forEach(worker -> worker.releaseOutputs(step.id()));
-        if (step.steps().isLaterStep()) {
-            jobs.remove(step.id());
-            liveJobs.remove(step.id());
-        }
-    }
-
     void add(Worker worker) {
         workers.put(worker.id(), worker);
     }
@@ -371,15 +312,12 @@ public final class ClusterState {
 
     void ended(Job job) {
         liveJobs.remove(job.id());
-        if (!job.steps().isLaterStep()) {
-            job.spec().output().map(JobSpec.Output::conflictKey).ifPresent(this::passOnOutput);
-        }
+        job.spec().output().map(JobSpec.Output::conflictKey).ifPresent(this::passOnOutput);
     }
 
     private void passOnOutput(String key) {
         byOutput.remove(key);
         liveJobs.values().stream()
-                .filter(job -> !job.steps().isLaterStep())
                 .filter(job ->
                         job.spec().output().map(JobSpec.Output::conflictKey).equals(Optional.of(key)))
                 .findFirst()
@@ -388,9 +326,6 @@ public final class ClusterState {
 
     void forget(Job job) {
         jobs.remove(job.id());
-        if (job.steps().isLaterStep()) {
-            return; // A later step has no token, and the first step owns the output.
-        }
         byToken.remove(job.token());
         forgotten.put(job.token(), new ForgottenJob(job.token(), job.id(), job.submittedHash()));
         if (forgotten.size() > Limits.FORGOTTEN_JOBS) {
@@ -400,33 +335,19 @@ public final class ClusterState {
 
     private void index(Job job) {
         jobs.put(job.id(), job);
-        if (!job.steps().isLaterStep()) {
-            byToken.put(job.token(), job);
-        }
+        byToken.put(job.token(), job);
         if (job.isEnded()) {
             return;
         }
         liveJobs.put(job.id(), job);
-        if (!job.steps().isLaterStep()) {
-            job.spec().output().ifPresent(output -> byOutput.putIfAbsent(output.conflictKey(), job));
-        }
-        job.stages().forEach(this::index);
+        job.spec().output().ifPresent(output -> byOutput.putIfAbsent(output.conflictKey(), job));
+        job.allStages().forEach(this::index);
     }
 
-    /** Marks the results that an unfinished step reads as needed. */
-    private void markNeededResults(Job step) {
-        if (step.state().isWorking()) {
-            step.steps()
-                    .step()
-                    .ifPresent(stepInfo -> stepInfo.reads()
-                            .forEach(id ->
-                                    job(id).ifPresent(result -> result.steps().setResultNeeded(true))));
-        }
-    }
-
-    private void index(Stage stage) {
-        boolean needed = job(stage.job())
-                .filter(job -> StepResult.isOutputNeeded(job, stage.kind()))
+    /** Adds the live attempts and the needed outputs of a stage to the indexes of their workers. */
+    void index(Stage stage) {
+        boolean needed = step(stage.step())
+                .filter(step -> StepResult.isOutputNeeded(step, stage.kind()))
                 .isPresent();
         for (int i = 0; i < stage.size(); i++) {
             Task task = stage.taskOrNull(i);
@@ -441,7 +362,7 @@ public final class ClusterState {
         if (worker != null && attempt.isLive()) {
             worker.addLive(attempt);
         } else if (worker != null && needed && attempt.keepsRunFile() && !attempt.isStored()) {
-            worker.addOutput(attempt.task().id().job(), attempt);
+            worker.addOutput(attempt.task().id().step(), attempt);
         }
     }
 }

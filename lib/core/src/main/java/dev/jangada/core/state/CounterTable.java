@@ -7,21 +7,15 @@ import java.util.List;
 import java.util.TreeMap;
 
 /**
- * The counter names of a job and their sums over the committed attempts. Each name is stored once, so that an attempt
- * only needs an array of values. Mutable and owned by its {@link Job}.
+ * The counter names of a step and their sums over the committed attempts. Each name is stored once, so that an attempt
+ * only needs an array of values. Mutable and owned by its {@link Step}.
  */
 final class CounterTable {
     private final ArrayList<String> names = new ArrayList<>();
     private final TreeMap<String, Integer> indexes = new TreeMap<>();
     private long[] totals = {};
 
-    static CounterTable of(ClusterImage.JobImage image) {
-        CounterTable table = new CounterTable();
-        image.counterNames().forEach(table::index);
-        return table;
-    }
-
-    /** Registers the names of earlier steps, so that the limit on names applies to the whole job. */
+    /** Registers names that have no values yet. */
     void registerNames(Iterable<String> earlier) {
         earlier.forEach(this::index);
     }

@@ -1,17 +1,17 @@
 package dev.jangada.core.state;
 
-import dev.jangada.api.internal.JobId;
 import dev.jangada.core.AttemptId;
 import dev.jangada.core.EntryPosition;
 import dev.jangada.core.InvariantViolation;
+import dev.jangada.core.JobId;
 import dev.jangada.core.Limits;
 import dev.jangada.core.LogFormat;
+import dev.jangada.core.StepId;
 import dev.jangada.core.TaskId;
 import dev.jangada.core.TaskKind;
 import dev.jangada.core.WorkerId;
 import dev.jangada.core.WorkerRef;
 import dev.jangada.core.command.Failure;
-import dev.jangada.core.command.PlanSummary;
 import dev.jangada.core.command.StepLabel;
 import dev.jangada.core.event.Event;
 import dev.jangada.core.event.JobHistoryEvent;
@@ -19,6 +19,7 @@ import dev.jangada.core.event.RetryReason;
 import dev.jangada.core.event.StopCause;
 import dev.jangada.core.lifecycle.AttemptState;
 import dev.jangada.core.lifecycle.JobState;
+import dev.jangada.core.lifecycle.StepState;
 import dev.jangada.core.lifecycle.TaskState;
 import dev.jangada.core.lifecycle.TransitionListener;
 import dev.jangada.core.lifecycle.Transitions;
@@ -29,13 +30,13 @@ import dev.jangada.core.value.FailedAttempt;
 import dev.jangada.core.value.FailureCause;
 import dev.jangada.core.value.FetchFailure;
 import dev.jangada.core.value.Incarnation;
+import dev.jangada.core.value.JobCounts;
 import dev.jangada.core.value.ReduceLayout;
 import dev.jangada.core.value.StateBytes;
-import dev.jangada.core.value.Step;
-import dev.jangada.core.value.StepsTaken;
 import dev.jangada.core.value.TermRecord;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -93,7 +94,6 @@ final class EventApplier implements Event.Visitor {
                 event.spec(),
                 now.timeMillis(),
                 cluster.incarnation().name());
-        job.addStage(TaskKind.PLAN, 1, TaskState.READY);
         cluster.add(job);
         addHistory(job, new JobHistoryEvent.JobStateChanged(JobState.SUBMITTED, ""));
     }
@@ -102,13 +102,8 @@ final class EventApplier implements Event.Visitor {
     public void jobStateChanged(Event.JobStateChanged event) {
         Job job = job(event.job());
         listener.onTransition(Transitions.JOB.edge(job.state(), event.to(), job));
-        boolean needed = job.needsMapOutputs();
-        if (job.state().isWorking() && !event.to().isWorking()) {
-            StepSummarizer.record(cluster, job, event.to(), now.timeMillis());
-        }
         job.transitionTo(event.to(), event.failureCause().orElse(null), now.timeMillis());
-        releaseOutputs(job, needed);
-        addToJobTotals(job);
+
         if (job.isEnded()) {
             cluster.ended(job);
         }
@@ -130,52 +125,50 @@ final class EventApplier implements Event.Visitor {
 
     @Override
     public void splitsAdded(Event.SplitsAdded event) {
-        Job job = job(event.attempt().task().job());
+        Step step = step(event.attempt().task().step());
         require(
-                event.firstIndex() == job.splits().size(),
-                job,
+                event.firstIndex() == step.splits().size(),
+                step,
                 "gets splits out of order, at index " + event.firstIndex());
-        event.splits().forEach(job::addSplit);
+        event.splits().forEach(step::addSplit);
     }
 
     @Override
-    public void jobPlanned(Event.JobPlanned event) {
-        Job job = job(event.job());
-        require(job.plan().isEmpty(), job, "is planned twice");
-        job.planned(event.plan());
-        job.steps().setNext(event.next().orElse(null));
+    public void stepPlanned(Event.StepPlanned event) {
+        Step step = step(event.step());
+        listener.onTransition(Transitions.STEP.edge(step.state(), StepState.RUNNING, step));
+        step.planned(event.plan(), event.next().orElse(null));
+        if (step.id().isFirst()) {
+            step.job().addStage(TaskKind.PUBLISH, event.plan().publishes() ? 1 : 0, TaskState.BLOCKED);
+        }
     }
 
     @Override
     public void reducesSized(Event.ReducesSized event) {
-        Job job = job(event.job());
-        require(job.shuffle().layout().isEmpty(), job, "gets its reduce tasks twice");
+        Step step = step(event.step());
+        require(step.shuffle().layout().isEmpty(), step, "gets its reduce tasks twice");
         ReduceLayout layout = event.layout();
-        job.sizeReduces(layout);
+        step.sizeReduces(layout);
         if (!layout.splits().isEmpty()) {
             addHistory(
-                    historyOwner(job),
-                    new JobHistoryEvent.JoinSplit(job.id(), layout.splits().size(), layout.splitTasks()));
+                    step.job(),
+                    new JobHistoryEvent.JoinSplit(step.id(), layout.splits().size(), layout.splitTasks()));
         }
     }
 
     @Override
     public void stageReady(Event.StageReady event) {
-        moveAll(stage(event.job(), event.stage()), TaskState.BLOCKED, TaskState.READY);
+        stage(event.step(), event.stage()).moveAll(TaskState.BLOCKED, TaskState.READY, listener);
     }
 
     @Override
     public void stageBlocked(Event.StageBlocked event) {
-        moveAll(stage(event.job(), event.stage()), TaskState.READY, TaskState.BLOCKED);
+        stage(event.step(), event.stage()).moveAll(TaskState.READY, TaskState.BLOCKED, listener);
     }
 
     @Override
     public void tasksDropped(Event.TasksDropped event) {
-        for (Stage stage : job(event.job()).stages()) {
-            moveAll(stage, TaskState.BLOCKED, TaskState.DROPPED);
-            moveAll(stage, TaskState.READY, TaskState.DROPPED);
-            moveAll(stage, TaskState.RUNNING, TaskState.DROPPED);
-        }
+        job(event.job()).stages().forEach(stage -> stage.dropUnfinished(listener));
     }
 
     @Override
@@ -196,26 +189,25 @@ final class EventApplier implements Event.Visitor {
     public void attemptAssigned(Event.AttemptAssigned event) {
         TaskId id = event.attempt().task();
         Job job = job(id.job());
-        Stage stage = stage(id.job(), id.kind());
+        Stage stage = stage(id.step(), id.kind());
         Worker worker = worker(event.worker());
         Task task = stage.taskForAssignment(id.index());
         require(task.started() == event.attempt().number(), task, "gets an attempt out of order:", event.attempt());
         if (event.isSpeculative()) {
             require(task.hasLiveAttempt(), task, "gets a speculative attempt, but is not running");
-            addHistory(
-                    historyOwner(job),
-                    new JobHistoryEvent.SpeculationStarted(event.attempt(), event.worker(), event.reason()));
+            addHistory(job, new JobHistoryEvent.SpeculationStarted(event.attempt(), event.worker(), event.reason()));
         } else {
-            move(stage, id.index(), TaskState.RUNNING);
+            stage.move(id.index(), TaskState.RUNNING, listener);
         }
         Attempt attempt = new Attempt(task, event, now);
         task.add(attempt);
         worker.addLive(attempt);
-        job.setCounts(job.counts().assigned());
+        count(id, JobCounts::assigned);
         job.markStarted(now.timeMillis());
         cluster.assignedInTerm(now.timeMillis());
         if (id.kind() == TaskKind.PLAN) {
-            job.dropSplits();
+            step(id.step()).markStarted(now.timeMillis());
+            step(id.step()).dropSplits();
         }
     }
 
@@ -237,35 +229,44 @@ final class EventApplier implements Event.Visitor {
     public void attemptCommitted(Event.AttemptCommitted event) {
         Attempt attempt = attempt(event.attempt());
         Task task = attempt.task();
-        Job job = job(event.attempt().task().job());
+        Step step = step(event.attempt().task().step());
         Worker worker = worker(attempt.worker());
         require(task.committed().isEmpty(), task, "is committed twice");
-        job.measure(task, event.result().shuffled());
-        boolean needed = job.needsMapOutputs();
+        step.measure(task, event.result().shuffled());
+        boolean needed = step.needsMapOutputs();
         listener.onTransition(Transitions.ATTEMPT.edge(attempt.state(), AttemptState.COMMITTED, attempt));
         worker.removeLive(attempt);
-        job.setCounts(job.counts().ended(AttemptState.COMMITTED));
-        attempt.commit(event, job.counterTable(), now.timeMillis());
-        cluster.usage().charge(job, attempt, now);
+        count(task.id(), counts -> counts.ended(AttemptState.COMMITTED));
+        attempt.commit(event, step.counterTable(), now.timeMillis());
+        cluster.usage().charge(step.job(), attempt, now);
         task.restrict(task.restrictions().withRunsAlone(false));
-        job.counterTable().add(attempt.counters());
-        move(stage(job.id(), event.attempt().task().kind()), task.index(), TaskState.COMMITTED);
+        step.counterTable().add(attempt.counters());
+        stage(step.id(), event.attempt().task().kind()).move(task.index(), TaskState.COMMITTED, listener);
         if (task.isMap()) {
-            job.mapOutputChanged(task);
+            step.mapOutputChanged(task);
         }
-        if (attempt.keepsRunFile() && StepResult.isOutputNeeded(job, task.kind())) {
-            worker.addOutput(job.id(), attempt);
+        if (attempt.keepsRunFile() && StepResult.isOutputNeeded(step, task.kind())) {
+            worker.addOutput(step.id(), attempt);
         }
         if (event.attempt().task().kind() == TaskKind.REDUCE) {
-            job.fetchFailureLog().reachedAll(worker.ref());
+            step.fetchFailureLog().reachedAll(worker.ref());
         }
-        releaseOutputs(job, needed);
+        if (needed && !step.needsMapOutputs()) {
+            releaseOutputs(step);
+        }
     }
 
-    private void releaseOutputs(Job job, boolean needed) {
-        if (needed && !job.needsMapOutputs()) {
-            job.fetchFailureLog().clear();
-            cluster.workers().forEach(worker -> worker.releaseOutputs(job.id()));
+    private void releaseOutputs(Step step) {
+        step.fetchFailureLog().clear();
+        cluster.workers().forEach(worker -> worker.releaseOutputs(step.id()));
+    }
+
+    /** Updates the counts of the task's job and, unless the task belongs to the whole job, those of its step. */
+    private void count(TaskId task, UnaryOperator<JobCounts> change) {
+        Step step = step(task.step());
+        step.job().setCounts(change.apply(step.job().counts()));
+        if (!task.kind().belongsToJob()) {
+            step.setCounts(change.apply(step.counts()));
         }
     }
 
@@ -305,9 +306,9 @@ final class EventApplier implements Event.Visitor {
                 .orElseThrow(() -> new InvariantViolation(event.task() + " skips a record, but never ran"));
         task.forgiveFailures(event.forgiven());
         task.restrict(task.restrictions().withSkipped(event.record()));
-        job.countSkip();
+        step(event.task().step()).countSkip();
         addHistory(
-                historyOwner(job),
+                job,
                 new JobHistoryEvent.RecordSkipped(event.task(), event.record().where()));
     }
 
@@ -339,86 +340,87 @@ final class EventApplier implements Event.Visitor {
         attempt.end(to, reason, kind, now.timeMillis());
         cluster.usage().charge(job, attempt, now);
         worker(attempt.worker()).removeLive(attempt);
-        job.setCounts(job.counts().ended(to));
-        addHistory(
-                historyOwner(job),
-                new JobHistoryEvent.AttemptEnded(id, attempt.worker(), to, Optional.ofNullable(kind), reason));
+        count(id.task(), counts -> counts.ended(to));
+        addHistory(job, new JobHistoryEvent.AttemptEnded(id, attempt.worker(), to, Optional.ofNullable(kind), reason));
     }
 
     @Override
     public void taskRequeued(Event.TaskRequeued event) {
         TaskId id = event.task();
-        move(stage(id.job(), id.kind()), id.index(), event.to());
-        addHistory(historyOwner(job(id.job())), new JobHistoryEvent.TaskRequeued(id, event.reason()));
+        Step step = step(id.step());
+        boolean needed = step.needsMapOutputs();
+        stage(id.step(), id.kind()).move(id.index(), event.to(), listener);
+        if (!needed && step.needsMapOutputs()) { // All reduces were committed, and this one runs again.
+            cluster.index(stage(id.step(), TaskKind.MAP));
+        }
+        addHistory(job(id.job()), new JobHistoryEvent.TaskRequeued(id, event.reason()));
     }
 
     @Override
     public void taskFailed(Event.TaskFailed event) {
         TaskId id = event.task();
-        move(stage(id.job(), id.kind()), id.index(), TaskState.FAILED);
+        stage(id.step(), id.kind()).move(id.index(), TaskState.FAILED, listener);
     }
 
     @Override
     public void mapOutputsLost(Event.MapOutputsLost event) {
-        Job job = job(event.job());
-        Stage maps = stage(event.job(), TaskKind.MAP);
+        Step step = step(event.step());
+        Stage maps = stage(event.step(), TaskKind.MAP);
         for (int map : event.maps()) {
             Task task = maps.taskForAssignment(map);
-            loseOutput(job, task, event.cause());
-            move(maps, map, TaskState.READY);
-            job.mapOutputChanged(task);
+            loseOutput(step, task, event.cause());
+            maps.move(map, TaskState.READY, listener);
+            step.mapOutputChanged(task);
         }
         List<Integer> listed = event.maps()
                 .subList(0, Math.min(MAX_MAPS_IN_HISTORY, event.maps().size()));
-        Job owner = historyOwner(job);
-        Optional<JobId> step = owner == job ? Optional.empty() : Optional.of(job.id());
+
         addHistory(
-                owner,
+                step.job(),
                 new JobHistoryEvent.OutputsLost(
-                        step, event.holder(), event.maps().size(), listed, event.cause()));
+                        step.id(), event.holder(), event.maps().size(), listed, event.cause()));
     }
 
     @Override
     public void reduceOutputsLost(Event.ReduceOutputsLost event) {
-        Job job = job(event.job());
-        Stage reduces = stage(event.job(), TaskKind.REDUCE);
+        Step step = step(event.step());
+        Stage reduces = stage(event.step(), TaskKind.REDUCE);
         for (int reduce : event.reduces()) {
             Task task = reduces.taskForAssignment(reduce);
-            loseOutput(job, task, event.cause());
-            move(reduces, reduce, TaskState.READY);
-            addHistory(historyOwner(job), new JobHistoryEvent.TaskRequeued(task.id(), RetryReason.OUTPUT_LOST));
+            loseOutput(step, task, event.cause());
+            reduces.move(reduce, TaskState.READY, listener);
+            addHistory(step.job(), new JobHistoryEvent.TaskRequeued(task.id(), RetryReason.OUTPUT_LOST));
         }
     }
 
-    private void loseOutput(Job job, Task task, String cause) {
+    private void loseOutput(Step step, Task task, String cause) {
         Attempt attempt =
                 task.committed().orElseThrow(() -> new InvariantViolation(task + " has no committed output to lose"));
         listener.onTransition(Transitions.ATTEMPT.edge(attempt.state(), AttemptState.OUTPUT_LOST, attempt));
-        dropOutput(job, attempt);
-        job.counterTable().subtract(attempt.counters());
+        dropOutput(step, attempt);
+        step.counterTable().subtract(attempt.counters());
         attempt.uncommit(AttemptState.OUTPUT_LOST, cause);
         task.countLoss();
     }
 
-    private void dropOutput(Job job, Attempt output) {
+    private void dropOutput(Step step, Attempt output) {
         if (output.isStored()) {
-            stage(job.id(), output.task().kind()).addStored(-1);
+            stage(step.id(), output.task().kind()).addStored(-1);
         } else {
-            worker(output.worker()).removeOutput(job.id(), output);
+            cluster.worker(output.worker().worker()).ifPresent(holder -> holder.removeOutput(step.id(), output));
         }
     }
 
     @Override
     public void outputStored(Event.OutputStored event) {
         Attempt output = attempt(event.output());
-        Job job = job(event.output().task().job());
+        Step step = step(event.output().task().step());
         require(output.keepsRunFile() && !output.isStored(), output, "has no output to store");
         output.markStored();
-        worker(output.worker()).removeOutput(job.id(), output);
-        stage(job.id(), output.task().kind()).addStored(1);
-        JobSteps steps = cluster.firstStep(job).steps();
-        int current = steps.taken().map(StepsTaken::last).orElse(1);
-        steps.updateCheckpoints(checkpoints -> checkpoints.storedIn(current));
+        worker(output.worker()).removeOutput(step.id(), output);
+        stage(step.id(), output.task().kind()).addStored(1);
+        Job job = step.job();
+        job.setCheckpoints(job.checkpoints().storedIn(job.taken().last()));
     }
 
     @Override
@@ -426,7 +428,7 @@ final class EventApplier implements Event.Visitor {
         Attempt output = attempt(event.output());
         if (output.uploadFailures() == 0) {
             addHistory(
-                    historyOwner(job(event.output().task().job())),
+                    job(event.output().task().job()),
                     new JobHistoryEvent.UploadFailed(event.output(), output.worker(), event.cause()));
         }
         output.setUploadFailures(event.failures());
@@ -434,55 +436,54 @@ final class EventApplier implements Event.Visitor {
 
     @Override
     public void resultAwaited(Event.ResultAwaited event) {
-        require(StoredOutputs.isWaiting(job(event.step())), event.step(), "waits for its result too early");
+        require(StoredOutputs.isWaiting(step(event.step())), event.step(), "waits for its result too early");
     }
 
     @Override
     public void stepBegan(Event.StepBegan event) {
-        Step stepInfo = event.step();
-        Job first = job(stepInfo.first());
-        Job step = Job.of(stepInfo, first, now.timeMillis());
-        step.addStage(TaskKind.PLAN, 1, TaskState.READY);
-        cluster.begin(first, step);
-        List<JobId> reads = stepInfo.reads();
-        Optional<StepLabel> done = reads.isEmpty()
-                ? Optional.empty()
-                : cluster.job(reads.get(reads.size() - 1)).flatMap(Job::plan).flatMap(PlanSummary::label);
-        addHistory(first, new JobHistoryEvent.StepBegan(step.id(), done));
-        addHistory(step, new JobHistoryEvent.JobStateChanged(JobState.SUBMITTED, ""));
+        StepId id = event.step().id();
+        Job job = job(id.job());
+        require(id.number() > job.taken().last(), id, "begins, but its step number was already used");
+        require(job.currentStep().state().isEnded(), id, "begins before the end of", job.currentStep());
+        Optional<StepLabel> done = Optional.empty();
+        for (Step result : job.results(job.begin(event.step(), now.timeMillis()))) {
+            done = result.label();
+            if (!result.isResultNeeded()) {
+                result.setResultNeeded(true);
+                result.stage(StepResult.producerKind(result)).ifPresent(cluster::index);
+            }
+        }
+        addHistory(job, new JobHistoryEvent.StepBegan(id, done));
     }
 
-    /** Adds a step to its job's totals if the step has just finished. */
-    private void addToJobTotals(Job step) {
-        Job first = cluster.firstStep(step);
-        boolean isLater = step.steps().isLaterStep();
-        boolean isDone = step.state() == JobState.STEPPING || (step.state() == JobState.SUCCEEDED && isLater);
-        if (isDone) {
-            first.steps().done(step);
-        }
-        if (isLater && (isDone || step.isEnded())) {
-            first.steps().ended(step);
+    @Override
+    public void stepEnded(Event.StepEnded event) {
+        Step step = step(event.step());
+        listener.onTransition(Transitions.STEP.edge(step.state(), event.state(), step));
+        step.stages().forEach(stage -> stage.dropUnfinished(listener));
+        step.end(event.state());
+        StepSummarizer.record(cluster, step, now.timeMillis());
+        releaseOutputs(step);
+        if (event.state() == StepState.FINISHED) {
+            step.job().finished(step);
         }
     }
 
     @Override
     public void stepsUndone(Event.StepsUndone event) {
-        Job first = job(event.job());
+        Job job = job(event.job());
         addHistory(
-                first,
-                new JobHistoryEvent.StepsUndone(Limits.truncate(event.cause(), Limits.REASON_LENGTH), rollback(first)));
-        first.steps().undo();
-        first.steps().updateCheckpoints(checkpoints -> checkpoints.rolledBack(now.timeMillis()));
+                job,
+                new JobHistoryEvent.StepsUndone(Limits.truncate(event.cause(), Limits.REASON_LENGTH), rollback(job)));
+        job.rollBack(now.timeMillis());
     }
 
-    private Optional<JobHistoryEvent.Rollback> rollback(Job first) {
-        JobSteps steps = first.steps();
-        Checkpoints checkpoints = steps.checkpoints();
+    private Optional<JobHistoryEvent.Rollback> rollback(Job job) {
+        Checkpoints checkpoints = job.checkpoints();
         if (checkpoints.written() == 0) {
             return Optional.empty();
         }
-        StepsTaken taken = steps.taken().orElseThrow();
-        int finished = taken.counted() - 1;
+        int finished = job.position() - 1;
         int kept = checkpoints.latest().map(Checkpoint::steps).orElse(0);
         int iteration = checkpoints.latest().map(Checkpoint::iteration).orElse(0);
         return Optional.of(new JobHistoryEvent.Rollback(kept, iteration, finished - kept));
@@ -490,50 +491,53 @@ final class EventApplier implements Event.Visitor {
 
     @Override
     public void checkpointWritten(Event.CheckpointWritten event) {
-        Job first = job(event.job());
+        Job job = job(event.job());
         Checkpoint written = event.checkpoint();
-        Job last = cluster.lastStep(first).orElse(first);
-        long began = StepResult.parts(last).stream()
+
+        long began = StepResult.parts(job.currentStep()).stream()
                 .mapToLong(Attempt::endedMillis)
                 .max()
                 .orElse(now.timeMillis());
         long took = now.timeMillis() - began;
-        first.steps().updateCheckpoints(checkpoints -> checkpoints.with(written).since(now.timeMillis()));
-        addHistory(first, new JobHistoryEvent.CheckpointWritten(written.steps(), written.iteration(), took));
+        job.setCheckpoints(job.checkpoints().with(written).since(now.timeMillis()));
+        addHistory(job, new JobHistoryEvent.CheckpointWritten(written.steps(), written.iteration(), took));
     }
 
     @Override
     public void checkpointAbandoned(Event.CheckpointAbandoned event) {
-        Job first = job(event.job());
-        first.steps().updateCheckpoints(checkpoints -> checkpoints.since(now.timeMillis()));
-        addHistory(
-                first, new JobHistoryEvent.CheckpointAbandoned(Limits.truncate(event.reason(), Limits.REASON_LENGTH)));
+        Job job = job(event.job());
+        job.setCheckpoints(job.checkpoints().since(now.timeMillis()));
+        addHistory(job, new JobHistoryEvent.CheckpointAbandoned(Limits.truncate(event.reason(), Limits.REASON_LENGTH)));
     }
 
     @Override
     public void checkpointLost(Event.CheckpointLost event) {
-        job(event.job()).steps().updateCheckpoints(Checkpoints::withoutLatest);
+        Job job = job(event.job());
+        job.setCheckpoints(job.checkpoints().withoutLatest());
     }
 
     @Override
     public void resultReleased(Event.ResultReleased event) {
-        cluster.release(job(event.step()));
+        Step step = step(event.step());
+        step.setResultNeeded(false);
+        releaseOutputs(step);
+        step.job().remove(step);
     }
 
     @Override
     public void holderUnreachable(Event.HolderUnreachable event) {
-        job(event.job()).fetchFailureLog().add(new FetchFailure(event.reader(), event.holder()));
+        step(event.step()).fetchFailureLog().add(new FetchFailure(event.reader(), event.holder()));
     }
 
     @Override
     public void reduceVoided(Event.ReduceVoided event) {
         Attempt attempt = attempt(event.attempt());
-        Job job = job(event.attempt().task().job());
+        Step step = step(event.attempt().task().step());
         listener.onTransition(Transitions.ATTEMPT.edge(attempt.state(), AttemptState.VOIDED, attempt));
         if (attempt.keepsRunFile()) {
-            dropOutput(job, attempt);
+            dropOutput(step, attempt);
         }
-        job.counterTable().subtract(attempt.counters());
+        step.counterTable().subtract(attempt.counters());
         attempt.uncommit(AttemptState.VOIDED, "it read a map output that is lost and that may come out different");
     }
 
@@ -581,7 +585,7 @@ final class EventApplier implements Event.Visitor {
 
     @Override
     public void workerFenced(Event.WorkerFenced event) {
-        cluster.liveJobs().forEach(job -> job.fetchFailureLog().forget(event.worker()));
+        cluster.liveJobs().forEach(job -> job.currentStep().fetchFailureLog().forget(event.worker()));
         move(worker(event.worker()), WorkerState.FENCED, event.reason());
     }
 
@@ -603,41 +607,11 @@ final class EventApplier implements Event.Visitor {
         worker.transitionTo(to, Limits.truncate(reason, Limits.REASON_LENGTH), now);
     }
 
-    private void moveAll(Stage stage, TaskState from, TaskState to) {
-        for (int i = 0; stage.count(from) > 0 && i < stage.size(); i++) {
-            if (stage.state(i) == from) {
-                move(stage, i, to);
-            }
-        }
-    }
-
-    private void move(Stage stage, int index, TaskState to) {
-        TaskState from = stage.state(index);
-        listener.onTransition(Transitions.TASK.edge(from, to, stage.kind()));
-        stage.set(index, to);
-    }
-
-    /**
-     * Returns the job that stores the history of {@code step}. This is the first step, because later steps are removed
-     * early.
-     */
-    private Job historyOwner(Job step) {
-        return cluster.firstStep(step);
-    }
-
-    private void recordFailure(AttemptId attempt, WorkerRef worker, Failure failure) {
-        Job job = job(attempt.task().job());
-        recordFailure(job, attempt, worker, failure);
-        if (historyOwner(job) != job) {
-            recordFailure(historyOwner(job), attempt, worker, failure);
-        }
-    }
-
     /** Drops the log tail if the state is full, because a failure cannot be refused. */
-    private void recordFailure(Job job, AttemptId attempt, WorkerRef worker, Failure failure) {
+    private void recordFailure(AttemptId attempt, WorkerRef worker, Failure failure) {
         boolean isFull = cluster.stateBytes() + StateBytes.of(failure) > Limits.STATE_BYTES;
         Failure kept = isFull ? new Failure(failure.kind(), failure.message(), "", failure.record()) : failure;
-        job.remember(new FailedAttempt(attempt, worker, kept));
+        job(attempt.task().job()).remember(new FailedAttempt(attempt, worker, kept));
     }
 
     private void addHistory(Job job, JobHistoryEvent event) {
@@ -645,26 +619,19 @@ final class EventApplier implements Event.Visitor {
     }
 
     private Job job(JobId id) {
-        Job job = cluster.jobOrNull(id);
-        if (job == null) {
-            throw new InvariantViolation("an event refers to job " + id.value() + ", which does not exist");
-        }
-        return job;
+        return cluster.job(id).orElseThrow(() -> missing(id));
     }
 
-    private Stage stage(JobId job, TaskKind kind) {
-        Stage stage = job(job).stageOrNull(kind);
-        if (stage == null) {
-            throw new InvariantViolation(
-                    "an event refers to stage " + kind + " of " + job.value() + ", which does not exist");
-        }
-        return stage;
+    private Step step(StepId id) {
+        return cluster.step(id).orElseThrow(() -> missing("step " + id));
+    }
+
+    private Stage stage(StepId step, TaskKind kind) {
+        return job(step.job()).stage(step, kind).orElseThrow(() -> missing("stage " + kind + " of " + step));
     }
 
     private Attempt attempt(AttemptId id) {
-        return job(id.task().job())
-                .attempt(id)
-                .orElseThrow(() -> new InvariantViolation("an event refers to " + id + ", which does not exist"));
+        return cluster.attempt(id).orElseThrow(() -> missing(id));
     }
 
     private Worker worker(WorkerRef ref) {
@@ -674,11 +641,11 @@ final class EventApplier implements Event.Visitor {
     }
 
     private Worker worker(WorkerId id) {
-        Worker worker = cluster.workerOrNull(id);
-        if (worker == null) {
-            throw new InvariantViolation("an event refers to worker " + id + ", which does not exist");
-        }
-        return worker;
+        return cluster.worker(id).orElseThrow(() -> missing("worker " + id));
+    }
+
+    private static InvariantViolation missing(Object thing) {
+        return new InvariantViolation("an event refers to " + thing + ", which does not exist");
     }
 
     private static void require(boolean condition, Object thing, String what) {

@@ -5,10 +5,11 @@ import dev.jangada.core.Limits;
 import dev.jangada.core.TaskKind;
 import dev.jangada.core.lifecycle.AttemptState;
 import dev.jangada.core.lifecycle.JobState;
+import dev.jangada.core.lifecycle.StepState;
 import dev.jangada.core.lifecycle.TaskState;
 import dev.jangada.core.lifecycle.Transitions;
 import dev.jangada.core.lifecycle.WorkerState;
-import dev.jangada.core.value.Step;
+import dev.jangada.core.value.JobCounts;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -75,33 +76,72 @@ public final class Invariants {
     private void checkJob(Job job) {
         int started = 0;
         int live = 0;
+        for (Step step : job.steps()) {
+            checkStep(step);
+            started += step.counts().started();
+            live += step.counts().live();
+        }
         for (Stage stage : job.stages()) {
-            checkCounts(stage);
-            for (int i = 0; i < stage.size(); i++) {
-                Task task = stage.taskOrNull(i);
-                int liveHere = task == null ? 0 : checkAttempts(job, task);
-                live += liveHere;
-                started += task == null ? 0 : task.started();
-                checkTask(stage, i, task, liveHere);
+            if (stage.kind().belongsToJob()) {
+                JobCounts own = checkStage(job.firstStep(), stage);
+                started += own.started();
+                live += own.live();
             }
         }
-        require(started == job.counts().started(), "its count of attempts is wrong", job);
+        boolean hasAllSteps = job.steps().size() == job.taken().last();
+        require(
+                hasAllSteps
+                        ? started == job.counts().started()
+                        : started <= job.counts().started(),
+                "its count of attempts is wrong",
+                job);
         require(live == job.counts().live(), "its count of live attempts is wrong", job);
         require(!job.isEnded() || live == 0, "it has ended but has live attempts", job);
-        checkStages(job);
-        checkNoMixedOutputs(job);
+        checkOwnStages(job);
         checkOutcome(job);
         checkSuspension(job);
-        checkCounters(job);
-        if (!job.steps().isSingleStep() || job.state() == JobState.STEPPING) {
-            new StepInvariants(state, this::require).check(job);
+        new StepInvariants(this::require).check(job);
+    }
+
+    private void checkStep(Step step) {
+        JobCounts sum = JobCounts.NONE;
+        for (Stage stage : step.stages()) {
+            sum = sum.plus(checkStage(step, stage));
+            require(step.state().isWorking() || isOver(stage), "it has ended but has unfinished tasks", step);
+            require(
+                    step.state() != StepState.FINISHED || stage.isCommitted(),
+                    "it is finished with uncommitted tasks",
+                    step);
         }
+        require(sum.started() == step.counts().started(), "its count of attempts is wrong", step);
+        require(sum.live() == step.counts().live(), "its count of live attempts is wrong", step);
+        checkStages(step);
+        checkNoMixedOutputs(step);
+        checkCounters(step);
+    }
+
+    /** Returns the numbers of started and live attempts. */
+    private JobCounts checkStage(Step step, Stage stage) {
+        checkCounts(stage);
+        int started = 0;
+        int live = 0;
+        for (int i = 0; i < stage.size(); i++) {
+            Task task = stage.taskOrNull(i);
+            int liveHere = task == null ? 0 : checkAttempts(step, task);
+            live += liveHere;
+            started += task == null ? 0 : task.started();
+            checkTask(stage, i, task, liveHere);
+        }
+        return new JobCounts(started, 0, 0, live);
+    }
+
+    private static boolean isOver(Stage stage) {
+        return stage.count(TaskState.BLOCKED) + stage.count(TaskState.READY) + stage.count(TaskState.RUNNING) == 0;
     }
 
     /** A suspended job runs nothing but the check of its pending request. */
     private void checkSuspension(Job job) {
-        Job first = state.jobOrNull(Step.first(job.id()));
-        boolean isSuspended = first != null && first.resume().suspension().isPresent();
+        boolean isSuspended = job.isSuspended();
         int checks = 0;
         for (Stage stage : job.stages()) {
             if (stage.kind() == TaskKind.CHECK) {
@@ -114,17 +154,9 @@ public final class Invariants {
                 checks == (job.resume().pending().isPresent() ? 1 : 0),
                 "its checks do not match its request to resume",
                 job);
+        require(!isSuspended || job.state().isWorking(), "it is suspended without work to resume", job);
         require(
-                !isSuspended || job.state().isWorking() || job.state() == JobState.STEPPING,
-                "it is suspended without work to resume",
-                job);
-        require(
-                first == null || first.spec().artifacts().equals(job.spec().artifacts()),
-                "its steps have different jars",
-                job);
-        require(
-                first == null
-                        || !job.state().isWorking()
+                !job.state().isWorking()
                         || job.state() == JobState.SUBMITTED
                         || state.predecessor(job).isEmpty(),
                 "it has started while another job owns its output",
@@ -192,7 +224,7 @@ public final class Invariants {
         }
     }
 
-    private int checkAttempts(Job job, Task task) {
+    private int checkAttempts(Step step, Task task) {
         int live = 0;
         List<Attempt> attempts = task.attempts();
         require(attempts.size() <= Limits.ATTEMPTS_REMEMBERED, "it retains too many attempts", task);
@@ -220,7 +252,7 @@ public final class Invariants {
                         worker != null && worker.live().contains(attempt),
                         "it is missing from its worker's index",
                         attempt);
-            } else if (attempt.keepsRunFile() && StepResult.isOutputNeeded(job, task.kind())) {
+            } else if (attempt.keepsRunFile() && StepResult.isOutputNeeded(step, task.kind())) {
                 require(
                         attempt.isStored() || state.trusted(attempt.worker()).isPresent(),
                         "its needed output is on a fenced worker",
@@ -235,29 +267,36 @@ public final class Invariants {
         return live;
     }
 
-    private void checkStages(Job job) {
-        Stage maps = job.stageOrNull(TaskKind.MAP);
-        Stage reduces = job.stageOrNull(TaskKind.REDUCE);
-        Stage publish = job.stageOrNull(TaskKind.PUBLISH);
-        Stage abort = job.stageOrNull(TaskKind.ABORT);
-        if (job.state() == JobState.RUNNING && maps != null && reduces != null) {
+    private void checkStages(Step step) {
+        Stage maps = step.stageOrNull(TaskKind.MAP);
+        Stage reduces = step.stageOrNull(TaskKind.REDUCE);
+        if (step.state() == StepState.RUNNING && maps != null && reduces != null) {
             boolean done = maps.isCommitted();
             require(
                     !done || reduces.count(TaskState.BLOCKED) == 0,
                     "reduces are blocked although every map is committed",
-                    job);
+                    step);
             require(
                     done || reduces.count(TaskState.READY) == 0,
                     "reduces are ready although a map is not committed",
-                    job);
+                    step);
             require(
                     !done
                             || !reduces.isCommitted()
-                            || !StoredOutputs.awaited(state, job).isEmpty(),
+                            || !StoredOutputs.awaited(step).isEmpty(),
                     "it is running although all tasks are committed",
-                    job);
+                    step);
         }
-        require((maps != null) == job.plan().isPresent(), "its tasks do not match its plan", job);
+        require((maps != null) == step.plan().isPresent(), "its tasks do not match its plan", step);
+        require(
+                !step.state().isWorking() || step.plan().isPresent() == (step.state() == StepState.RUNNING),
+                "its state does not match its plan",
+                step);
+    }
+
+    private void checkOwnStages(Job job) {
+        Stage publish = job.stage(TaskKind.PUBLISH).orElse(null);
+        Stage abort = job.stage(TaskKind.ABORT).orElse(null);
         require(
                 abort == null || job.failureCause().isPresent() || wasFoundPublished(job),
                 "it has an ABORT task but no failure cause",
@@ -274,11 +313,8 @@ public final class Invariants {
         }
         if (job.failureCause().isPresent()) {
             for (Stage stage : job.stages()) {
-                boolean over =
-                        stage.count(TaskState.BLOCKED) + stage.count(TaskState.READY) + stage.count(TaskState.RUNNING)
-                                == 0;
                 require(
-                        over || (stage.kind() == TaskKind.ABORT && !job.isEnded()),
+                        isOver(stage) || (stage.kind() == TaskKind.ABORT && !job.isEnded()),
                         "the job is stopped but has unfinished tasks",
                         stage.kind());
             }
@@ -286,22 +322,24 @@ public final class Invariants {
     }
 
     /** With nondeterministic maps, all reduces must have read the current version of the map outputs. */
-    private void checkNoMixedOutputs(Job job) {
-        Stage reduces = job.stageOrNull(TaskKind.REDUCE);
-        if (job.isDeterministic() || reduces == null || job.state().isStopping() || job.isEnded()) {
+    private void checkNoMixedOutputs(Step step) {
+        Stage reduces = step.stageOrNull(TaskKind.REDUCE);
+        if (step.isDeterministic()
+                || reduces == null
+                || (step.state() != StepState.RUNNING && step.state() != StepState.FINISHED)) {
             return;
         }
-        boolean mapped = job.isCommitted(TaskKind.MAP);
+        boolean mapped = step.isCommitted(TaskKind.MAP);
         require(
                 mapped || reduces.count(TaskState.RUNNING) == 0,
                 "a reduce is running although a nondeterministic map output is lost",
-                job);
+                step);
         for (int i = 0; i < reduces.size(); i++) {
             Task task = reduces.taskOrNull(i);
             if (task != null && reduces.state(i) == TaskState.COMMITTED) {
                 long read = task.committed().map(Attempt::consumedVersion).orElse(-1L);
                 require(
-                        mapped && read == job.mapOutputsVersion(),
+                        mapped && read == step.mapOutputsVersion(),
                         "it read nondeterministic map outputs that are lost",
                         reduces,
                         i);
@@ -314,28 +352,27 @@ public final class Invariants {
     }
 
     private static boolean wasFoundPublished(Job job) {
-        return job.state() == JobState.SUCCEEDED
-                && job.isCommitted(TaskKind.ABORT)
-                && PublicationStatus.wasAttempted(job);
+        return job.state() == JobState.SUCCEEDED && isCleanedUp(job) && PublicationStatus.wasAttempted(job);
+    }
+
+    private static boolean isCleanedUp(Job job) {
+        return job.stage(TaskKind.ABORT).filter(Stage::isCommitted).isPresent();
     }
 
     private void checkOutcome(Job job) {
         if (job.state() == JobState.SUCCEEDED || job.state() == JobState.PUBLISHING) {
             for (Stage stage : job.stages()) {
                 boolean mayBeOpen = stage.kind() == TaskKind.PUBLISH && (publishing(job) || wasFoundPublished(job));
-                boolean committed = stage.isCommitted()
-                        || mayBeOpen
-                        || stage.kind() == TaskKind.CHECK
-                        || (stage.kind() != TaskKind.PUBLISH && StepInvariants.isDiscarded(job));
+                boolean committed = stage.isCommitted() || mayBeOpen || stage.kind() == TaskKind.CHECK;
                 require(committed, "the job is publishing or has succeeded with uncommitted tasks", stage.kind());
             }
-            require(job.plan().isPresent(), "it succeeded without a plan", job);
+            require(job.currentStep().state() == StepState.FINISHED, "its last step is not finished", job);
         }
         boolean stopped = job.state().isStopping() || (job.isEnded() && job.state() != JobState.SUCCEEDED);
         require(stopped == job.failureCause().isPresent(), "its state does not match its failure cause", job);
         if (job.state() == JobState.CANCELLED) {
             require(
-                    !PublicationStatus.wasAttempted(job) || job.isCommitted(TaskKind.ABORT),
+                    !PublicationStatus.wasAttempted(job) || isCleanedUp(job),
                     "it is cancelled although its output may be published",
                     job);
         }
@@ -351,13 +388,13 @@ public final class Invariants {
                 job);
     }
 
-    private void checkCounters(Job job) {
-        CounterTable table = job.counterTable();
+    private void checkCounters(Step step) {
+        CounterTable table = step.counterTable();
         if (table.size() == 0) {
             return;
         }
         long[] sums = new long[table.size()];
-        for (Stage stage : job.stages()) {
+        for (Stage stage : step.stages()) {
             for (int i = 0; i < stage.size(); i++) {
                 Task task = stage.taskOrNull(i);
                 if (task != null && stage.state(i) == TaskState.COMMITTED) {
@@ -366,7 +403,7 @@ public final class Invariants {
             }
         }
         for (int i = 0; i < sums.length; i++) {
-            require(sums[i] == table.total(i), "the sum of a counter is wrong", job);
+            require(sums[i] == table.total(i), "the sum of a counter is wrong", step);
         }
     }
 
@@ -387,16 +424,15 @@ public final class Invariants {
                     worker);
         }
         for (Job job : state.jobs()) {
-            int outputs = 0;
-            if (job.state() == JobState.RUNNING || job.steps().isResultNeeded()) {
-                outputs = outputsOn(worker, job, TaskKind.MAP) + outputsOn(worker, job, TaskKind.REDUCE);
+            for (Step step : job.steps()) {
+                int outputs = outputsOn(worker, step, TaskKind.MAP) + outputsOn(worker, step, TaskKind.REDUCE);
+                require(worker.neededOutputs(step.id()) == outputs, "its count of outputs is wrong", worker);
             }
-            require(worker.neededOutputs(job.id()) == outputs, "its count of outputs is wrong", worker);
         }
     }
 
-    private static int outputsOn(Worker worker, Job job, TaskKind kind) {
-        Stage stage = StepResult.isOutputNeeded(job, kind) ? job.stageOrNull(kind) : null;
+    private static int outputsOn(Worker worker, Step step, TaskKind kind) {
+        Stage stage = StepResult.isOutputNeeded(step, kind) ? step.stageOrNull(kind) : null;
         int count = 0;
         for (int i = 0; stage != null && i < stage.size(); i++) {
             Task task = stage.taskOrNull(i);

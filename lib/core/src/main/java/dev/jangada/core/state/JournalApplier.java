@@ -74,9 +74,7 @@ final class JournalApplier {
      * a worker. A job that may have published is recorded when it ends, because it can still succeed.
      */
     private static @Nullable ClusterEvent end(Job job, Event.JobStateChanged moved) {
-        if (job.steps().isLaterStep()) {
-            return null;
-        } else if (moved.to() == JobState.SUCCEEDED) {
+        if (moved.to() == JobState.SUCCEEDED) {
             return of(job, EventKind.JOB_SUCCEEDED, "succeeded");
         }
         boolean waitsForEnd = PublicationStatus.wasAttempted(job);

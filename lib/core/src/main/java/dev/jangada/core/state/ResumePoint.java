@@ -3,7 +3,6 @@ package dev.jangada.core.state;
 import dev.jangada.core.Blob;
 import dev.jangada.core.TaskKind;
 import dev.jangada.core.lifecycle.TaskState;
-import dev.jangada.core.value.Step;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -23,31 +22,28 @@ public record ResumePoint(int keptSteps, Blob from, boolean keepsCurrentStep) {
      *
      * @param fromStep the first step to discard; 0 for none
      */
-    public static Optional<ResumePoint> of(ClusterState state, Job first, int fromStep) {
-        Job step = state.currentStep(first);
-        int current = state.currentStepNumber(first);
+    public static Optional<ResumePoint> of(Job job, int fromStep) {
+        Step step = job.currentStep();
+        int current = job.position();
         if (fromStep == 0 || fromStep == current) {
             // A job without finished work is planned again, so that its inputs may change freely.
             boolean isWanted = fromStep == 0 && (current > 1 || committedTasks(step) > 0);
             return Optional.of(new ResumePoint(
-                    current - 1,
-                    step.steps().step().map(Step::from).orElse(Blob.EMPTY),
-                    isWanted || step.plan().isEmpty()));
+                    current - 1, step.spec().from(), isWanted || step.plan().isEmpty()));
         }
         if (fromStep == 1) {
             return Optional.of(new ResumePoint(0, Blob.EMPTY, false));
         }
-        return first.steps()
-                .checkpoints()
+        return job.checkpoints()
                 .latest()
                 .filter(checkpoint -> checkpoint.steps() == fromStep - 1)
                 .map(checkpoint -> new ResumePoint(checkpoint.steps(), checkpoint.from(), false));
     }
 
     /** Describes the finished work of a job. The text is part of the state hash. */
-    public static String describeKept(ClusterState state, Job first) {
-        Job step = state.currentStep(first);
-        int current = state.currentStepNumber(first);
+    public static String describeKept(Job job) {
+        Step step = job.currentStep();
+        int current = job.position();
         List<String> kept = new ArrayList<>();
         if (current > 1) {
             kept.add(current == 2 ? "step 1" : "steps 1 to " + (current - 1));
@@ -63,11 +59,11 @@ public record ResumePoint(int keptSteps, Blob from, boolean keepsCurrentStep) {
         return kept.isEmpty() ? "no results" : "the results of " + String.join(", and of ", kept);
     }
 
-    private static int committedTasks(Job step) {
+    private static int committedTasks(Step step) {
         return stages(step).mapToInt(stage -> stage.count(TaskState.COMMITTED)).sum();
     }
 
-    private static Stream<Stage> stages(Job step) {
+    private static Stream<Stage> stages(Step step) {
         return Stream.of(TaskKind.MAP, TaskKind.REDUCE).flatMap(kind -> step.stage(kind).stream());
     }
 }

@@ -1,10 +1,9 @@
 package dev.jangada.core.state;
 
-import dev.jangada.api.internal.JobId;
 import dev.jangada.core.EntryPosition;
+import dev.jangada.core.JobId;
 import dev.jangada.core.Limits;
 import dev.jangada.core.command.JobSpec;
-import dev.jangada.core.value.Step;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -54,10 +53,9 @@ public final class SlotUsage {
         List<Row> rows = new ArrayList<>(1);
         long since = attempt.slotSinceMillis();
         long at = since == 0 ? untilMillis : Math.max(since, untilMillis - Limits.JOURNAL_RETENTION_MILLIS);
-        JobId first = job.steps().step().map(Step::first).orElse(job.id());
         while (at < untilMillis) {
             long millis = Math.min(untilMillis - at, HOUR_MILLIS - at % HOUR_MILLIS);
-            rows.add(new Row(at / HOUR_MILLIS, Account.of(job.spec()), millis, first));
+            rows.add(new Row(at / HOUR_MILLIS, Account.of(job.spec()), millis, job.id()));
             at += millis;
         }
         return rows;

@@ -1,9 +1,11 @@
 package dev.jangada.core.state;
 
-import dev.jangada.api.internal.JobId;
+import dev.jangada.core.StepId;
 import dev.jangada.core.TaskId;
 import dev.jangada.core.TaskKind;
 import dev.jangada.core.lifecycle.TaskState;
+import dev.jangada.core.lifecycle.TransitionListener;
+import dev.jangada.core.lifecycle.Transitions;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.BitSet;
@@ -12,14 +14,14 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The tasks of one kind in a job. A task takes one byte until it is first assigned, when it gets a {@link Task} object.
- * Mutable and owned by its {@link Job}. Only {@link EventApplier} changes it.
+ * The tasks of one kind in a step or a job. A task takes one byte until it is first assigned, when it gets a {@link Task} object.
+ * Mutable and owned by its {@link Step} or {@link Job}. Only {@link EventApplier} changes it.
  */
 @SuppressWarnings("EnumOrdinal") // One byte per task. Ordinals are neither stored nor sent.
 public final class Stage {
     private static final TaskState[] STATES = TaskState.values();
 
-    private final JobId job;
+    private final StepId step;
     private final TaskKind kind;
     private final byte[] states;
     private final @Nullable Task[] tasks;
@@ -28,8 +30,8 @@ public final class Stage {
     private int stored;
     private boolean feedsReduces;
 
-    Stage(JobId job, TaskKind kind, int size, TaskState initial) {
-        this.job = job;
+    Stage(StepId step, TaskKind kind, int size, TaskState initial) {
+        this.step = step;
         this.kind = kind;
         this.states = new byte[size];
         this.tasks = new Task[size];
@@ -39,8 +41,8 @@ public final class Stage {
         ready.set(0, size, initial == TaskState.READY);
     }
 
-    static Stage of(JobId job, ClusterImage.StageImage image) {
-        Stage stage = new Stage(job, image.kind(), image.states().size(), TaskState.BLOCKED);
+    static Stage of(StepId step, ClusterImage.StageImage image) {
+        Stage stage = new Stage(step, image.kind(), image.states().size(), TaskState.BLOCKED);
         for (int i = 0; i < image.states().size(); i++) {
             stage.set(i, image.states().get(i));
         }
@@ -56,7 +58,7 @@ public final class Stage {
         ClusterImage.StageImage image = image();
         List<TaskState> more = new ArrayList<>(image.states());
         more.add(TaskState.READY);
-        return of(job, new ClusterImage.StageImage(kind, more, image.tasks()));
+        return of(step, new ClusterImage.StageImage(kind, more, image.tasks()));
     }
 
     ClusterImage.StageImage image() {
@@ -72,9 +74,9 @@ public final class Stage {
         return new ClusterImage.StageImage(kind, stateImages, taskImages);
     }
 
-    /** Returns the job to which the stage belongs. */
-    public JobId job() {
-        return job;
+    /** Returns the step that the ids of the tasks name. */
+    public StepId step() {
+        return step;
     }
 
     public TaskKind kind() {
@@ -145,11 +147,45 @@ public final class Stage {
 
     /** Returns the id of the task at {@code index}. */
     public TaskId id(int index) {
-        return new TaskId(job, kind, index);
+        return new TaskId(step, kind, index);
+    }
+
+    /** Resets the budgets of the tasks that are not committed, and returns how many records they had skipped. */
+    int forgetFailures() {
+        int skips = 0;
+        for (Task task : tasks) {
+            if (task != null && task.state() != TaskState.COMMITTED) {
+                skips += task.restrictions().skips().size();
+                task.forgetFailures();
+            }
+        }
+        return skips;
+    }
+
+    /** Moves every task in the state {@code from} to the state {@code to}, and checks the transition. */
+    void moveAll(TaskState from, TaskState to, TransitionListener listener) {
+        for (int i = 0; count(from) > 0 && i < size(); i++) {
+            if (state(i) == from) {
+                move(i, to, listener);
+            }
+        }
+    }
+
+    /** Drops the tasks that are neither committed nor failed. */
+    void dropUnfinished(TransitionListener listener) {
+        moveAll(TaskState.BLOCKED, TaskState.DROPPED, listener);
+        moveAll(TaskState.READY, TaskState.DROPPED, listener);
+        moveAll(TaskState.RUNNING, TaskState.DROPPED, listener);
+    }
+
+    /** Changes a task's state, and checks the transition. */
+    void move(int index, TaskState to, TransitionListener listener) {
+        listener.onTransition(Transitions.TASK.edge(state(index), to, kind));
+        set(index, to);
     }
 
     /** Sets a task's state without checking the transition. */
-    void set(int index, TaskState to) {
+    private void set(int index, TaskState to) {
         counts[states[index]]--;
         counts[to.ordinal()]++;
         states[index] = (byte) to.ordinal();

@@ -1,7 +1,7 @@
 package dev.jangada.core.state;
 
 import dev.jangada.core.TaskKind;
-import dev.jangada.core.lifecycle.JobState;
+import dev.jangada.core.lifecycle.StepState;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -13,13 +13,13 @@ public final class StepResult {
     private StepResult() {}
 
     /** Returns the kind of task that produces the parts of the result. */
-    public static TaskKind producerKind(Job step) {
+    public static TaskKind producerKind(Step step) {
         Stage reduces = step.stageOrNull(TaskKind.REDUCE);
         return reduces != null && reduces.size() > 0 ? TaskKind.REDUCE : TaskKind.MAP;
     }
 
     /** Returns the committed attempts whose run files form the result, in task order. */
-    public static List<Attempt> parts(Job step) {
+    public static List<Attempt> parts(Step step) {
         List<Attempt> parts = new ArrayList<>();
         Stage stage = step.stageOrNull(producerKind(step));
         for (int i = 0; stage != null && i < stage.size(); i++) {
@@ -31,20 +31,10 @@ public final class StepResult {
         return parts;
     }
 
-    /**
-     * Returns whether the step is complete and no step may read its result any more. Workers may then delete its files.
-     */
-    public static boolean isReleased(Job step) {
-        return step.state() == JobState.STEPPING
-                && !step.steps().isResultNeeded()
-                && step.resume().pending().isEmpty();
-    }
-
     /** Returns whether the run files of the committed tasks of {@code kind} may still be read. */
-    public static boolean isOutputNeeded(Job job, TaskKind kind) {
-        boolean isLeaving =
-                job.state() == JobState.RUNNING && job.steps().next().isPresent();
-        boolean isPart = (isLeaving || job.steps().isResultNeeded()) && kind == producerKind(job);
-        return isPart || (kind == TaskKind.MAP && job.needsMapOutputs());
+    public static boolean isOutputNeeded(Step step, TaskKind kind) {
+        boolean isLeaving = step.state() == StepState.RUNNING && step.next().isPresent();
+        boolean isPart = (isLeaving || step.isResultNeeded()) && kind == producerKind(step);
+        return isPart || (kind == TaskKind.MAP && step.needsMapOutputs());
     }
 }

@@ -11,7 +11,6 @@ import dev.jangada.core.command.PlanSummary;
 import dev.jangada.core.command.StepLabel;
 import dev.jangada.core.command.TaskUsage;
 import dev.jangada.core.lifecycle.AttemptState;
-import dev.jangada.core.lifecycle.JobState;
 import dev.jangada.core.summary.AttemptSpan;
 import dev.jangada.core.summary.Quantiles;
 import dev.jangada.core.summary.StageSummary;
@@ -19,7 +18,6 @@ import dev.jangada.core.summary.StageSummary.Measure;
 import dev.jangada.core.summary.StepDetails;
 import dev.jangada.core.summary.StepSummary;
 import dev.jangada.core.summary.StepSummary.Outcome;
-import dev.jangada.core.value.Step;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
@@ -47,29 +45,29 @@ public final class StepSummarizer {
     /** A step that has no attempt for longer than this is paused, or is waiting for a slot. */
     private static final long MAX_GAP_MILLIS = 1_000;
 
-    private static final List<TaskKind> OWN_STAGES = List.of(TaskKind.PLAN, TaskKind.MAP, TaskKind.REDUCE);
     private static final List<String> BUILT_IN_PREFIXES =
             List.of("map.", "combine.", "spilled.", "shuffle.", "reduce.", "output.");
 
     private StepSummarizer() {}
 
-    /** Stores the summary of a step that is about to enter the state {@code to}, and enforces the size limits. */
-    static void record(ClusterState cluster, Job step, JobState to, long nowMillis) {
-        Outcome outcome =
-                to == JobState.FAILING ? Outcome.FAILED : to.isStopping() ? Outcome.STOPPED : Outcome.FINISHED;
-        JobSteps steps = cluster.firstStep(step).steps();
-        StepSummary summary = summary(cluster, step, outcome, nowMillis);
+    /** Stores the summary of a step that has just ended, and enforces the size limits. */
+    static void record(ClusterState cluster, Step step, long nowMillis) {
+        Outcome outcome = switch (step.state()) {
+            case PLANNING, RUNNING -> Outcome.RUNNING;
+            case FINISHED -> Outcome.FINISHED;
+            case FAILED -> Outcome.FAILED;
+            case CANCELLED, DISCARDED -> Outcome.STOPPED;
+        };
+        Job job = step.job();
+        StepSummary summary = summary(step, outcome, nowMillis);
         Blob upcoming = step.plan()
                 .map(plan -> plan.outline().upcoming())
-                .orElse(steps.summaries().upcoming());
-        steps.setSummaries(steps.summaries()
-                .plus(summary, details(step, summary.activeMillis(), outcome, nowMillis), upcoming)
+                .orElse(job.summaries().upcoming());
+        job.setSummaries(job.summaries()
+                .plus(summary, details(step, summary.activeMillis(), nowMillis), upcoming)
                 .within(Limits.SUMMARY_BYTES_PER_JOB));
         while (totalBytes(cluster) > Limits.SUMMARY_BYTES) {
-            JobSteps largest = Collections.max(
-                            cluster.jobs(),
-                            Comparator.comparingLong(job -> job.steps().summaryBytes()))
-                    .steps();
+            Job largest = Collections.max(cluster.jobs(), Comparator.comparingLong(Job::summaryBytes));
             largest.setSummaries(largest.summaries().within(largest.summaryBytes() / 2));
         }
     }
@@ -78,14 +76,14 @@ public final class StepSummarizer {
     static long totalBytes(ClusterState cluster) {
         long bytes = 0;
         for (Job job : cluster.jobs()) {
-            bytes += job.steps().summaryBytes();
+            bytes += job.summaryBytes();
         }
         return bytes;
     }
 
     /** Returns the totals of a step that is still in the state, up to {@code untilMillis}. */
-    public static StepSummary summary(ClusterState cluster, Job step, Outcome outcome, long untilMillis) {
-        Optional<StepLabel> label = step.plan().flatMap(PlanSummary::label);
+    public static StepSummary summary(Step step, Outcome outcome, long untilMillis) {
+        Optional<StepLabel> label = step.label();
         PlanOutline outline = step.plan().map(PlanSummary::outline).orElse(PlanOutline.NONE);
         long records = 0;
         long bytes = 0;
@@ -95,18 +93,18 @@ public final class StepSummarizer {
                     .orElse(part.statistics().usage().resultRecords());
             bytes += part.part().map(PartMetadata::bytes).orElse(part.outputBytes());
         }
-        int number = Step.number(step.id());
+        int number = step.id().number();
         return new StepSummary(
                 number,
                 number,
-                step.steps().isLaterStep() ? cluster.currentStepNumber(cluster.firstStep(step)) : 1,
+                step.job().position(),
                 outline.entry(),
                 label.map(StepLabel::operator).orElse(""),
                 outline.step(),
                 label.map(StepLabel::iteration).orElse(0),
                 1,
                 outcome,
-                step.submittedMillis(),
+                step.beganMillis(),
                 outcome == Outcome.RUNNING ? 0 : untilMillis,
                 activeMillis(step, untilMillis),
                 step.counts().started(),
@@ -117,9 +115,9 @@ public final class StepSummarizer {
     }
 
     /** Keeps the engine's counters first, and then the others by name. */
-    private static CounterSet counters(Job step) {
+    private static CounterSet counters(Step step) {
         TreeMap<String, Long> kept = new TreeMap<>();
-        SortedMap<String, Long> all = step.stepCounters().values();
+        SortedMap<String, Long> all = step.counters().values();
         for (boolean builtIn : List.of(true, false)) {
             all.forEach((name, value) -> {
                 boolean isBuiltIn = BUILT_IN_PREFIXES.stream().anyMatch(name::startsWith);
@@ -131,7 +129,7 @@ public final class StepSummarizer {
         return new CounterSet(kept);
     }
 
-    private static List<Long> branchRecords(Job step, PlanOutline outline) {
+    private static List<Long> branchRecords(Step step, PlanOutline outline) {
         List<Long> records = new ArrayList<>();
         List<Attempt> maps = committed(step, TaskKind.MAP);
         long end = 0;
@@ -147,10 +145,10 @@ public final class StepSummarizer {
         return records;
     }
 
-    private static long activeMillis(Job step, long untilMillis) {
+    private static long activeMillis(Step step, long untilMillis) {
         List<Attempt> attempts = attempts(step);
         attempts.sort(Comparator.comparingLong(Attempt::assignedMillis));
-        long covered = step.submittedMillis();
+        long covered = step.beganMillis();
         long idle = 0;
         for (Attempt attempt : attempts) {
             long gap = attempt.assignedMillis() - covered;
@@ -158,11 +156,11 @@ public final class StepSummarizer {
             covered = Math.max(covered, attempt.isLive() ? untilMillis : attempt.endedMillis());
         }
         idle += untilMillis - covered > MAX_GAP_MILLIS ? untilMillis - covered : 0;
-        return Math.max(0, untilMillis - step.submittedMillis() - idle);
+        return Math.max(0, untilMillis - step.beganMillis() - idle);
     }
 
     /** Returns the details of a step that is still in the state. Its live attempts end at {@code untilMillis}. */
-    public static StepDetails details(Job step, long activeMillis, Outcome outcome, long untilMillis) {
+    public static StepDetails details(Step step, long activeMillis, long untilMillis) {
         List<StageSummary> stages = new ArrayList<>();
         stage(step, TaskKind.MAP).ifPresent(stages::add);
         stage(step, TaskKind.REDUCE).ifPresent(stages::add);
@@ -171,15 +169,14 @@ public final class StepSummarizer {
             if (attempt.slotSinceMillis() > 0
                     || attempt.state() == AttemptState.FAILED
                     || attempt.state() == AttemptState.LOST) {
-                boolean isStopped = attempt.isLive() && outcome != Outcome.RUNNING;
-                spans.add(span(step, attempt, isStopped ? AttemptState.STOPPED : attempt.state(), untilMillis));
+                spans.add(span(step, attempt, attempt.state(), untilMillis));
             }
         }
-        return new StepDetails(Step.number(step.id()), activeMillis, splitsHotKeys(step), stages, timeline(spans));
+        return new StepDetails(step.id().number(), activeMillis, splitsHotKeys(step), stages, timeline(spans));
     }
 
     /** Returns whether several reduce tasks of a step share the hot keys of a join. */
-    public static boolean splitsHotKeys(Job step) {
+    public static boolean splitsHotKeys(Step step) {
         return step.shuffle()
                 .layout()
                 .filter(layout -> !layout.splits().isEmpty())
@@ -187,7 +184,7 @@ public final class StepSummarizer {
     }
 
     /** Summarizes the finished tasks of a stage. Returns empty if there are none. */
-    public static Optional<StageSummary> stage(Job step, TaskKind kind) {
+    public static Optional<StageSummary> stage(Step step, TaskKind kind) {
         List<Attempt> done = committed(step, kind);
         if (done.isEmpty()) {
             return Optional.empty();
@@ -217,7 +214,7 @@ public final class StepSummarizer {
                 span(step, largest, AttemptState.COMMITTED, 0)));
     }
 
-    private static long measure(Job step, Attempt attempt, Measure measure) {
+    private static long measure(Step step, Attempt attempt, Measure measure) {
         TaskUsage usage = attempt.statistics().usage();
         return switch (measure) {
             case RUN_MILLIS -> runMillis(attempt);
@@ -233,7 +230,7 @@ public final class StepSummarizer {
     }
 
     /** Returns the records that a committed attempt has read. */
-    public static long inputRecords(Job step, Attempt attempt) {
+    public static long inputRecords(Step step, Attempt attempt) {
         return step.counter(
                 attempt, attempt.task().kind() == TaskKind.REDUCE ? "reduce.input.records" : "map.input.records");
     }
@@ -242,7 +239,7 @@ public final class StepSummarizer {
         return ended.endedMillis() - ended.slotSinceMillis();
     }
 
-    private static AttemptSpan span(Job step, Attempt attempt, AttemptState state, long untilMillis) {
+    private static AttemptSpan span(Step step, Attempt attempt, AttemptState state, long untilMillis) {
         long began = attempt.slotSinceMillis() > 0 ? attempt.slotSinceMillis() : attempt.assignedMillis();
         long ended = attempt.isLive() ? Math.max(began, untilMillis) : attempt.endedMillis();
         AttemptStatistics ran = attempt.statistics();
@@ -281,21 +278,21 @@ public final class StepSummarizer {
         return new ArrayList<>(merged.values());
     }
 
-    private static List<Attempt> attempts(Job step) {
+    private static List<Attempt> attempts(Step step) {
         List<Attempt> attempts = new ArrayList<>();
-        for (TaskKind kind : OWN_STAGES) {
-            forEachTask(step, kind, task -> attempts.addAll(task.attempts()));
+        for (Stage stage : step.stages()) {
+            forEachTask(step, stage.kind(), task -> attempts.addAll(task.attempts()));
         }
         return attempts;
     }
 
-    private static List<Attempt> committed(Job step, TaskKind kind) {
+    private static List<Attempt> committed(Step step, TaskKind kind) {
         List<Attempt> attempts = new ArrayList<>();
         forEachTask(step, kind, task -> task.committed().ifPresent(attempts::add));
         return attempts;
     }
 
-    private static void forEachTask(Job step, TaskKind kind, Consumer<Task> action) {
+    private static void forEachTask(Step step, TaskKind kind, Consumer<Task> action) {
         Stage stage = step.stageOrNull(kind);
         for (int i = 0; stage != null && i < stage.size(); i++) {
             stage.task(i).ifPresent(action);

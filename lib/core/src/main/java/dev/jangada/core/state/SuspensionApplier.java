@@ -10,9 +10,7 @@ import dev.jangada.core.command.JobSpec;
 import dev.jangada.core.command.ResumeRequest;
 import dev.jangada.core.event.Event;
 import dev.jangada.core.event.JobHistoryEvent;
-import dev.jangada.core.lifecycle.TaskState;
 import dev.jangada.core.lifecycle.TransitionListener;
-import dev.jangada.core.lifecycle.Transitions;
 import dev.jangada.core.value.ResumeState;
 import dev.jangada.core.value.Suspension;
 import java.util.List;
@@ -36,20 +34,18 @@ record SuspensionApplier(ClusterState cluster, Job job, EntryPosition now, Trans
                             cause -> record(EventKind.JOB_FAILED, "failed and is held: " + cause.describe()),
                             () -> record(EventKind.OPERATION, "was paused"));
         } else if (event instanceof Event.CheckQueued queued) {
-            setPending(Optional.of(new Suspension.Pending(
-                    queued.request(), cluster.currentStep(job).id())));
+            setPending(Optional.of(
+                    new Suspension.Pending(queued.request(), job.currentStep().id())));
             job.addCheck();
         } else if (event instanceof Event.ResumeRefused refused) {
             job.setResume(before.with(new ResumeState.Outcome(request().token(), true, refused.reason())));
             setPending(Optional.empty());
-            dropUnfinished(TaskKind.CHECK);
+            job.stage(TaskKind.CHECK).orElseThrow().dropUnfinished(listener);
             record(EventKind.OPERATION, "was not resumed: " + refused.reason());
         } else if (event instanceof Event.JobRevised revised) {
             revise(revised.inputs());
         } else if (event instanceof Event.StepsDiscarded discarded) {
-            dropUnfinished(TaskKind.MAP);
-            dropUnfinished(TaskKind.REDUCE);
-            job.steps().keep(discarded.keptSteps(), cluster.currentStepNumber(job) - 1);
+            job.keepSteps(discarded.keptSteps());
         } else if (event instanceof Event.JobResumed resumed) {
             job.setResume(before.with(Optional.empty())
                     .with(new ResumeState.Outcome(resumed.token(), false, resumed.kept())));
@@ -72,29 +68,15 @@ record SuspensionApplier(ClusterState cluster, Job job, EntryPosition now, Trans
         if (!spec.artifacts().equals(job.spec().artifacts())) {
             addHistory("changed its jars from " + digests(job.spec()) + " to " + digests(spec));
         }
-        job.setResume(job.resume()
-                .with(new ResumeState.Revision(cluster.currentStep(job).id(), inputs, job.submittedHash())));
-        for (Job step : cluster.liveJobs()) {
-            if (cluster.firstStep(step).equals(job)) {
-                step.revise(spec);
-            }
-        }
+        job.setResume(
+                job.resume().with(new ResumeState.Revision(job.currentStep().id(), inputs, job.submittedHash())));
+        job.revise(spec);
     }
 
     private static List<String> digests(JobSpec spec) {
         return spec.artifacts().stream()
                 .map(digest -> Limits.truncate(digest, DIGEST_SHOWN))
                 .toList();
-    }
-
-    private void dropUnfinished(TaskKind kind) {
-        Stage stage = job.stageOrNull(kind);
-        for (int i = 0; stage != null && i < stage.size(); i++) {
-            if (stage.state(i) != TaskState.COMMITTED && !stage.state(i).isEnded()) {
-                listener.onTransition(Transitions.TASK.edge(stage.state(i), TaskState.DROPPED, kind));
-                stage.set(i, TaskState.DROPPED);
-            }
-        }
     }
 
     private void addHistory(String what) {

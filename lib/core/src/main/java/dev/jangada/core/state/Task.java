@@ -52,7 +52,7 @@ public final class Task {
 
     /** Returns the id. Each call allocates a new object. */
     public TaskId id() {
-        return new TaskId(stage.job(), stage.kind(), index);
+        return new TaskId(stage.step(), stage.kind(), index);
     }
 
     public int index() {
@@ -102,7 +102,7 @@ public final class Task {
         return restrictions;
     }
 
-    /** Returns the version of the job's map outputs at which this map's output last changed, or 0 if it never has. */
+    /** Returns the version of the step's map outputs at which this map's output last changed, or 0 if it never has. */
     public long lastChange() {
         return lastChange;
     }

@@ -1,8 +1,8 @@
 package dev.jangada.core.state;
 
-import dev.jangada.api.internal.JobId;
 import dev.jangada.core.EntryPosition;
 import dev.jangada.core.Limits;
+import dev.jangada.core.StepId;
 import dev.jangada.core.WorkerId;
 import dev.jangada.core.WorkerRef;
 import dev.jangada.core.command.WorkerProfile;
@@ -33,7 +33,7 @@ public final class Worker {
     /** Derived from the tasks: the worker's live attempts, and the needed outputs that only it holds. */
     private final Set<Attempt> live = new LinkedHashSet<>();
 
-    private final Map<JobId, Set<Attempt>> outputs = new LinkedHashMap<>();
+    private final Map<StepId, Set<Attempt>> outputs = new LinkedHashMap<>();
 
     Worker(WorkerRef ref, String incarnation, WorkerProfile profile, long sinceMillis) {
         this.ref = ref;
@@ -118,22 +118,22 @@ public final class Worker {
     /** Returns the number of committed outputs on this worker that jobs still need and that are not stored. */
     public int neededOutputs() {
         int sum = 0;
-        for (Set<Attempt> ofJob : outputs.values()) {
-            sum += ofJob.size();
+        for (Set<Attempt> ofStep : outputs.values()) {
+            sum += ofStep.size();
         }
         return sum;
     }
 
-    /** Returns the number of committed outputs on this worker that {@code job} still needs and that are not stored. */
-    public int neededOutputs(JobId job) {
-        return outputs.getOrDefault(job, Set.of()).size();
+    /** Returns the number of committed outputs on this worker that {@code step} still needs and that are not stored. */
+    public int neededOutputs(StepId step) {
+        return outputs.getOrDefault(step, Set.of()).size();
     }
 
     /**
      * Returns the needed outputs that are not stored, by step. The order may differ between replicas. The caller must
      * not change the sets.
      */
-    public Map<JobId, Set<Attempt>> unstoredOutputs() {
+    public Map<StepId, Set<Attempt>> unstoredOutputs() {
         return Collections.unmodifiableMap(outputs);
     }
 
@@ -176,19 +176,19 @@ public final class Worker {
         live.remove(attempt);
     }
 
-    void addOutput(JobId job, Attempt output) {
-        outputs.computeIfAbsent(job, first -> new LinkedHashSet<>()).add(output);
+    void addOutput(StepId step, Attempt output) {
+        outputs.computeIfAbsent(step, first -> new LinkedHashSet<>()).add(output);
     }
 
-    void removeOutput(JobId job, Attempt output) {
-        Set<Attempt> ofJob = outputs.get(job);
-        if (ofJob != null && ofJob.remove(output) && ofJob.isEmpty()) {
-            outputs.remove(job);
+    void removeOutput(StepId step, Attempt output) {
+        Set<Attempt> ofStep = outputs.get(step);
+        if (ofStep != null && ofStep.remove(output) && ofStep.isEmpty()) {
+            outputs.remove(step);
         }
     }
 
-    void releaseOutputs(JobId job) {
-        outputs.remove(job);
+    void releaseOutputs(StepId step) {
+        outputs.remove(step);
     }
 
     @Override

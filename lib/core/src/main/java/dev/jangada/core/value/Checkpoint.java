@@ -1,9 +1,9 @@
 package dev.jangada.core.value;
 
-import dev.jangada.api.internal.JobId;
 import dev.jangada.core.Blob;
 import dev.jangada.core.CounterSet;
 import dev.jangada.core.Limits;
+import dev.jangada.core.StepId;
 import dev.jangada.core.TaskKind;
 import dev.jangada.core.command.ShuffleSize;
 import java.util.List;
@@ -44,7 +44,7 @@ public record Checkpoint(
      * @param files the stored output of each part
      * @param size its measured size, if it was written for a shuffle
      */
-    public record Result(JobId step, int parts, List<StoredPart> files, ShuffleSize size) {
+    public record Result(StepId step, int parts, List<StoredPart> files, ShuffleSize size) {
         public Result {
             files = List.copyOf(files);
         }
@@ -54,7 +54,7 @@ public record Checkpoint(
     public record StoredPart(TaskKind kind, int attempt, long epoch) {}
 
     /** Returns the steps whose results are in the checkpoint, oldest first. */
-    public List<JobId> ids() {
+    public List<StepId> ids() {
         return results.stream().map(Result::step).toList();
     }
 

@@ -1,6 +1,6 @@
 package dev.jangada.core.value;
 
-import dev.jangada.api.internal.JobId;
+import dev.jangada.core.StepId;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
@@ -24,8 +24,8 @@ public record Checkpoints(
     public static final Checkpoints NONE = new Checkpoints(Optional.empty(), 0, 0, 0, 0, 0);
 
     /** Returns the results of {@code steps} that are in the latest checkpoint, oldest first. */
-    public List<Checkpoint.Result> resultsOf(List<JobId> steps) {
-        Set<JobId> wanted = new LinkedHashSet<>(steps);
+    public List<Checkpoint.Result> resultsOf(List<StepId> steps) {
+        Set<StepId> wanted = new LinkedHashSet<>(steps);
         return latest.map(Checkpoint::results).orElse(List.of()).stream()
                 .filter(result -> wanted.contains(result.step()))
                 .toList();
@@ -35,8 +35,8 @@ public record Checkpoints(
      * Returns the {@code steps} whose results are not in the latest checkpoint. Results are immutable, so each is
      * stored only once.
      */
-    public List<JobId> missing(List<JobId> steps) {
-        Set<JobId> there = new LinkedHashSet<>(latest.map(Checkpoint::ids).orElse(List.of()));
+    public List<StepId> missing(List<StepId> steps) {
+        Set<StepId> there = new LinkedHashSet<>(latest.map(Checkpoint::ids).orElse(List.of()));
         return steps.stream().filter(step -> !there.contains(step)).toList();
     }
 

@@ -1,6 +1,6 @@
 package dev.jangada.core.value;
 
-import dev.jangada.api.internal.JobId;
+import dev.jangada.core.JobId;
 import dev.jangada.core.command.JobSpec;
 
 /**

@@ -3,7 +3,7 @@ package dev.jangada.core.value;
 import dev.jangada.core.lifecycle.AttemptState;
 
 /**
- * Counts the attempts of all tasks of a job.
+ * Counts the attempts of a job or a step.
  *
  * @param started all attempts ever assigned
  * @param failed the attempts that failed

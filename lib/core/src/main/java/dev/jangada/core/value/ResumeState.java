@@ -1,12 +1,12 @@
 package dev.jangada.core.value;
 
-import dev.jangada.api.internal.JobId;
 import dev.jangada.core.Blob;
+import dev.jangada.core.StepId;
 import dev.jangada.core.command.JobSpec;
 import java.util.Optional;
 
 /**
- * The state of a job that has been paused or held. Only the first step has one.
+ * The state of a job that has been paused or held.
  *
  * @param suspension present while the job is paused or held
  * @param version increases whenever workers must reload the job's description and code
@@ -25,7 +25,7 @@ public record ResumeState(
      * @param inputs the result of the check
      * @param submittedHash the {@link JobSpec#hash} of the job as it was submitted, to recognize a repeated submission
      */
-    public record Revision(JobId step, Blob inputs, long submittedHash) {}
+    public record Revision(StepId step, Blob inputs, long submittedHash) {}
 
     /**
      * The answer to a request to resume.

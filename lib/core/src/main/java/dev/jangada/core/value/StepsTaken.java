@@ -1,6 +1,7 @@
 package dev.jangada.core.value;
 
 import dev.jangada.core.CounterSet;
+import dev.jangada.core.StepId;
 
 /**
  * A summary of the steps that a job has run. A job can have thousands of steps, so each is removed once its result is
@@ -13,20 +14,14 @@ import dev.jangada.core.CounterSet;
  * @param undone the number of rollbacks
  * @param counters the sums over the counted steps that are complete
  * @param skips the number of records that those steps skipped
- * @param attempts the attempts of all later steps that have ended, including steps that were rolled back
  */
-public record StepsTaken(int since, int last, int undone, CounterSet counters, int skips, JobCounts attempts) {
+public record StepsTaken(int since, int last, int undone, CounterSet counters, int skips) {
     /** The summary of a job that is in its first step. */
-    public static final StepsTaken NONE = new StepsTaken(1, 1, 0, CounterSet.EMPTY, 0, JobCounts.NONE);
+    public static final StepsTaken NONE = new StepsTaken(1, 1, 0, CounterSet.EMPTY, 0);
 
     /** Adds the counters and the skipped records of a completed step. */
     public StepsTaken done(CounterSet stepCounters, int stepSkips) {
-        return new StepsTaken(since, last, undone, counters.plus(stepCounters), skips + stepSkips, attempts);
-    }
-
-    /** Adds the attempts of a later step that has ended, successfully or not. */
-    public StepsTaken ended(JobCounts stepAttempts) {
-        return new StepsTaken(since, last, undone, counters, skips, attempts.plus(stepAttempts));
+        return new StepsTaken(since, last, undone, counters.plus(stepCounters), skips + stepSkips);
     }
 
     /** Returns the number of counted steps, including the current one . */
@@ -34,23 +29,23 @@ public record StepsTaken(int since, int last, int undone, CounterSet counters, i
         return last - since + 1;
     }
 
-    /** Records the start of a later step. */
-    public StepsTaken begun(Step step) {
-        return new StepsTaken(since, step.number(), undone, counters, skips, attempts);
+    /** Records the start of the next step. */
+    public StepsTaken begun(StepId step) {
+        return new StepsTaken(since, step.number(), undone, counters, skips);
     }
 
     /** Records a rollback to a checkpoint. */
     public StepsTaken backTo(Checkpoint to) {
-        return new StepsTaken(last + 1 - to.steps(), last, undone + 1, to.counters(), to.skips(), attempts);
+        return new StepsTaken(last + 1 - to.steps(), last, undone + 1, to.counters(), to.skips());
     }
 
     /** Records a rollback to the job's beginning. */
     public StepsTaken undo() {
-        return new StepsTaken(last + 1, last, undone + 1, CounterSet.EMPTY, 0, attempts);
+        return new StepsTaken(last + 1, last, undone + 1, CounterSet.EMPTY, 0);
     }
 
     /** Records that a user discarded all but the first {@code steps} steps. This does not count as a rollback. */
     public StepsTaken keeping(int steps, CounterSet theirCounters, int theirSkips) {
-        return new StepsTaken(last + 1 - steps, last, undone, theirCounters, theirSkips, attempts);
+        return new StepsTaken(last + 1 - steps, last, undone, theirCounters, theirSkips);
     }
 }

@@ -1,6 +1,6 @@
 package dev.jangada.core.value;
 
-import dev.jangada.api.internal.JobId;
+import dev.jangada.core.StepId;
 import dev.jangada.core.command.ResumeRequest;
 import java.util.Optional;
 
@@ -17,7 +17,7 @@ public record Suspension(Optional<FailureCause> failure, long sinceMillis, Optio
      *
      * @param step the job's current step when the check was queued; the check is valid only for that step
      */
-    public record Pending(ResumeRequest request, JobId step) {}
+    public record Pending(ResumeRequest request, StepId step) {}
 
     public Suspension with(Optional<Pending> other) {
         return new Suspension(failure, sinceMillis, other);

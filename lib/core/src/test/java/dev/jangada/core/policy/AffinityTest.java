@@ -2,14 +2,14 @@ package dev.jangada.core.policy;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.jangada.api.internal.JobId;
 import dev.jangada.core.Blob;
+import dev.jangada.core.JobId;
+import dev.jangada.core.StepId;
 import dev.jangada.core.TaskId;
 import dev.jangada.core.TaskKind;
 import dev.jangada.core.WorkerRef;
 import dev.jangada.core.command.Command;
 import dev.jangada.core.command.JobSpec;
-import dev.jangada.core.value.Step;
 import dev.jangada.core.value.StoredSplit;
 import java.util.Comparator;
 import java.util.List;
@@ -33,7 +33,8 @@ class AffinityTest {
                         .toList(),
                 1,
                 JobSpec.Options.DEFAULT);
-        return Affinity.preferredWorkers(world.state(), world.state().job(job).orElseThrow());
+        return Affinity.preferredWorkers(
+                world.state(), world.state().job(job).orElseThrow().firstStep());
     }
 
     private static Map<TaskId, WorkerRef> preferred(String... names) {
@@ -51,14 +52,14 @@ class AffinityTest {
         WorkerRef w1 = world.worker("w1");
         WorkerRef w2 = world.worker("w2");
         JobId first = world.submit();
-        world.planWithNextStep(first, w1, 2);
+        world.planWithNextStep(StepId.first(first), w1, 2);
         world.commitMap(world.run(new TaskId(first, TaskKind.MAP, 0), w2), w2);
         world.commitMap(world.run(new TaskId(first, TaskKind.MAP, 1), w1), w1);
-        JobId second = Step.id(first, 2);
+        StepId second = new StepId(first, 2);
         world.planWithNextStep(second, w1, List.of(part(1, 0), part(1, 1), part(1, 2), part(1, -1), part(7, 0)));
 
         assertThat(Affinity.preferredWorkers(
-                        world.state(), world.state().job(second).orElseThrow()))
+                        world.state(), world.state().step(second).orElseThrow()))
                 .containsOnly(
                         Map.entry(new TaskId(second, TaskKind.MAP, 0), w2),
                         Map.entry(new TaskId(second, TaskKind.MAP, 1), w1));

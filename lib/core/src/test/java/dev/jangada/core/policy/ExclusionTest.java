@@ -2,8 +2,9 @@ package dev.jangada.core.policy;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.jangada.api.internal.JobId;
 import dev.jangada.core.AttemptId;
+import dev.jangada.core.JobId;
+import dev.jangada.core.StepId;
 import dev.jangada.core.TaskId;
 import dev.jangada.core.TaskKind;
 import dev.jangada.core.WorkerRef;
@@ -61,22 +62,22 @@ class ExclusionTest {
 
     @Test
     void evidenceAddsUpOverStepsAndOutlastsThemForTenMinutes() {
-        JobId step = world.submit();
+        JobId job = world.submit();
         for (int number = 1; number <= 6; number++) {
+            StepId step = new StepId(job, number);
             world.planWithNextStep(step, w2, 1);
             if (number <= 2) {
-                assertThat(exclusion().from(step, w1.worker())).isEmpty();
-                failsOn(map(step, 0), w1);
+                assertThat(exclusion().from(job, w1.worker())).isEmpty();
+                failsOn(new TaskId(step, TaskKind.MAP, 0), w1);
             } else {
-                assertThat(exclusion().from(step, w1.worker()))
+                assertThat(exclusion().from(job, w1.worker()))
                         .as("step %d", number)
                         .hasValueSatisfying(why -> assertThat(why).contains("job-1/map/0, job-1-2/map/0 failed there"));
             }
-            succeedsOn(map(step, 0), w2);
-            step = new JobId("job-1-" + (number + 1));
+            succeedsOn(new TaskId(step, TaskKind.MAP, 0), w2);
         }
-        assertThat(exclusion().from(step, w2.worker())).isEmpty();
-        assertThat(Exclusion.of(world.state(), NOW + 600_001).from(step, w1.worker()))
+        assertThat(exclusion().from(job, w2.worker())).isEmpty();
+        assertThat(Exclusion.of(world.state(), NOW + 600_001).from(job, w1.worker()))
                 .isEmpty();
     }
 

@@ -19,8 +19,8 @@ import dev.jangada.core.state.Attempt;
 import dev.jangada.core.state.Invariants;
 import dev.jangada.core.state.Job;
 import dev.jangada.core.state.Stage;
+import dev.jangada.core.state.Step;
 import dev.jangada.core.state.Worker;
-import dev.jangada.core.value.Step;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
@@ -59,25 +59,21 @@ class PreemptionSimTest {
             workers.add(start("w" + i));
         }
         Job job = cluster.state().job(cluster.submit()).orElseThrow();
-        for (; Step.number(current(job).id()) <= STEPS; now += TICK_SECONDS) {
+        for (; job.currentStep().id().number() <= STEPS; now += TICK_SECONDS) {
             assertThat(now).as("seconds before the job ends").isLessThan(3_600);
             cluster.at(1_000L * (now + 1));
             if (now > 0 && now % 60 == 0) {
                 preempt(job);
             }
             workers.forEach(this::work);
-            assign(current(job));
+            assign(job.currentStep());
         }
         Invariants.check(cluster.state());
 
         double repeated = 1 - 2.0 * STEPS * TASKS_PER_STAGE * TASK_SECONDS / usedSeconds;
         System.out.printf("%d losses in %d s; %.2f %% of the slot time was repeated%n", now / 60, now, 100 * repeated);
-        assertThat(job.steps().taken().orElseThrow().undone()).isZero();
+        assertThat(job.taken().undone()).isZero();
         assertThat(repeated).isStrictlyBetween(0.0, 0.05);
-    }
-
-    private Job current(Job job) {
-        return cluster.state().lastStep(job).orElse(job);
     }
 
     private Worker start(String id) {
@@ -90,7 +86,7 @@ class PreemptionSimTest {
     private void preempt(Job job) {
         Worker lost = workers.set(random.nextInt(WORKERS), start("at" + now));
         cluster.apply(new Command.FenceWorker(lost.ref(), "preempted"));
-        if (current(job).isCommitted(TaskKind.MAP)) {
+        if (job.currentStep().isCommitted(TaskKind.MAP)) {
             return;
         }
         for (Worker worker : workers) {
@@ -119,8 +115,8 @@ class PreemptionSimTest {
         }
     }
 
-    private void assign(Job step) {
-        if (Step.number(step.id()) > STEPS) {
+    private void assign(Step step) {
+        if (step.id().number() > STEPS) {
             return;
         }
         if (step.plan().isEmpty()) {
@@ -137,7 +133,7 @@ class PreemptionSimTest {
         }
     }
 
-    private void plan(Job step, WorkerRef worker) {
+    private void plan(Step step, WorkerRef worker) {
         AttemptId plan = cluster.run(new TaskId(step.id(), TaskKind.PLAN, 0), worker);
         cluster.apply(new Command.AddSplits(plan, worker, 0, Collections.nCopies(TASKS_PER_STAGE, Blob.EMPTY)));
         PlanSummary summary = new PlanSummary(TASKS_PER_STAGE, TASKS_PER_STAGE, true, true, Blob.EMPTY, 1, 1);

@@ -2,8 +2,8 @@ package dev.jangada.core.policy;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.jangada.api.internal.JobId;
 import dev.jangada.core.AttemptId;
+import dev.jangada.core.JobId;
 import dev.jangada.core.TaskId;
 import dev.jangada.core.TaskKind;
 import dev.jangada.core.WorkerRef;
@@ -250,11 +250,7 @@ class SpeculationTest {
     }
 
     private int worldStarted(TaskId task) {
-        return world.state()
-                .job(task.job())
-                .flatMap(job -> job.task(task))
-                .orElseThrow()
-                .started();
+        return world.state().task(task).orElseThrow().started();
     }
 
     @Test

@@ -2,8 +2,9 @@ package dev.jangada.core.policy;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.jangada.api.internal.JobId;
 import dev.jangada.core.AttemptId;
+import dev.jangada.core.JobId;
+import dev.jangada.core.StepId;
 import dev.jangada.core.TaskId;
 import dev.jangada.core.TaskKind;
 import dev.jangada.core.WorkerRef;
@@ -22,7 +23,7 @@ class StallDetectorTest {
         return watch.findStalls(world.state(), seconds * 1_000L);
     }
 
-    private void fail(JobId job, int map) {
+    private void fail(StepId job, int map) {
         world.fail(world.run(new TaskId(job, TaskKind.MAP, map), w1), w1, Failure.Kind.FETCH);
     }
 
@@ -31,10 +32,10 @@ class StallDetectorTest {
         JobId job = world.planned(w1, 2, 1);
         at(0);
         for (int seconds = 10; seconds <= 20; seconds += 10) {
-            fail(job, 0);
+            fail(StepId.first(job), 0);
             assertThat(at(seconds)).isEmpty();
         }
-        fail(job, 0);
+        fail(StepId.first(job), 0);
         assertThat(at(30)).containsExactly(new StallDetector.Stall(job, 3, 20_000));
         world.commitMap(world.run(new TaskId(job, TaskKind.MAP, 1), w1), w1);
         assertThat(at(31)).isEmpty();
@@ -45,12 +46,12 @@ class StallDetectorTest {
         JobId job = world.planned(w1, 5, 1);
         at(0);
         for (int map = 0; map < 5; map++) {
-            fail(job, map);
+            fail(StepId.first(job), map);
         }
         assertThat(at(1)).isEmpty();
         assertThat(at(50)).isEmpty();
         assertThat(at(100)).isEmpty();
-        fail(job, 0);
+        fail(StepId.first(job), 0);
         assertThat(at(101)).isEmpty();
     }
 
@@ -73,9 +74,9 @@ class StallDetectorTest {
     @Test
     void laterStepStallsItsJob() {
         JobId job = world.submit();
-        world.planWithNextStep(job, w1, 1);
+        world.planWithNextStep(StepId.first(job), w1, 1);
         world.commitMap(world.run(new TaskId(job, TaskKind.MAP, 0), w1), w1);
-        JobId second = new JobId("job-1-2");
+        StepId second = new StepId(job, 2);
         world.planWithNextStep(second, w1, 1);
         at(0);
         for (int seconds = 10; seconds <= 30; seconds += 10) {

@@ -1,10 +1,11 @@
 package dev.jangada.core.policy;
 
-import dev.jangada.api.internal.JobId;
 import dev.jangada.core.AttemptId;
 import dev.jangada.core.Blob;
 import dev.jangada.core.CounterSet;
 import dev.jangada.core.EntryPosition;
+import dev.jangada.core.JobId;
+import dev.jangada.core.StepId;
 import dev.jangada.core.TaskId;
 import dev.jangada.core.TaskKind;
 import dev.jangada.core.WorkerId;
@@ -97,11 +98,11 @@ final class TestCluster {
     }
 
     /** Plans {@code step} as a map-only step whose result the next step reads. */
-    void planWithNextStep(JobId step, WorkerRef worker, int maps) {
+    void planWithNextStep(StepId step, WorkerRef worker, int maps) {
         planWithNextStep(step, worker, Collections.nCopies(maps, Blob.EMPTY));
     }
 
-    void planWithNextStep(JobId step, WorkerRef worker, List<Blob> splits) {
+    void planWithNextStep(StepId step, WorkerRef worker, List<Blob> splits) {
         AttemptId plan = run(new TaskId(step, TaskKind.PLAN, 0), worker);
         apply(new Command.AddSplits(plan, worker, 0, splits));
         PlanSummary summary = new PlanSummary(splits.size(), 0, true, true, Blob.EMPTY, 1, 1);
@@ -115,11 +116,7 @@ final class TestCluster {
 
     /** Assigns a task's next attempt, and starts it. */
     AttemptId run(TaskId task, WorkerRef worker) {
-        AttemptId attempt = task.attempt(state().job(task.job())
-                .orElseThrow()
-                .task(task)
-                .map(Task::started)
-                .orElse(0));
+        AttemptId attempt = task.attempt(state().task(task).map(Task::started).orElse(0));
         assign(task, worker);
         apply(new Command.StartAttempt(attempt, worker));
         return attempt;

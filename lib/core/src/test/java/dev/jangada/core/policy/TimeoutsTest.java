@@ -2,9 +2,9 @@ package dev.jangada.core.policy;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.jangada.api.internal.JobId;
 import dev.jangada.core.AttemptId;
 import dev.jangada.core.Blob;
+import dev.jangada.core.JobId;
 import dev.jangada.core.TaskId;
 import dev.jangada.core.TaskKind;
 import dev.jangada.core.WorkerRef;

@@ -3,11 +3,11 @@ package dev.jangada.core.policy;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.jangada.api.internal.JobId;
 import dev.jangada.core.AttemptId;
 import dev.jangada.core.Blob;
 import dev.jangada.core.CounterSet;
 import dev.jangada.core.Limits;
+import dev.jangada.core.StepId;
 import dev.jangada.core.TaskId;
 import dev.jangada.core.TaskKind;
 import dev.jangada.core.WorkerId;
@@ -21,6 +21,7 @@ import dev.jangada.core.command.UploadResult;
 import dev.jangada.core.lifecycle.JobState;
 import dev.jangada.core.state.Invariants;
 import dev.jangada.core.state.Job;
+import dev.jangada.core.state.Step;
 import dev.jangada.core.state.StepResult;
 import dev.jangada.core.state.StoredOutputs;
 import java.util.List;
@@ -43,7 +44,7 @@ class WorkerChurnTest {
         Job job = runLoop(interval, stepMillis, steps);
 
         assertThat(job.state()).as("%s", job.failureCause()).isEqualTo(JobState.PUBLISHING);
-        assertThat(job.steps().taken().orElseThrow().undone()).isGreaterThan(100);
+        assertThat(job.taken().undone()).isGreaterThan(100);
         assertThat(now).as("the time that the loop took").isLessThan(3 * steps * stepMillis);
     }
 
@@ -58,8 +59,8 @@ class WorkerChurnTest {
                 .job(world.submit(JobSpec.Options.DEFAULT.withCheckpointMillis(interval)))
                 .orElseThrow();
         long nextLoss = now + LOSS_INTERVAL_MILLIS;
-        while (job.state().isWorking() || job.state() == JobState.STEPPING) {
-            Job step = world.state().lastStep(job).orElse(job);
+        while (job.state().isWorking()) {
+            Step step = job.currentStep();
             now += StoredOutputs.isWaiting(step) ? 1_000 : stepMillis;
             if (now < nextLoss && StoredOutputs.isWaiting(step)) {
                 world.at(now);
@@ -80,11 +81,11 @@ class WorkerChurnTest {
     }
 
     /** Runs a step with one map task. The length of the step's cursor encodes the number of earlier steps. */
-    private void run(Job step, WorkerRef worker, int steps) {
-        JobId id = step.id();
+    private void run(Step step, WorkerRef worker, int steps) {
+        StepId id = step.id();
         boolean isLast = false;
         if (step.plan().isEmpty()) {
-            int done = step.steps().step().map(place -> place.from().size()).orElse(0) + 1;
+            int done = step.spec().from().size() + 1;
             isLast = done == steps;
             AttemptId plan = world.run(new TaskId(id, TaskKind.PLAN, 0), worker);
             if (!isLast) {

@@ -1,6 +1,7 @@
 package dev.jangada.master.grpc.service;
 
-import dev.jangada.api.internal.JobId;
+import dev.jangada.core.JobId;
+import dev.jangada.core.StepId;
 import dev.jangada.core.WorkerId;
 import dev.jangada.core.command.ClusterEvent;
 import dev.jangada.core.command.Command;
@@ -238,6 +239,11 @@ public final class ClientService extends ClientGrpc.ClientImplBase {
     }
 
     static StatusRuntimeException unknown(JobId id) {
+        StepId step = StepId.parse(id.value());
+        if (!step.isFirst()) {
+            return Errors.exception(
+                    ErrorCode.UNKNOWN_JOB, id + " is the id of a step: use the id of its job, " + step.job());
+        }
         return Errors.exception(
                 ErrorCode.UNKNOWN_JOB, "there is no job " + id + ": it was never submitted, or its record has expired");
     }

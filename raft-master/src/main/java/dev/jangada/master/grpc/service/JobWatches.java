@@ -1,9 +1,8 @@
 package dev.jangada.master.grpc.service;
 
-import dev.jangada.api.internal.JobId;
+import dev.jangada.core.JobId;
 import dev.jangada.core.state.ClusterState;
 import dev.jangada.core.state.Job;
-import dev.jangada.core.value.Step;
 import dev.jangada.master.grpc.ResponseHeaders;
 import dev.jangada.master.leader.JobObserver;
 import dev.jangada.master.leader.LeaderContext;
@@ -115,10 +114,9 @@ public final class JobWatches implements JobObserver, AutoCloseable {
             return;
         }
         for (JobId job : jobs) {
-            JobId first = Step.first(job);
-            boolean isNow = isUrgent && first.equals(job); // steps can start many times per second
-            if (watches.containsKey(first)) {
-                run(() -> watches.getOrDefault(first, Set.of()).forEach(watch -> schedule(watch, isNow)));
+
+            if (watches.containsKey(job)) {
+                run(() -> watches.getOrDefault(job, Set.of()).forEach(watch -> schedule(watch, isUrgent)));
             }
         }
     }

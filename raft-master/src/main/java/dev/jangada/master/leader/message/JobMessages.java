@@ -13,11 +13,11 @@ import dev.jangada.core.state.ClusterState;
 import dev.jangada.core.state.Job;
 import dev.jangada.core.state.ResumePoint;
 import dev.jangada.core.state.Stage;
+import dev.jangada.core.state.Step;
 import dev.jangada.core.state.Task;
 import dev.jangada.core.state.Worker;
 import dev.jangada.core.value.ResumeState;
 import dev.jangada.core.value.RetryRestrictions;
-import dev.jangada.core.value.Step;
 import dev.jangada.core.value.StoredSplit;
 import dev.jangada.core.value.Suspension;
 import dev.jangada.master.codec.AttemptCodec;
@@ -30,7 +30,6 @@ import dev.jangada.protocol.v1.FinishedWork;
 import dev.jangada.protocol.v1.JobDescription;
 import dev.jangada.protocol.v1.WinningPart;
 import java.util.List;
-import java.util.Optional;
 
 /** Builds the job descriptions and task assignments that the leader sends to workers. All methods are pure. */
 public final class JobMessages {
@@ -39,45 +38,48 @@ public final class JobMessages {
 
     private JobMessages() {}
 
-    public static JobDescription describe(Job job, ClusterState state, String clusterId) {
-        ResumeState resume = state.firstStep(job).resume();
+    public static JobDescription describe(Step step, ClusterState state, String clusterId) {
+        Job job = step.job();
+        ResumeState resume = job.resume();
         // The check of a request runs with the code that the request brings.
         JobSpec spec = resume.pending()
                 .map(pending -> pending.request().applyTo(job.spec()))
                 .orElse(job.spec());
         JobDescription.Builder description = JobDescription.newBuilder()
-                .setJob(job.id().value())
+                .setJob(step.id().value())
                 .setRequest(SpecCodec.encode(spec))
                 .setVersion(resume.version())
                 .setClusterId(clusterId)
                 .setClusterIncarnation(job.incarnation());
-        job.plan()
+        step.plan()
                 .ifPresent(plan -> description.setPlan(AttemptCodec.encode(
                         plan.withOutline(new PlanOutline(plan.outline().entry(), List.of(), Blob.EMPTY, Blob.EMPTY)))));
-        job.steps().step().ifPresent(step -> description.setStep(StepMessages.describe(step, state)));
+        if (!step.id().isFirst()) {
+            description.setStep(StepMessages.describe(step, state));
+        }
         resume.revision().ifPresent(revision -> description.setCheckedInputs(BlobCodec.encode(revision.inputs())));
         return description.build();
     }
 
-    public static Assignment assign(Attempt attempt, Job job, ClusterState state) {
+    public static Assignment assign(Attempt attempt, Step step, ClusterState state) {
         Assignment.Builder assignment = Assignment.newBuilder().setAttempt(IdCodec.encode(attempt.id()));
         TaskKind kind = attempt.id().task().kind();
         switch (kind) {
             case MAP ->
-                assignment.setSplit(BlobCodec.encode(split(job, attempt.task().index())));
+                assignment.setSplit(BlobCodec.encode(split(step, attempt.task().index())));
             case REDUCE -> {
-                assignment.setRequiredVersion(job.mapOutputsVersion());
-                job.shuffle()
+                assignment.setRequiredVersion(step.mapOutputsVersion());
+                step.shuffle()
                         .layout()
                         .map(layout ->
                                 SizingCodec.encode(layout.slice(attempt.task().index())))
                         .ifPresent(assignment::setSlice);
             }
-            case PUBLISH -> addWinners(job, state.lastStep(job), assignment);
+            case PUBLISH -> addWinners(step.job().currentStep(), assignment);
             case PLAN -> assignment.setClusterSlots(slots(state));
-            case CHECK -> assignment.setFinishedWork(finishedWork(job, state));
+            case CHECK -> assignment.setFinishedWork(finishedWork(step.job()));
             case ABORT -> {
-                // An abort task needs only the job description.
+                // An abort task needs only the step description.
             }
         }
         RetryRestrictions restrictions = attempt.task().restrictions();
@@ -96,23 +98,22 @@ public final class JobMessages {
         return hasPool ? Math.max(MIN_POOL_SLOTS, slots) : slots;
     }
 
-    private static FinishedWork finishedWork(Job job, ClusterState state) {
+    private static FinishedWork finishedWork(Job job) {
         ResumeRequest request = job.resume().pending().orElseThrow().request();
-        Job step = state.currentStep(job);
+        Step step = job.currentStep();
         Blob latest = step.plan()
                 .map(PlanSummary::shared)
                 .filter(shared -> shared.size() > 0)
-                .or(() -> step.steps().step().map(Step::from))
-                .orElse(Blob.EMPTY);
+                .orElse(step.spec().from());
         FinishedWork.Builder kept = FinishedWork.newBuilder()
                 .setStep(step.id().value())
-                .setStepNumber(state.currentStepNumber(job))
+                .setStepNumber(job.position())
                 .setLatest(BlobCodec.encode(latest))
                 .setChangesCode(!request.artifacts().isEmpty())
                 .setKeepResults(request.keepsResults())
                 .setHasFailed(
                         job.resume().suspension().flatMap(Suspension::failure).isPresent());
-        ResumePoint.of(state, job, request.fromStep())
+        ResumePoint.of(job, request.fromStep())
                 .ifPresent(point -> kept.setFrom(BlobCodec.encode(point.from()))
                         .setKeepsPlan(point.keepsCurrentStep() && step.plan().isPresent()));
         for (int i = 0; kept.getKeepsPlan() && i < step.splits().size(); i++) {
@@ -129,15 +130,15 @@ public final class JobMessages {
                 .build();
     }
 
-    private static Blob split(Job job, int index) {
-        List<Blob> splits = job.splits();
+    private static Blob split(Step step, int index) {
+        List<Blob> splits = step.splits();
         return index < splits.size() ? StoredSplit.content(splits.get(index)) : Blob.EMPTY;
     }
 
     /** Adds the committed output parts. In a job with several steps, the last step wrote all of them. */
-    private static void addWinners(Job job, Optional<Job> lastStep, Assignment.Builder assignment) {
-        String step = lastStep.map(last -> last.id().value()).orElse("");
-        for (Stage stage : lastStep.orElse(job).stages()) {
+    private static void addWinners(Step last, Assignment.Builder assignment) {
+        String step = last.id().isFirst() ? "" : last.id().value();
+        for (Stage stage : last.stages()) {
             for (int i = 0; i < stage.size(); i++) {
                 stage.task(i)
                         .flatMap(Task::committed)

@@ -1,10 +1,10 @@
 package dev.jangada.master.leader.message;
 
-import dev.jangada.api.internal.JobId;
+import dev.jangada.core.StepId;
 import dev.jangada.core.TaskKind;
 import dev.jangada.core.WorkerRef;
 import dev.jangada.core.state.ClusterState;
-import dev.jangada.core.state.Job;
+import dev.jangada.core.state.Step;
 import dev.jangada.core.state.Task;
 import dev.jangada.core.state.Worker;
 import dev.jangada.core.value.MapOutputChange;
@@ -35,19 +35,19 @@ public final class MapOutputLists {
     private final Map<CacheKey, List<MapOutputs>> lists = new HashMap<>();
     private final Map<WorkerToken, WorkerLocation> locations = new HashMap<>();
 
-    private record CacheKey(JobId job, long version) {}
+    private record CacheKey(StepId step, long version) {}
 
     public MapOutputLists(ClusterState state) {
         this.state = state;
     }
 
     /**
-     * Adds the changes to a job's map outputs since {@code version} to {@code out}.
+     * Adds the changes to a step's map outputs since {@code version} to {@code out}.
      *
      * @param located the workers whose addresses the recipient knows; addresses sent by this call are added
      */
-    public void addChanges(Job job, long version, Set<WorkerToken> located, DirectiveBuilder out) {
-        for (MapOutputs list : lists.computeIfAbsent(new CacheKey(job.id(), version), since -> make(job, version))) {
+    public void addChanges(Step step, long version, Set<WorkerToken> located, DirectiveBuilder out) {
+        for (MapOutputs list : lists.computeIfAbsent(new CacheKey(step.id(), version), since -> make(step, version))) {
             List<WorkerLocation> unknown = new ArrayList<>();
             for (HeldOutputs held : list.getHeldList()) {
                 WorkerLocation location = locations.get(held.getHolder());
@@ -62,17 +62,17 @@ public final class MapOutputLists {
         }
     }
 
-    private List<MapOutputs> make(Job job, long version) {
-        List<MapOutputChange> changes = job.mapOutputsSince(version);
+    private List<MapOutputs> make(Step step, long version) {
+        List<MapOutputChange> changes = step.mapOutputsSince(version);
         List<MapOutputs> all = new ArrayList<>();
         long known = version;
         int at = 0;
         do {
             List<MapOutputChange> some = changes.subList(at, Math.min(changes.size(), at + MAX_OUTPUTS_PER_MESSAGE));
             at += some.size();
-            long upTo = at == changes.size() ? job.mapOutputsVersion() : lastChange(job, some.get(some.size() - 1));
+            long upTo = at == changes.size() ? step.mapOutputsVersion() : lastChange(step, some.get(some.size() - 1));
             all.add(make(some)
-                    .setJob(job.id().value())
+                    .setJob(step.id().value())
                     .setFromVersion(known)
                     .setToVersion(upTo)
                     .build());
@@ -106,8 +106,8 @@ public final class MapOutputLists {
         return new HeldOutputsCodec.Encoder(token);
     }
 
-    private static long lastChange(Job job, MapOutputChange change) {
-        return job.stage(TaskKind.MAP)
+    private static long lastChange(Step step, MapOutputChange change) {
+        return step.stage(TaskKind.MAP)
                 .flatMap(maps -> maps.task(change.map()))
                 .map(Task::lastChange)
                 .orElseThrow();

@@ -1,15 +1,16 @@
 package dev.jangada.master.leader.message;
 
-import dev.jangada.api.internal.JobId;
+import dev.jangada.core.StepId;
 import dev.jangada.core.TaskKind;
 import dev.jangada.core.WorkerRef;
 import dev.jangada.core.state.Attempt;
 import dev.jangada.core.state.ClusterState;
 import dev.jangada.core.state.Job;
+import dev.jangada.core.state.Step;
 import dev.jangada.core.state.StepResult;
 import dev.jangada.core.value.Checkpoint;
 import dev.jangada.core.value.Checkpoints;
-import dev.jangada.core.value.Step;
+import dev.jangada.core.value.StepSpec;
 import dev.jangada.master.codec.BlobCodec;
 import dev.jangada.master.codec.CheckpointCodec;
 import dev.jangada.master.codec.IdCodec;
@@ -30,30 +31,26 @@ final class StepMessages {
     private StepMessages() {}
 
     static StepDescription describe(Step step, ClusterState state) {
+        Job job = step.job();
         StepDescription.Builder description = StepDescription.newBuilder()
-                .setFirstJob(step.first().value())
-                .setNumber(step.number())
-                .setFrom(BlobCodec.encode(step.from()));
-        for (JobId result : step.reads()) {
-            state.job(result).ifPresent(found -> description.addResults(describe(found, state)));
+                .setFirstJob(job.id().value())
+                .setNumber(step.id().number())
+                .setFrom(BlobCodec.encode(step.spec().from()));
+        List<Step> results = job.results(step);
+        results.forEach(result -> description.addResults(describeResult(result, state)));
+        if (!results.isEmpty()) {
+            description.putAllCounters(
+                    results.get(results.size() - 1).counters().values());
         }
-        if (!step.reads().isEmpty()) {
-            JobId before = step.reads().get(step.reads().size() - 1);
-            state.job(before)
-                    .ifPresent(done ->
-                            description.putAllCounters(done.stepCounters().values()));
-        }
-        state.job(step.first()).ifPresent(first -> {
-            addCheckpoint(step, state, first.steps().checkpoints(), description);
-            // The task of a tentative plan has already passed records to user code.
-            int abandoned = first.hasOutgrownOneTask() ? 1 : 0;
-            first.steps().taken().ifPresent(taken -> description.setRollbacks(taken.undone() + abandoned));
-        });
-        return description.build();
+        addCheckpoint(step.spec(), state, job.checkpoints(), description);
+        // The task of a tentative plan has already passed records to user code.
+        return description
+                .setRollbacks(job.taken().undone() + (job.hasOutgrownOneTask() ? 1 : 0))
+                .build();
     }
 
     private static void addCheckpoint(
-            Step step, ClusterState state, Checkpoints checkpoints, StepDescription.Builder description) {
+            StepSpec step, ClusterState state, Checkpoints checkpoints, StepDescription.Builder description) {
         checkpoints.resultsOf(step.stored()).forEach(result -> description.addStored(CheckpointCodec.encode(result)));
         if (step.reads().isEmpty()) { // the job has just rolled back
             checkpoints
@@ -70,16 +67,16 @@ final class StepMessages {
      * A step's map outputs are obsolete in the next step, and its result usually in the step after that. Other steps
      * save the listing.
      */
-    private static boolean followsUploads(Step step, Checkpoints checkpoints) {
-        return checkpoints.lastStep() > 0 && step.number() <= checkpoints.lastStep() + 2;
+    private static boolean followsUploads(StepSpec step, Checkpoints checkpoints) {
+        return checkpoints.lastStep() > 0 && step.id().number() <= checkpoints.lastStep() + 2;
     }
 
     /** No other output of an earlier step can ever be needed again, so a late deletion by the planner is safe. */
-    private static Pruning.Builder pruning(Step step, ClusterState state, Checkpoints checkpoints) {
+    private static Pruning.Builder pruning(StepSpec step, ClusterState state, Checkpoints checkpoints) {
         Pruning.Builder pruning = Pruning.newBuilder();
-        for (JobId read : checkpoints.missing(step.reads())) {
+        for (StepId read : checkpoints.missing(step.reads())) {
             pruning.addRetained(read.value());
-            if (state.job(read).map(StepResult::producerKind).orElse(TaskKind.MAP) == TaskKind.REDUCE) {
+            if (state.step(read).map(StepResult::producerKind).orElse(TaskKind.MAP) == TaskKind.REDUCE) {
                 pruning.addReduced(read.value());
             }
         }
@@ -93,7 +90,7 @@ final class StepMessages {
         return pruning;
     }
 
-    private static ResultDescription describe(Job result, ClusterState state) {
+    private static ResultDescription describeResult(Step result, ClusterState state) {
         List<Attempt> parts = StepResult.parts(result);
         Map<WorkerRef, HeldOutputsCodec.Encoder> held = new LinkedHashMap<>();
         for (Attempt part : parts) {

@@ -2,11 +2,11 @@ package dev.jangada.master.leader.message;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.jangada.api.internal.JobId;
 import dev.jangada.core.AttemptId;
 import dev.jangada.core.Blob;
 import dev.jangada.core.CounterSet;
 import dev.jangada.core.EntryPosition;
+import dev.jangada.core.JobId;
 import dev.jangada.core.TaskId;
 import dev.jangada.core.TaskKind;
 import dev.jangada.core.WorkerId;
@@ -19,7 +19,7 @@ import dev.jangada.core.command.Reply;
 import dev.jangada.core.command.WorkerProfile;
 import dev.jangada.core.decide.Coordinator;
 import dev.jangada.core.state.ClusterState;
-import dev.jangada.core.state.Job;
+import dev.jangada.core.state.Step;
 import dev.jangada.protocol.HeldOutputsCodec;
 import dev.jangada.protocol.v1.HeldOutputs;
 import dev.jangada.protocol.v1.LeaderMessage;
@@ -89,8 +89,8 @@ class MapOutputListsTest {
         apply(new Command.CommitAttempt(attempt, by, new AttemptResult.Mapped(CounterSet.EMPTY, 1, Optional.empty())));
     }
 
-    private Job state() {
-        return coordinator.state().job(job).orElseThrow();
+    private Step state() {
+        return coordinator.state().job(job).orElseThrow().firstStep();
     }
 
     private MapOutputs told(MapOutputLists lists, long since, Set<WorkerToken> known) {

@@ -65,7 +65,8 @@ class WorkerOptionsTest {
 
         byte[] snapshot = StateCodec.encode(core.state().image()).toByteArray();
         ClusterState restored = ClusterState.of(StateCodec.decode(SavedState.parseFrom(snapshot)));
-        byte[] sent = JobMessages.describe(restored.job(accepted.job()).orElseThrow(), restored, "c1")
+        byte[] sent = JobMessages.describe(
+                        restored.job(accepted.job()).orElseThrow().firstStep(), restored, "c1")
                 .toByteArray();
 
         assertThat(JobDescription.parseFrom(sent).getRequest().getWorkerOptions())

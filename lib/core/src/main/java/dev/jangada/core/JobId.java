@@ -1,4 +1,4 @@
-package dev.jangada.api.internal;
+package dev.jangada.core;
 
 /**
  * The id of a job, such as {@code job-17}. It consists of groups of lower-case letters and digits that are separated by

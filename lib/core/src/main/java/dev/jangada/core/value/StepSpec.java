@@ -1,0 +1,25 @@
+package dev.jangada.core.value;
+
+import dev.jangada.core.Blob;
+import dev.jangada.core.JobId;
+import dev.jangada.core.StepId;
+import java.util.List;
+
+/**
+ * Describes where a step starts and what it may read.
+ *
+ * @param from the position in the job definition at which the step starts; empty for the beginning
+ * @param reads the steps whose results it may read from workers, oldest first
+ * @param stored the steps whose results it may read from the checkpoint, oldest first; all are older than {@code reads}
+ */
+public record StepSpec(StepId id, Blob from, List<StepId> reads, List<StepId> stored) {
+    public StepSpec {
+        reads = List.copyOf(reads);
+        stored = List.copyOf(stored);
+    }
+
+    /** Returns the first step of {@code job}, which starts at the beginning and reads no results. */
+    public static StepSpec first(JobId job) {
+        return new StepSpec(StepId.first(job), Blob.EMPTY, List.of(), List.of());
+    }
+}
