@@ -6,6 +6,14 @@ package dev.jangada.core;
  * <p>Recovery from the loss of a majority starts a new generation, whose terms are higher than any term of the old one.
  * A worker that has seen the new generation therefore rejects masters of the old one. Worker epochs also start above
  * those of earlier generations, so an epoch that was lost in the recovery is never reused.
+ *
+ * <p>If epochs only counted up from the recovered state:
+ *
+ * <ol>
+ *   <li>The lost masters had given w1 epoch 5, but the survivor knows only epoch 4.
+ *   <li>The survivor gives out epoch 5 again, with the same attempt ids.
+ *   <li>A reduce reads a map output from before the recovery as that of a new attempt.
+ * </ol>
  */
 public final class Generations {
     /** The number of terms in a generation. At one election per second they last 30 years. */

@@ -108,7 +108,10 @@ public final class Limits {
     /** The maximum size of the step summaries of one job. */
     public static final long SUMMARY_BYTES_PER_JOB = 4L << 20;
 
-    /** The maximum size of the step summaries of all jobs. They do not count against {@link #STATE_BYTES}. */
+    /**
+     * The maximum size of the step summaries of all jobs. They lose detail instead of counting against {@link
+     * #STATE_BYTES}. Otherwise the summaries of finished steps could cause a new job to be refused.
+     */
     public static final long SUMMARY_BYTES = 32L << 20;
 
     /** The maximum size of the planner's description of one step. A larger one is dropped. */

@@ -43,7 +43,7 @@ import java.util.TreeMap;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** Tests that a job with several steps appears as one job, although the masters store each step as a job. */
+/** Tests that a job with several steps appears as one job. */
 class StepsViewTest {
     private static final JobId JOB = new JobId("job-1");
     private static final StepId FIRST = StepId.first(JOB);

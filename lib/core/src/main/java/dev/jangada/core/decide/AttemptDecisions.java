@@ -87,7 +87,12 @@ final class AttemptDecisions {
                 : Optional.of(CommandContext.refused(Refusal.NOT_READY, task + " is " + state));
     }
 
-    /** Only map and reduce tasks can be speculated. A task has at most two live attempts, on different workers. */
+    /**
+     * Only map and reduce tasks can be speculated. A task has at most two live attempts, on different workers.
+     *
+     * <p>A task is not speculated once an attempt holds the right to commit. Otherwise the new attempt would get the
+     * right too, while the first is in the middle of its external commit.
+     */
     private static Optional<Reply> checkSpeculation(Job job, Stage stage, Command.AssignAttempt command) {
         TaskId task = command.task();
         if (!job.spec().options().speculation()) {
@@ -136,6 +141,15 @@ final class AttemptDecisions {
                         Refusal.NO_CAPACITY, ref + " is at capacity with " + live + " attempts"));
     }
 
+    /**
+     * Keeps the cleanup on the worker where a stopped PLAN attempt may still be running. Otherwise:
+     *
+     * <ol>
+     *   <li>A job is cancelled while its planner runs on w1.
+     *   <li>The ABORT task runs on w2, finds no staging directory, and commits.
+     *   <li>The planner creates the staging directory before it stops, and nothing removes it.
+     * </ol>
+     */
     private static Optional<Reply> checkCleanupWorker(CommandContext context, Job job, Command.AssignAttempt command) {
         if (command.task().kind() != TaskKind.ABORT) {
             return Optional.empty();
@@ -179,6 +193,9 @@ final class AttemptDecisions {
 
     /**
      * The leader only reports how long the attempt was idle. The job's own timeout decides whether that is too long.
+     *
+     * <p>The timeout also applies to a PUBLISH attempt. Otherwise storage that hangs would hold the job and a slot
+     * forever.
      */
     static Reply timeOut(CommandContext context, Command.TimeOutAttempt command) {
         TaskKind kind = command.attempt().task().kind();
@@ -231,7 +248,16 @@ final class AttemptDecisions {
         });
     }
 
-    /** Applies {@code then} to the attempt if it exists and belongs to {@code worker}. Otherwise returns a refusal. */
+    /**
+     * Applies {@code then} to the attempt if it exists and belongs to {@code worker}. Otherwise returns a refusal.
+     *
+     * <p>The epoch must match too, unless the attempt is committed. Otherwise:
+     *
+     * <ol>
+     *   <li>w1 is paused and fenced in epoch 1, and a new process registers as w1 in epoch 2.
+     *   <li>A late command that still names epoch 1 ends an attempt that the new process is running.
+     * </ol>
+     */
     static Reply withOwnedAttempt(
             CommandContext context, AttemptId id, WorkerRef worker, Function<Attempt, Reply> then) {
         if (context.state().step(id.task().step()).isEmpty()) {

@@ -14,6 +14,9 @@ import java.util.Optional;
 /**
  * Checks that an attempt's result matches its task and its step's plan. If it does not, the commit is refused, and the
  * worker must fail the attempt with the refusal's message.
+ *
+ * <p>A reduce of a nondeterministic step must have read the current version of the map outputs. Otherwise it could
+ * commit pairs from a map output that has since been lost, while other reduces read the different pairs of the rerun.
  */
 final class AttemptResultValidator implements AttemptResult.Visitor<Optional<String>> {
     private static final int NAME_LENGTH = 200;

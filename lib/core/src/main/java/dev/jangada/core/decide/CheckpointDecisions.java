@@ -45,6 +45,16 @@ final class CheckpointDecisions {
      * After a rollback, the interval starts at zero and at least doubles with each checkpoint, up to the configured
      * value. A job therefore makes progress with any interval, as long as one step and its checkpoint fit between two
      * losses.
+     *
+     * <p>With a fixed interval:
+     *
+     * <ol>
+     *   <li>The interval is 30 s, and a worker is lost every 20 s.
+     *   <li>Each rollback restarts the interval, so no checkpoint is ever due.
+     *   <li>Each loss undoes all work, until the job has exhausted its loss budget.
+     * </ol>
+     *
+     * <p>One early checkpoint followed by the full interval would save only one step for each loss.
      */
     private static long currentInterval(Checkpoints checkpoints, long configured) {
         return checkpoints.rollbackMillis() == 0
@@ -85,6 +95,9 @@ final class CheckpointDecisions {
     /**
      * Handles an unreadable checkpoint file. One missing or corrupt file invalidates the whole checkpoint, and the job
      * restarts from its beginning.
+     *
+     * <p>If the checkpoint were kept, the job would roll back to it, fail to read the same file, and roll back again
+     * until its loss budget is exhausted.
      */
     static Reply unreadable(CommandContext context, Command.ReportOutputLost report) {
         return AttemptDecisions.withOwnedAttempt(

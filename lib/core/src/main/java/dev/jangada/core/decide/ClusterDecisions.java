@@ -35,6 +35,8 @@ final class ClusterDecisions {
 
     /**
      * The entry itself must be written in the new format, so that a master without support for it stops at this entry.
+     *
+     * <p>Otherwise such a master would apply the entry, and record in its state a format whose rules it does not have.
      */
     static Reply raiseFormat(CommandContext context, Command.RaiseFormat command) {
         if (command.format() > context.format()) {
@@ -48,6 +50,15 @@ final class ClusterDecisions {
         return CommandContext.accepted();
     }
 
+    /**
+     * Names the incarnation of the cluster, unless it has a current one. Without incarnations:
+     *
+     * <ol>
+     *   <li>A cluster is bootstrapped again or recovered, so job ids are used again.
+     *   <li>The new job-1 finds the manifest of the old job-1 at its output path.
+     *   <li>It takes the manifest for its own, and reports success without publishing.
+     * </ol>
+     */
     static Reply beginIncarnation(CommandContext context, Command.BeginIncarnation command) {
         if (!Incarnation.isValidName(command.name())) {
             return CommandContext.refused(
@@ -64,6 +75,14 @@ final class ClusterDecisions {
         return CommandContext.accepted();
     }
 
+    /**
+     * Revokes the certificates of a subject that were issued before a time. That time never decreases. Otherwise:
+     *
+     * <ol>
+     *   <li>An operator revokes the certificates issued before 12:00.
+     *   <li>A delayed request with the time 11:00 is applied, and a certificate from 11:30 is valid again.
+     * </ol>
+     */
     static Reply revoke(CommandContext context, Command.Revoke command) {
         if (command.subject().isEmpty()
                 || command.subject().length() > Limits.SUBJECT_LENGTH

@@ -32,6 +32,16 @@ final class CommitDecisions {
     /**
      * Grants the right to commit to a live attempt, and stops the task's other attempt. A live attempt is never refused,
      * because a holder has no other live attempt beside it, and the right ends with its holder.
+     *
+     * <p>If the right belonged to the task (see SPARK-39195):
+     *
+     * <ol>
+     *   <li>Attempt 0 gets the right and fails.
+     *   <li>Attempt 1 asks for it and is refused, and so is every later attempt.
+     * </ol>
+     *
+     * <p>If the other attempt were not stopped, both could run the external commit. A holder that is cut off can still
+     * finish its commit, as on YARN.
      */
     static Reply requestCommit(CommandContext context, Command.RequestCommit command) {
         AttemptId id = command.attempt();
@@ -51,7 +61,25 @@ final class CommitDecisions {
         });
     }
 
-    /** Commits an attempt. If a task has two live attempts, the first commit wins and the other attempt is stopped. */
+    /**
+     * Commits an attempt. If a task has two live attempts, the first commit wins and the other attempt is stopped.
+     *
+     * <p>If an attempt that is no longer live could commit:
+     *
+     * <ol>
+     *   <li>Two attempts of a map finish together. The first commits, and a reduce reads its output.
+     *   <li>The commit of the second is already on its way, and is accepted too.
+     *   <li>The counters include the map twice, and another reduce may read a different output of the same map.
+     * </ol>
+     *
+     * <p>A repeated commit is accepted again. Otherwise:
+     *
+     * <ol>
+     *   <li>A commit is applied, and the leader fails before it replies.
+     *   <li>The worker resends the commit to the next leader, which refuses it.
+     *   <li>The worker deletes an output that the state lists as committed.
+     * </ol>
+     */
     static Reply commit(CommandContext context, Command.CommitAttempt command) {
         return AttemptDecisions.withOwnedAttempt(context, command.attempt(), command.worker(), attempt -> {
             if (attempt.state() == AttemptState.COMMITTED) {
@@ -171,6 +199,9 @@ final class CommitDecisions {
      *
      * <p>A lost map is rerun even if all reduces have already read its output, because the job's counters must include
      * it.
+     *
+     * <p>If the reduces started before all maps are committed, they could take all slots and wait there for maps that
+     * get none.
      */
     private static void afterTask(CommandContext context, Step step) {
         if (!step.isCommitted(TaskKind.MAP)) {
@@ -222,6 +253,14 @@ final class CommitDecisions {
         });
     }
 
+    /**
+     * Adds the splits that are not known yet. If a batch were appended without regard to its index:
+     *
+     * <ol>
+     *   <li>A batch is applied, and the leader fails before it replies.
+     *   <li>The worker resends the batch, and the step has each of its splits twice.
+     * </ol>
+     */
     private static Reply addSplits(CommandContext context, Step step, Command.AddSplits command) {
         List<Blob> known = step.splits();
         int first = command.firstIndex();

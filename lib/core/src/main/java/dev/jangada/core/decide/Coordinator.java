@@ -34,6 +34,13 @@ public final class Coordinator {
      * <p>Time and log format never decrease. An entry with an older timestamp gets the time of the last event. An entry
      * that was in flight while the format was raised gets the new format.
      *
+     * <p>If an entry were decided in its own format:
+     *
+     * <ol>
+     *   <li>The leader proposes the new format, and then a command in the old format, which is still the agreed one.
+     *   <li>The command is decided by the old rules, in a state that already has the new format.
+     * </ol>
+     *
      * @throws InvariantViolation if the state is inconsistent; it must not be used afterwards
      */
     public Decision apply(EntryPosition position, Command command) {

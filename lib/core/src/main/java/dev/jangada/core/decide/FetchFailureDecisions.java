@@ -31,7 +31,7 @@ import java.util.stream.Collectors;
  * Decides whether a failed fetch is the fault of the reader or of the worker that holds the output.
  *
  * <p>A missing or corrupt output is lost immediately. An unreachable holder keeps its outputs until a second worker
- * also fails to reach it, or until no other worker is left to try. It then loses all of its outputs for the job. No
+ * also fails to reach it, or until no other worker is left to try. It then loses all of its outputs for the step. No
  * second report is needed if the leader knows that the link is down.
  *
  * <p>A reader is blamed instead if it is the only worker that cannot reach several holders.
@@ -126,7 +126,17 @@ final class FetchFailureDecisions {
         }
     }
 
-    /** {@code step} is the one that produced the output: the reader's own step or an earlier one. */
+    /**
+     * {@code step} is the one that produced the output: the reader's own step or an earlier one.
+     *
+     * <p>One report is not enough while another worker can try. Otherwise:
+     *
+     * <ol>
+     *   <li>The network of w1 fails, except for its connection to the leader.
+     *   <li>A reduce on w1 reports each holder in turn, and the healthy outputs of all of them are recomputed.
+     *   <li>This repeats with each reduce on w1, until a map has exhausted its loss budget.
+     * </ol>
+     */
     private static void unreachable(CommandContext context, Step step, Attempt reader, WorkerRef holder, String why) {
         Step reading = context.step(reader.id().task());
         context.emit(new Event.HolderUnreachable(reading.id(), reader.worker(), holder));
@@ -143,6 +153,10 @@ final class FetchFailureDecisions {
         loseHolder(context, step, holder, cause);
     }
 
+    /**
+     * Loses all of the step's outputs that exist only on {@code holder}. If only the reported one were lost, a reduce
+     * would fail once for each of the others, and could exhaust its loss budget on a single holder.
+     */
     private static void loseHolder(CommandContext context, Step step, WorkerRef holder, String cause) {
         String reason = Limits.truncate(cause, Limits.REASON_LENGTH);
         LossDecisions.resultsLost(context, step, holder, reason);
@@ -197,7 +211,11 @@ final class FetchFailureDecisions {
                         && attempt.worker().worker().equals(worker));
     }
 
-    /** Turns a fetch failure into an environment failure if the reader itself is to blame. */
+    /**
+     * Turns a fetch failure into an environment failure if the reader itself is to blame.
+     *
+     * <p>Otherwise nothing would mark the faulty worker as the cause, and the reduces that it takes would keep failing.
+     */
     static Failure reclassify(CommandContext context, Attempt reader, Failure failure) {
         if (failure.kind() != Failure.Kind.FETCH) {
             return failure;

@@ -20,6 +20,19 @@ import java.util.function.Function;
 final class JobDecisions {
     private JobDecisions() {}
 
+    /**
+     * Creates a job, or returns the job that the token has already created, even if it has ended or is forgotten.
+     * Otherwise:
+     *
+     * <ol>
+     *   <li>A job is created, and the leader fails before it replies.
+     *   <li>The job ends before the client reaches the next leader.
+     *   <li>The client resends its request, and the job runs twice.
+     * </ol>
+     *
+     * <p>A known token with a different spec is refused. Otherwise the client would take the result of another job for
+     * its own.
+     */
     static Reply submit(CommandContext context, Command.SubmitJob command) {
         ClusterState state = context.state();
         JobSpec spec = command.spec();
@@ -41,6 +54,15 @@ final class JobDecisions {
         return create(context, command.token(), spec);
     }
 
+    /**
+     * Creates a job, unless its output is in use. A held job gives up its output, and the new job waits for its
+     * cleanup. If two jobs could run for one output:
+     *
+     * <ol>
+     *   <li>The first job writes parts to its staging directory.
+     *   <li>The planner of the second job takes that directory for an abandoned one, and removes it.
+     * </ol>
+     */
     private static Reply create(CommandContext context, String token, JobSpec spec) {
         ClusterState state = context.state();
         Optional<String> problem = JobSpecValidator.validate(token, spec);
@@ -80,6 +102,10 @@ final class JobDecisions {
                 "this token was used to submit " + job + ", which is a different job: use a new token");
     }
 
+    /**
+     * Stops a job, even while it publishes. Otherwise storage that hangs would hold the job and a slot forever. The
+     * cleanup can hang on the same storage, so a forced cancellation does not wait for it.
+     */
     static Reply cancel(CommandContext context, Command.CancelJob command) {
         return withJob(context, command.job(), job -> {
             String reason = Limits.truncate(command.reason(), Limits.REASON_LENGTH);
@@ -123,6 +149,10 @@ final class JobDecisions {
         });
     }
 
+    /**
+     * Removes a job that has ended. If a live job were removed, nothing would stop its attempts or remove its staged
+     * files, and a second job could take its output.
+     */
     static Reply forget(CommandContext context, Command.ForgetJob command) {
         return withJob(context, command.job(), job -> {
             if (!job.isEnded()) {

@@ -104,6 +104,8 @@ final class JobTermination {
      * Stops the attempts and the current step of a job. If the job may have staged files, it queues an ABORT task to
      * remove them. A runtime job may have staged files even if it has no output. Like any task, the ABORT task waits
      * until a worker is available.
+     *
+     * <p>Unfinished tasks become DROPPED. If they were FAILED, nothing would tell which task caused the failure.
      */
     static void stop(CommandContext context, Job job, JobState to, FailureCause failureCause) {
         context.emit(new Event.JobStateChanged(job.id(), to, Optional.of(failureCause)));
@@ -155,6 +157,15 @@ final class JobTermination {
     /**
      * Ends a job whose ABORT task has committed. If the cleanup found the output published, the job was stopped too
      * late and succeeds.
+     *
+     * <p>Otherwise:
+     *
+     * <ol>
+     *   <li>The publisher renames the output into place, and its worker dies before it reports.
+     *   <li>The user cancels the job, which ends as CANCELLED although its output is visible.
+     * </ol>
+     *
+     * <p>The ABORT task first makes publishing impossible, so its answer stays true.
      */
     static void cleanedUp(CommandContext context, Job job, AttemptResult result) {
         if (!(result instanceof AttemptResult.Cleaned cleaned)) {
@@ -169,6 +180,9 @@ final class JobTermination {
     /**
      * Ends a job whose output was not checked by a cleanup. If the output may be published, the job fails with a
      * warning.
+     *
+     * <p>For example, the publisher renames the output into place and dies, and the user cancels the job by force.
+     * Nobody has looked at the output, so CANCELLED would wrongly say that nothing was published.
      */
     private static void finishUnchecked(CommandContext context, Job job) {
         if (PublicationStatus.wasAttempted(job)) {

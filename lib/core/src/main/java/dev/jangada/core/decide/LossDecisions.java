@@ -30,6 +30,15 @@ final class LossDecisions {
     /**
      * Invalidates the worker's epoch. Its live attempts and its needed outputs that are not stored are lost in one
      * decision.
+     *
+     * <p>If the outputs were not lost with the epoch:
+     *
+     * <ol>
+     *   <li>Map 0 commits on w1. Then w1 is fenced, and deletes its files when it registers again.
+     *   <li>Map 0 stays committed, so the reduces are sent to a file that no longer exists.
+     * </ol>
+     *
+     * <p>A stored output survives. It is the same attempt with the same bytes, so no reduce has to restart.
      */
     static void fence(CommandContext context, Worker worker, String reason) {
         fence(context, worker, reason, List.of());
@@ -94,7 +103,20 @@ final class LossDecisions {
         }
     }
 
-    /** Handles the loss of the committed outputs of {@code maps}, which were on {@code holder} and are still needed. */
+    /**
+     * Handles the loss of the committed outputs of {@code maps}, which were on {@code holder} and are still needed.
+     *
+     * <p>Ready reduces are blocked again. Otherwise they could take all slots and wait there for a map that gets none.
+     *
+     * <p>A step that was resumed with new code counts as nondeterministic. Otherwise:
+     *
+     * <ol>
+     *   <li>Map 0 commits with the old code, and reduce 0 reads its output and commits.
+     *   <li>The job is resumed with new code, and the output is lost.
+     *   <li>Map 0 runs again and writes other pairs, which reduce 1 reads. The job's output mixes two results of one
+     *       map.
+     * </ol>
+     */
     static void outputsLost(CommandContext context, Step step, WorkerRef holder, List<Integer> maps, String cause) {
         context.emit(new Event.MapOutputsLost(step.id(), holder, maps, cause));
         Stage reduces = step.stage(TaskKind.REDUCE).orElseThrow();
@@ -145,6 +167,17 @@ final class LossDecisions {
     /**
      * Restarts all running and committed reduces. A nondeterministic map may produce different output when it is rerun,
      * and data from two runs must not be mixed.
+     *
+     * <p>Otherwise:
+     *
+     * <ol>
+     *   <li>Map 0 sends a record to partition 0. Reduce 0 reads it and commits.
+     *   <li>The output of map 0 is lost, and its next attempt sends the same record to partition 1.
+     *   <li>Reduce 1 reads it, and the job's output has the record twice.
+     * </ol>
+     *
+     * <p>A former winner becomes VOIDED, which spends no budget. If it stayed COMMITTED, the task would have two
+     * committed attempts after its rerun, and the job's counters would include both.
      */
     static void resetReduces(CommandContext context, Stage reduces) {
         for (int i = 0; i < reduces.size(); i++) {
@@ -176,6 +209,14 @@ final class LossDecisions {
     /**
      * Handles the loss of the result parts that {@code holder} stores for later steps. If {@code step} is still
      * running, the reduces that produced them are rerun. If a later step already reads them, the job rolls back.
+     *
+     * <p>Without the rerun:
+     *
+     * <ol>
+     *   <li>Reduce 0 commits its part on w1, and w1 is fenced while reduce 1 still runs.
+     *   <li>Reduce 1 commits. The step ends and releases its map outputs.
+     *   <li>The next step cannot read part 0, and the job has to roll back instead of running one reduce again.
+     * </ol>
      */
     static void resultsLost(CommandContext context, Step step, WorkerRef holder, String cause) {
         boolean isLeaving = step.state() == StepState.RUNNING && step.next().isPresent();

@@ -14,6 +14,8 @@ import dev.jangada.core.value.RetryRestrictions;
  *
  * <p>After a task has failed twice in a row on the same record, its later attempts skip that record. Those two failures
  * no longer count against the budget.
+ *
+ * <p>If one failure were enough, a transient error would drop a good record from the output.
  */
 final class RecordSkipping {
     private static final int FAILURES_TO_SKIP = 2;

@@ -25,6 +25,14 @@ import java.util.Optional;
  *
  * <p>Masters neither run user code nor see the inputs. If either may have changed, a CHECK task first compares them with
  * the finished work. The request changes nothing until that task commits.
+ *
+ * <p>If the request took effect at once:
+ *
+ * <ol>
+ *   <li>The request replaces the jars, and tasks run the new code.
+ *   <li>Their outputs are mixed with incompatible outputs of the old code.
+ *   <li>The check refuses the new code, but the finished work is already spoiled.
+ * </ol>
  */
 final class ResumeDecisions {
     private ResumeDecisions() {}

@@ -59,7 +59,17 @@ final class SizingDecisions {
                 .toList();
     }
 
-    /** Chooses the reduce tasks of a step whose maps are all committed. They stay the same if a map runs again. */
+    /**
+     * Chooses the reduce tasks of a step whose maps are all committed. They stay the same if a map runs again.
+     *
+     * <p>If they were chosen again:
+     *
+     * <ol>
+     *   <li>Reduce 0 commits partitions 0 to 3.
+     *   <li>A map is lost and runs again, and a new layout gives reduce 1 partitions 2 and 3.
+     *   <li>Those partitions are in the output twice.
+     * </ol>
+     */
     static void sizeReduces(CommandContext context, Step step) {
         PlanSummary plan = step.plan().orElseThrow();
         if (plan.sizing().isEmpty() || step.shuffle().layout().isPresent()) {

@@ -11,6 +11,16 @@ import java.util.stream.Stream;
 /**
  * Enforces the limits on the size of the replicated state, in total and per submitter. A state that exceeds the heap
  * would crash every master, and again on each restart.
+ *
+ * <p>Limits on a single job are not enough:
+ *
+ * <ol>
+ *   <li>312 jobs are submitted with 0.6 MB of input names each, all within the limits of one job.
+ *   <li>The state fills the heap of every master.
+ *   <li>Each master restarts, reads the same state, and crashes again.
+ * </ol>
+ *
+ * <p>The limits are constants, because replicas with different heaps must refuse the same jobs.
  */
 final class StateQuota {
     private StateQuota() {}

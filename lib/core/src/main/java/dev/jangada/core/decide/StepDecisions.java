@@ -35,7 +35,12 @@ import java.util.Set;
 final class StepDecisions {
     private StepDecisions() {}
 
-    /** Returns a refusal if the plan is inconsistent with the job's other steps or exceeds a limit. */
+    /**
+     * Returns a refusal if the plan is inconsistent with the job's other steps or exceeds a limit.
+     *
+     * <p>A plan may keep only results that its own step may read. Otherwise the next step could be sent to a result
+     * that has been released, or that belongs to another job.
+     */
     static Optional<Reply> checkPlan(Step step, AttemptResult.Planned planned) {
         boolean publishes = step.job().firstStep().plan().orElse(planned.plan()).publishes();
         if (planned.plan().publishes() != publishes) {
@@ -114,6 +119,13 @@ final class StepDecisions {
     /**
      * Ends the step {@code done}, whose tasks are all committed, and starts the next step. If all that it may read is
      * stored, that is a checkpoint.
+     *
+     * <p>If the leader proposed the next step in a command of its own:
+     *
+     * <ol>
+     *   <li>The last task of a step commits, and the leader fails before it proposes the next step.
+     *   <li>The job has no task to run, and stays so unless every new leader looks for such jobs.
+     * </ol>
      */
     static void advance(CommandContext context, Step done) {
         NextStep next = done.next().orElseThrow();
@@ -136,7 +148,16 @@ final class StepDecisions {
         begin(context, done.job(), next.from(), kept, stored);
     }
 
-    /** Starts the next step of a job whose current step has ended. */
+    /**
+     * Starts the next step of a job whose current step has ended.
+     *
+     * <p>A step number is never reused, even after a rollback. Otherwise:
+     *
+     * <ol>
+     *   <li>Step 5 is rolled back, and a new step 5 starts.
+     *   <li>A late report or upload of the old step names the same task and attempt, and is accepted as the new step's.
+     * </ol>
+     */
     static void begin(CommandContext context, Job job, Blob from, List<StepId> reads, List<StepId> stored) {
         StepId id = new StepId(job.id(), job.taken().last() + 1);
         context.emit(new Event.StepBegan(new StepSpec(id, from, reads, stored)));
@@ -152,6 +173,16 @@ final class StepDecisions {
     /**
      * Rolls the job back after the loss of a result that its running step may read. The inputs of that result have been
      * released, so the job returns to its checkpoint, or to its beginning if it has none.
+     *
+     * <p>If only the lost part were recomputed:
+     *
+     * <ol>
+     *   <li>Step 3 reads the result of step 2, and the result of step 1 has been released.
+     *   <li>A part of step 2 is lost. Its task runs again, but has no input.
+     * </ol>
+     *
+     * <p>The running step is stopped first. Otherwise it could still finish, and start a second sequence of steps
+     * beside the one that begins here.
      *
      * @param lost an attempt that produced the result or, for a checkpoint, the attempt that could not read it
      */

@@ -66,7 +66,12 @@ final class SuspensionDecisions {
                 && context.position().timeMillis() - job.startedMillis() >= policy.afterMillis();
     }
 
-    /** Holds a job after {@code failure}, or pauses it if there is none. */
+    /**
+     * Holds a job after {@code failure}, or pauses it if there is none.
+     *
+     * <p>All attempts are stopped. If they could finish, a paused job could still fail or publish, and the pause would
+     * take as long as the longest task.
+     */
     static void suspend(CommandContext context, Job job, Optional<FailureCause> failure) {
         stopAttempts(context, job);
         context.emit(new Event.JobSuspended(job.id(), failure));

@@ -19,6 +19,15 @@ import java.util.List;
 final class UploadDecisions {
     private UploadDecisions() {}
 
+    /**
+     * Records the outcome of an upload. Only the holder may report it, in a valid epoch and for an output that is still
+     * needed. Otherwise:
+     *
+     * <ol>
+     *   <li>w1 is fenced during an upload. Its output is lost, and the map runs again.
+     *   <li>A late report from w1 marks the old attempt as stored, although it is no longer the result of its task.
+     * </ol>
+     */
     static Reply report(CommandContext context, Command.ReportUpload report) {
         return AttemptDecisions.withOwnedAttempt(context, report.output(), report.worker(), output -> {
             if (output.isStored()) {
@@ -66,6 +75,13 @@ final class UploadDecisions {
     /**
      * Ends a step whose tasks are all committed, unless its result must be stored first. That is the case if a
      * checkpoint is due, or if a preemptible worker holds a part.
+     *
+     * <p>If the step did not wait for a preemptible worker:
+     *
+     * <ol>
+     *   <li>The step ends and releases its inputs, while a part of its result is still being uploaded.
+     *   <li>The worker is preempted, and the job rolls back.
+     * </ol>
      */
     static void endOrWait(CommandContext context, Step step) {
         List<Attempt> parts = StoredOutputs.awaited(step).stream()
@@ -93,7 +109,16 @@ final class UploadDecisions {
                         && part.uploadFailures() >= step.job().spec().options().failureBudget());
     }
 
-    /** The wait must end, because the job's own files may be what fills the storage, and only the next step deletes them. */
+    /**
+     * The wait must end, because the job's own files may be what fills the storage, and only the next step deletes them.
+     *
+     * <p>Without a bound:
+     *
+     * <ol>
+     *   <li>The job's earlier stored outputs fill the storage, so an upload fails.
+     *   <li>The step waits for the upload, so the planner of the next step never runs and never deletes them.
+     * </ol>
+     */
     private static void stopWaiting(CommandContext context, Step step, String reason) {
         context.emit(new Event.CheckpointAbandoned(step.job().id(), reason));
         StepDecisions.advance(context, step);

@@ -23,6 +23,25 @@ final class WorkerDecisions {
 
     private WorkerDecisions() {}
 
+    /**
+     * Registers a worker. A process that is already registered keeps its epoch. Any other gets a higher one, after the
+     * old epoch is fenced. Without the fence:
+     *
+     * <ol>
+     *   <li>w1 crashes and restarts before the leader notices.
+     *   <li>Its attempts stay live although no process runs them, and their tasks are not retried.
+     * </ol>
+     *
+     * <p>A process that was replaced may not register again. Otherwise:
+     *
+     * <ol>
+     *   <li>Two processes use the id w1, and the second fences the first.
+     *   <li>The first registers again and fences the second, and so on. Each turn loses all attempts and outputs.
+     * </ol>
+     *
+     * <p>A drained process stays drained. Otherwise it would register with the next leader after a failover, and take
+     * tasks again.
+     */
     static Reply register(CommandContext context, Command.RegisterWorker command) {
         Optional<String> problem = validate(command);
         if (problem.isPresent()) {
@@ -61,7 +80,17 @@ final class WorkerDecisions {
         return enroll(context, new WorkerRef(command.worker(), above + 1), command);
     }
 
-    /** The id may have belonged to a forgotten worker, so the epoch starts above all forgotten epochs. */
+    /**
+     * The id may have belonged to a forgotten worker, so the epoch starts above all forgotten epochs.
+     *
+     * <p>Otherwise:
+     *
+     * <ol>
+     *   <li>w1 is fenced in epoch 1 and forgotten.
+     *   <li>A new process registers as w1 and gets epoch 1.
+     *   <li>The old process was only paused, and its reports are accepted as those of the new one.
+     * </ol>
+     */
     private static Reply registerNew(CommandContext context, Command.RegisterWorker command) {
         ClusterState state = context.state();
         if (state.workers().size() >= Limits.WORKERS) {
@@ -157,6 +186,14 @@ final class WorkerDecisions {
         return CommandContext.accepted();
     }
 
+    /**
+     * Retires a fenced worker, or a draining one that is no longer needed. If needed outputs did not count:
+     *
+     * <ol>
+     *   <li>The last attempt on a draining worker commits a map output, and the worker is retired and exits.
+     *   <li>The map stays committed, and the reduces fail to fetch its output.
+     * </ol>
+     */
     static Reply retire(CommandContext context, Command.RetireWorker command) {
         Optional<Worker> found = context.state().worker(command.worker());
         if (found.isEmpty()) {

@@ -27,6 +27,14 @@ import java.util.TreeSet;
  *
  * <p>No link between two available workers is known to be down, and failed links alone never remove the last worker.
  * During a network partition, a job therefore runs on one side.
+ *
+ * <p>When workers cannot reach each other, only reports from the side that gets tasks count. Otherwise:
+ *
+ * <ol>
+ *   <li>A reduce on w1 reports the outputs of w2 as lost, and they are recomputed on w1.
+ *   <li>A reduce on w2 reports the outputs of w1 as lost, and they are recomputed on w2.
+ *   <li>The job repeats its maps until its loss budget is exhausted.
+ * </ol>
  */
 public final class Availability {
     /** All workers are available. */

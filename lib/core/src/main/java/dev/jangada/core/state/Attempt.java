@@ -242,7 +242,7 @@ public final class Attempt {
         isStored = true;
     }
 
-    /** Returns the counter values, indexed as in the job's {@link CounterTable}. */
+    /** Returns the counter values, indexed as in the step's {@link CounterTable}. */
     long[] counters() {
         return counters;
     }

@@ -3,7 +3,7 @@ package dev.jangada.core.state;
 import java.util.Arrays;
 
 /**
- * Records which map task changed at each version of a job's map outputs, in one int per version. Listing the changes
+ * Records which map task changed at each version of a step's map outputs, in one int per version. Listing the changes
  * since a version therefore takes time proportional to their number.
  *
  * <p>It is derived from the tasks and owned by its {@link Job}.

@@ -11,6 +11,12 @@ import java.util.TreeMap;
  * The division of a step's partitions among its reduce tasks. The partitions form ranges of equal length. Each range
  * has one task, unless it is split. Decision record 114 gives the reasons.
  *
+ * <p>If the number of ranges did not divide the number of partitions, the result would not be a hash partitioning with
+ * fewer partitions. A merge join or a named data set would then look for a key in the wrong part.
+ *
+ * <p>If a range could be split for any join, a task with a share of the probe side could not know whether another task
+ * has matched a build value. A full join would emit such a value as unmatched.
+ *
  * @param partitions the number of partitions
  * @param ranges the number of ranges, which divides {@code partitions}
  * @param splits the number of tasks of each range that has more than one, by range

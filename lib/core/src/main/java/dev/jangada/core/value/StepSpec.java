@@ -8,6 +8,9 @@ import java.util.List;
 /**
  * Describes where a step starts and what it may read.
  *
+ * <p>Only the masters create it. If it were part of the spec of a job, a client could submit a job that reads the
+ * results of another job.
+ *
  * @param from the position in the job definition at which the step starts; empty for the beginning
  * @param reads the steps whose results it may read from workers, oldest first
  * @param stored the steps whose results it may read from the checkpoint, oldest first; all are older than {@code reads}
