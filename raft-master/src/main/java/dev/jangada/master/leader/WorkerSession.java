@@ -152,7 +152,7 @@ final class WorkerSession {
      * <p>What the worker knew in its old epoch must not count, because it may come from entries that no longer exist:
      *
      * <ol>
-     *   <li>The worker holds an attempt and version 9 of a job's map outputs.
+     *   <li>The worker holds an attempt and version 9 of a step's map outputs.
      *   <li>A quorum recovery loses the last entries. The state is back at version 7, and does not have the attempt.
      *   <li>The new leader creates an attempt with the same id, and different versions 8 and 9.
      *   <li>The worker seems to have all of them, so it would never receive them.

@@ -57,7 +57,7 @@ public final class WorkerCore {
     /** The outputs that are being uploaded. The leader asks for only a few at a time. */
     private final Set<AttemptRef> uploading = new LinkedHashSet<>();
 
-    /** The version of the map output table for each known job. */
+    /** The version of the map output table for each known step. */
     private final Map<String, Long> jobs = new LinkedHashMap<>();
 
     private final Map<WorkerToken, WorkerLocation> locations = new LinkedHashMap<>();
