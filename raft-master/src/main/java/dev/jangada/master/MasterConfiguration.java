@@ -192,4 +192,9 @@ public record MasterConfiguration(
         String host = bindHost != null ? bindHost : address.substring(0, colon).replaceAll("^\\[|\\]$", "");
         return new InetSocketAddress(host, Integer.parseInt(digits));
     }
+
+    /** Returns the newest log format that this release supports. */
+    public static int latestLogFormat() {
+        return LogFormat.latest();
+    }
 }

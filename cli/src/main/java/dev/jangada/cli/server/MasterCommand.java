@@ -6,7 +6,6 @@ import dev.jangada.cli.config.Settings;
 import dev.jangada.cli.terminal.CommandException;
 import dev.jangada.cli.terminal.Terminal;
 import dev.jangada.console.ConsoleExtension;
-import dev.jangada.core.LogFormat;
 import dev.jangada.data.Warehouse;
 import dev.jangada.master.Master;
 import dev.jangada.master.MasterConfiguration;
@@ -133,13 +132,14 @@ public final class MasterCommand extends ServerCommand {
 
     private static int logFormat(Settings settings) {
         if (settings.find("log-format").isEmpty()) {
-            return LogFormat.latest();
+            return MasterConfiguration.latestLogFormat();
         }
-        int format = settings.number("log-format", LogFormat.FIRST);
-        if (format > LogFormat.latest()) {
+        int format = settings.number("log-format", 1);
+        if (format > MasterConfiguration.latestLogFormat()) {
             settings.problem(
                     "log-format",
-                    "is newer than " + LogFormat.latest() + ", the newest format that this version supports");
+                    "is newer than " + MasterConfiguration.latestLogFormat()
+                            + ", the newest format that this version supports");
         }
         return format;
     }

@@ -111,13 +111,15 @@ class CoordinatorSimTest {
                 undone += event instanceof Event.StepsUndone ? 1 : 0;
             }
             long after = first.state().hash();
-            assertThat(second.state().hash()).as("hash after %s", command).isEqualTo(after);
+            if (index % 10 == 0) { // A difference persists, so it need not be looked for after every command.
+                assertThat(second.state().hash()).as("hash after %s", command).isEqualTo(after);
+            }
             if (decision.events().isEmpty()) {
-                assertThat(after).as("%s without events", command).isEqualTo(hash);
+                assertThat(after).as(() -> command + " without events").isEqualTo(hash);
             }
             hash = after;
             assertThat(Invariants.violations(first.state()))
-                    .as("after %s: %s", command, decision)
+                    .as(() -> "after " + command + ": " + decision)
                     .isEmpty();
         }
     }

@@ -141,9 +141,9 @@ public record MasterIdentity(
                     value(file, values, "master"),
                     Boolean.parseBoolean(value(file, values, "formed")),
                     Boolean.parseBoolean(values.getOrDefault("removed", "false")),
-                    values.getOrDefault("disk", newDisk()),
-                    Long.parseLong(values.getOrDefault("boot", "0")),
-                    Long.parseLong(values.getOrDefault("generation", "0")),
+                    value(file, values, "disk"),
+                    Long.parseLong(value(file, values, "boot")),
+                    Long.parseLong(value(file, values, "generation")),
                     Instant.parse(value(file, values, "created")),
                     founders);
         } catch (NumberFormatException e) {
