@@ -129,10 +129,10 @@ final class FaultInjector {
 
     private void splitWorkers(int firstMachine) {
         List<SimWorker> workers = sim.firstWorkers();
-        int hostIds = sim.schedule().hostIds();
+        int hosts = sim.schedule().hosts();
         for (int from = 0; from < workers.size(); from++) {
             for (int to = 0; to < workers.size(); to++) {
-                if ((from % hostIds < firstMachine) != (to % hostIds < firstMachine)) {
+                if ((from % hosts < firstMachine) != (to % hosts < firstMachine)) {
                     sim.costs().touch(workers.get(from));
                     cut(workers.get(from).node(), workers.get(to).node(), FOR_GOOD);
                 }

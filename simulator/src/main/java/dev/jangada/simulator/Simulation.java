@@ -57,7 +57,7 @@ public final class Simulation {
         }
         for (int i = 0; i < schedule.workers(); i++) {
             firstWorkers.add(new SimWorker(
-                    schedule.masters() + i, "w" + i, schedule.slots().get(i), i % schedule.hostIds(), this));
+                    schedule.masters() + i, "w" + i, schedule.slots().get(i), i % schedule.hosts(), this));
         }
         workers.addAll(firstWorkers);
         int client = schedule.masters() + schedule.workers();
@@ -247,7 +247,7 @@ public final class Simulation {
     void startDuplicateWorker(SimWorker worker) {
         int node = worker.node() + schedule.workers() + 1;
         if (workers.stream().noneMatch(other -> other.node() == node)) {
-            SimWorker other = new SimWorker(node, worker.id(), worker.slots(), node % schedule.hostIds(), this);
+            SimWorker other = new SimWorker(node, worker.id(), worker.slots(), node % schedule.hosts(), this);
             workers.add(other);
             other.start();
         }

@@ -43,7 +43,7 @@ public final class LogView {
         return prefix.isEmpty() || (attempt + "/").startsWith(prefix + "/");
     }
 
-    private static Stream<Attempt> matchingAttempts(Job job, ClusterState state, String prefix) {
+    private static Stream<Attempt> matchingAttempts(Job job, String prefix) {
         return job.allStages().stream()
                 .flatMap(AttemptsView::attempts)
                 .filter(attempt -> matches(attempt.id(), prefix));
@@ -54,7 +54,7 @@ public final class LogView {
      * all attached workers are included for those.
      */
     public static Set<String> holders(Job job, ClusterState state, SoftState soft, String prefix) {
-        Set<String> holders = matchingAttempts(job, state, prefix)
+        Set<String> holders = matchingAttempts(job, prefix)
                 .map(attempt -> attempt.worker().worker().value())
                 .collect(Collectors.toCollection(TreeSet::new));
         if (job.taken().last() > 1 && (prefix.isEmpty() || holders.isEmpty())) {
@@ -76,7 +76,7 @@ public final class LogView {
         job.recentFailures().stream()
                 .filter(failed -> matches(failed.attempt(), prefix))
                 .forEach(failed -> logs.put(IdCodec.encode(failed.attempt()), log(failed, state)));
-        matchingAttempts(job, state, prefix)
+        matchingAttempts(job, prefix)
                 .filter(attempt -> attempt.isLive() || !prefix.isEmpty())
                 .limit(LIVE_SHOWN)
                 .forEach(attempt -> logs.putIfAbsent(IdCodec.encode(attempt.id()), log(attempt, state, soft)));

@@ -12,7 +12,7 @@ import java.util.stream.Stream;
  * @param mode whether the faults stop
  * @param masters the number of masters
  * @param slots the number of slots of each worker
- * @param machines the number of worker hosts; workers on one host read each other's files directly
+ * @param hosts the number of worker hosts; workers on one host read each other's files directly
  * @param snapshotEvery the number of entries between snapshots; 0 for random snapshots only
  * @param jobs the jobs that clients submit
  * @param faults the faults that occur at fixed times
@@ -25,7 +25,7 @@ public record Schedule(
         Mode mode,
         int masters,
         List<Integer> slots,
-        int hostIds,
+        int hosts,
         int snapshotEvery,
         List<SimJobPlan> jobs,
         List<SimFault> faults,
@@ -103,25 +103,23 @@ public record Schedule(
     }
 
     public Schedule withFaults(List<SimFault> fewer) {
-        return new Schedule(
-                seed, mode, masters, slots, hostIds, snapshotEvery, jobs, fewer, rates, choices, isExplicit);
+        return new Schedule(seed, mode, masters, slots, hosts, snapshotEvery, jobs, fewer, rates, choices, isExplicit);
     }
 
     public Schedule withJobs(List<SimJobPlan> fewer) {
         return new Schedule(
-                seed, mode, masters, slots, hostIds, snapshotEvery, fewer, faults, rates, choices, isExplicit);
+                seed, mode, masters, slots, hosts, snapshotEvery, fewer, faults, rates, choices, isExplicit);
     }
 
     public Schedule withChoices(Map<Long, RandomFault> exactly) {
-        return new Schedule(seed, mode, masters, slots, hostIds, snapshotEvery, jobs, faults, Map.of(), exactly, true);
+        return new Schedule(seed, mode, masters, slots, hosts, snapshotEvery, jobs, faults, Map.of(), exactly, true);
     }
 
     public Schedule withSlots(List<Integer> fewer) {
-        return new Schedule(
-                seed, mode, masters, fewer, hostIds, snapshotEvery, jobs, faults, rates, choices, isExplicit);
+        return new Schedule(seed, mode, masters, fewer, hosts, snapshotEvery, jobs, faults, rates, choices, isExplicit);
     }
 
     public Schedule withMasters(int fewer) {
-        return new Schedule(seed, mode, fewer, slots, hostIds, snapshotEvery, jobs, faults, rates, choices, isExplicit);
+        return new Schedule(seed, mode, fewer, slots, hosts, snapshotEvery, jobs, faults, rates, choices, isExplicit);
     }
 }

@@ -23,7 +23,7 @@ public final class ScheduleFormat {
         out.append("mode ").append(schedule.mode()).append('\n');
         out.append("masters ").append(schedule.masters()).append('\n');
         schedule.slots().forEach(slots -> out.append("worker ").append(slots).append('\n'));
-        out.append("machines ").append(schedule.hostIds()).append('\n');
+        out.append("machines ").append(schedule.hosts()).append('\n');
         out.append("snapshot-every ").append(schedule.snapshotEvery()).append('\n');
         for (SimJobPlan job : schedule.jobs()) {
             out.append(String.join(
@@ -92,7 +92,7 @@ public final class ScheduleFormat {
         private long seed;
         private Schedule.Mode mode = Schedule.Mode.SAFETY;
         private int masters = 3;
-        private int hostIds = 1;
+        private int hosts = 1;
         private int snapshotEvery;
         private boolean isExplicit;
         private final List<Integer> slots = new ArrayList<>();
@@ -111,7 +111,7 @@ public final class ScheduleFormat {
                 case "mode" -> mode = Schedule.Mode.valueOf(words[1]);
                 case "masters" -> masters = Integer.parseInt(words[1]);
                 case "worker" -> slots.add(Integer.parseInt(words[1]));
-                case "machines" -> hostIds = Integer.parseInt(words[1]);
+                case "machines" -> hosts = Integer.parseInt(words[1]);
                 case "snapshot-every" -> snapshotEvery = Integer.parseInt(words[1]);
                 case "job" -> jobs.add(job(words));
                 case "fault" ->
@@ -152,7 +152,7 @@ public final class ScheduleFormat {
 
         Schedule schedule() {
             return new Schedule(
-                    seed, mode, masters, slots, hostIds, snapshotEvery, jobs, faults, rates, choices, isExplicit);
+                    seed, mode, masters, slots, hosts, snapshotEvery, jobs, faults, rates, choices, isExplicit);
         }
     }
 }

@@ -35,7 +35,7 @@ public final class ScheduleGenerator {
         for (int i = 0; i < workers; i++) {
             slots.add(1 + random.nextInt(2));
         }
-        int hostIds = 1 + random.nextInt(workers);
+        int hosts = 1 + random.nextInt(workers);
         int snapshotEvery = any(0, 0, 7, 20);
         List<SimJobPlan> jobs = new ArrayList<>();
         int count = any(1, 1, 2, 2, 3);
@@ -51,9 +51,9 @@ public final class ScheduleGenerator {
         faults = new ScheduleGenerator(seed + 0x4E57).withDrainAndResume(faults, workers);
         faults = withUpgrade(faults, masters, new SplittableRandom(~seed));
         faults = isFaultFree ? faults : new ScheduleGenerator(seed + 0x511E).withLastingFault(faults, masters, workers);
-        faults = isFaultFree ? faults : new ScheduleGenerator(seed + 0x5B11).withSplitWorkers(faults, hostIds);
+        faults = isFaultFree ? faults : new ScheduleGenerator(seed + 0x5B11).withSplitWorkers(faults, hosts);
         faults = isFaultFree ? faults : new ScheduleGenerator(seed + 0x4E5E).withSuspensions(faults, jobs);
-        return new Schedule(seed, mode, masters, slots, hostIds, snapshotEvery, jobs, faults, rates, Map.of(), false);
+        return new Schedule(seed, mode, masters, slots, hosts, snapshotEvery, jobs, faults, rates, Map.of(), false);
     }
 
     /** Gives one job in ten between two and five steps. */
@@ -187,12 +187,12 @@ public final class ScheduleGenerator {
     }
 
     /** In one run in eight with several hosts, the workers are permanently partitioned into two groups. */
-    private List<SimFault> withSplitWorkers(List<SimFault> faults, int hostIds) {
-        if (hostIds < 2 || random.nextInt(8) > 0) {
+    private List<SimFault> withSplitWorkers(List<SimFault> faults, int hosts) {
+        if (hosts < 2 || random.nextInt(8) > 0) {
             return faults;
         }
         List<SimFault> all = new ArrayList<>(faults);
-        all.add(fault(SimFault.Kind.SPLIT_WORKERS, 1, hostIds));
+        all.add(fault(SimFault.Kind.SPLIT_WORKERS, 1, hosts));
         all.sort(Comparator.comparingLong(SimFault::at));
         return all;
     }
