@@ -71,7 +71,7 @@ class ServerProcessIT {
 
     @Test
     void processThatIgnoresTheRequestToEndIsKilled() {
-        ServerProcess process = start("trap '' TERM; echo ready; while :; do sleep 600; done");
+        ServerProcess process = start("trap '' TERM; echo ready; exec sleep 600");
         await().until(() -> process.logTail(1).contains("ready"));
         assertThat(ServerProcess.stop(started.orElseThrow(), Duration.ofMillis(200)))
                 .isTrue();
@@ -102,9 +102,10 @@ class ServerProcessIT {
         ServerProcess process = start("exec sleep 600");
         ServerProcess.kill(started.orElseThrow());
         String home = directory.resolve("nodes").resolve("w1").toString();
-        started = Optional.of(new ProcessBuilder("/bin/sh", "-c", "sleep 600; true", "worker", "--directory", home)
-                .start()
-                .toHandle());
+        started = Optional.of(
+                new ProcessBuilder("/bin/sh", "-c", "while :; do sleep 0.05; done", "worker", "--directory", home)
+                        .start()
+                        .toHandle());
         assertThat(process.running()).isEqualTo(started);
         assertThat(new ServerProcess(directory, "w2").running()).isEmpty();
     }

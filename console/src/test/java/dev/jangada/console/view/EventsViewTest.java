@@ -34,11 +34,11 @@ class EventsViewTest {
 
     @Test
     void pagesGoBackwardsOrForwards() {
-        assertThat(found(all().setLimit(2))).containsExactly(4L, 3L);
+        assertThat(found(all().setLimit(2))).containsExactly(3L, 2L);
         assertThat(found(all().setBefore(3))).containsExactly(2L, 1L);
         assertThat(found(all().setAfter(0).setLimit(2))).containsExactly(1L, 2L);
-        assertThat(page(all().setLimit(3)).getMore()).isTrue();
-        assertThat(page(all().setLimit(4)).getMore()).isFalse();
+        assertThat(page(all().setLimit(2)).getMore()).isTrue();
+        assertThat(page(all().setLimit(3)).getMore()).isFalse();
     }
 
     @Test
@@ -46,13 +46,13 @@ class EventsViewTest {
         cluster.pass(1_000);
         cluster.apply(new Command.FenceWorker(W1, "silent"));
 
-        assertThat(found(all().setSubject("worker"))).containsExactly(5L, 4L, 3L);
-        assertThat(found(all().setSubject("worker/w1"))).containsExactly(5L, 3L);
+        assertThat(found(all().setSubject("worker"))).containsExactly(4L, 3L, 2L);
+        assertThat(found(all().setSubject("worker/w1"))).containsExactly(4L, 2L);
         assertThat(found(all().setSubject("worker/w"))).isEmpty();
-        assertThat(found(all().setProblemsOnly(true))).containsExactly(5L);
-        assertThat(found(all().setFromMillis(2_000))).containsExactly(5L);
-        assertThat(found(all().setKind("upgrade"))).containsExactly(2L);
-        assertThat(page(all().setKind("upgrade")).getSummary().getMessage())
+        assertThat(found(all().setProblemsOnly(true))).containsExactly(4L);
+        assertThat(found(all().setFromMillis(2_000))).containsExactly(4L);
+        assertThat(found(all().setKind("election"))).containsExactly(1L);
+        assertThat(page(all().setKind("election")).getSummary().getMessage())
                 .isEqualTo("In this period: worker lost (1); 0 jobs succeeded.");
         assertThat(page(all().setToMillis(1_999)).getSummary().getSeverity()).isEqualTo(Severity.HEALTHY);
     }

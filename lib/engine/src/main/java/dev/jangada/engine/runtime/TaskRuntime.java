@@ -4,7 +4,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 
-/** Runs the tasks of jobs with the definition {@code runtime:NAME}. It is found with {@link java.util.ServiceLoader}. */
+/** Runs the tasks of jobs whose program names this plugin. It is found with {@link java.util.ServiceLoader}. */
 public interface TaskRuntime {
     /**
      * The files of a job on one worker.
@@ -16,7 +16,7 @@ public interface TaskRuntime {
      */
     record JobFiles(List<Path> jars, Path shippedFiles, Path directory, String host) {}
 
-    /** Returns the name that follows {@code runtime:}. */
+    /** Returns the name by which a job request selects this plugin. */
     String name();
 
     /** Opens a job in an executor. The executor closes it after its last attempt. */

@@ -1,6 +1,6 @@
 /**
- * The extension point for jobs that are written against another framework's API. Such a job has the definition
- * {@code runtime:NAME} and one step. A plugin plans it into opaque splits and runs its tasks. The worker still provides
+ * The extension point for jobs that are written against another framework's API. Such a job names its plugin,
+ * and has one step. The plugin plans it into opaque splits and runs its tasks. The worker still provides
  * the shuffle and the atomic output, and the masters schedule the tasks like any others.
  */
 @NullMarked

@@ -4,7 +4,7 @@ import dev.jangada.engine.runtime.RuntimeJob;
 import dev.jangada.engine.runtime.TaskRuntime;
 import java.io.IOException;
 
-/** Runs the jobs with the definition {@code runtime:hadoop}. */
+/** Runs the jobs whose program is the runtime {@code hadoop}. */
 public final class HadoopRuntime implements TaskRuntime {
     /** The name of this runtime. */
     public static final String NAME = "hadoop";

@@ -21,6 +21,7 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 import org.apache.ratis.client.impl.ClientProtoUtils;
 import org.apache.ratis.grpc.server.GrpcServices;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesReplyProto;
@@ -90,16 +91,19 @@ class RaftPortIT {
     }
 
     @BeforeEach
-    void start() throws Exception {
+    void start() throws IOException {
+        start(builder -> {});
+    }
+
+    private void start(Consumer<NettyServerBuilder> change) throws IOException {
         NettyServerBuilder builder = NettyServerBuilder.forAddress(
                         new InetSocketAddress(InetAddress.getLoopbackAddress(), 0))
                 .bossEventLoopGroup(network)
                 .workerEventLoopGroup(network);
-        server = new RaftPort(SELF, Security.NONE, new RefusalCounter())
-                .customize(builder, EnumSet.allOf(GrpcServices.Type.class))
-                .addService(new Replica())
-                .build()
-                .start();
+        new RaftPort(SELF, Security.NONE, new RefusalCounter())
+                .customize(builder, EnumSet.allOf(GrpcServices.Type.class));
+        change.accept(builder);
+        server = builder.addService(new Replica()).build().start();
         channel = NettyChannelBuilder.forAddress("127.0.0.1", server.getPort())
                 .usePlaintext()
                 .build();
@@ -150,6 +154,10 @@ class RaftPortIT {
 
     @Test
     void connectionsOfOneAddressAreBoundedUntilItClosesThem() throws IOException {
+        // On a busy machine, the port would close the first connections for their age before the last one is open.
+        channel.shutdownNow();
+        server.shutdownNow();
+        start(builder -> builder.handshakeTimeout(1, TimeUnit.HOURS).maxConnectionAge(1, TimeUnit.HOURS));
         List<Socket> held = new ArrayList<>();
         try {
             do { // an accepted connection receives data
