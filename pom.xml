@@ -722,6 +722,9 @@
           <artifactId>maven-jar-plugin</artifactId>
           <version>${jar-plugin.version}</version>
           <configuration>
+            <!-- A test jar is built even if tests are not compiled, as in the launcher's first build. Maven resolves the
+                 test dependencies of other modules in any case. -->
+            <skip>false</skip>
             <archive>
               <manifest>
                 <!-- Masters and workers read their version from these entries. -->
