@@ -118,7 +118,9 @@ final class WorkerReports {
             take(worker, lost);
         }
         for (AttemptRef request : report.getCommitRequestsList()) {
-            requestCommit(worker, IdCodec.decode(request));
+            AttemptId attempt = IdCodec.decode(request);
+            sessions.of(worker).ifPresent(asking -> asking.requestedCommit(attempt));
+            requestCommit(worker, attempt);
         }
         for (Outcome outcome : report.getOutcomesList()) {
             take(worker, outcome);

@@ -211,6 +211,21 @@ final class WorkerSession {
         isDirty = true;
     }
 
+    /**
+     * Records a request for the right to commit. If the attempt has the right already, the grant is sent again:
+     *
+     * <ol>
+     *   <li>An attempt has the right, and its worker says in Hello that it does not hold the attempt.
+     *   <li>The leader sends the assignment and the grant together. The worker ignores a grant that nothing waits for.
+     *   <li>The attempt asks for the right. The request does not change the state, so no grant would follow.
+     * </ol>
+     */
+    void requestedCommit(AttemptId attempt) {
+        if (granted.remove(attempt)) {
+            isDirty = true;
+        }
+    }
+
     /** Queues the acknowledgement of a lost-output report. */
     void settleLoss(AttemptId lost) {
         settledLosses.add(IdCodec.encode(lost));

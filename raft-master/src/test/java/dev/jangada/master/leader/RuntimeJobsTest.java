@@ -113,4 +113,16 @@ class RuntimeJobsTest {
         await().until(() -> again.granted().equals(List.of(map)));
         assertThat(again.assigned()).isEmpty();
     }
+
+    @Test
+    void requestAfterTheGrantIsAnsweredAgain() throws Exception {
+        LeaderSession leader = lead(1);
+        FakeWorker worker = worker();
+        AttemptRef map = runMap(leader, worker, new JobSpec.Program.Plugin("test"));
+        leader.reportReceived(worker, request(map));
+        await().until(() -> worker.granted().equals(List.of(map)));
+
+        leader.reportReceived(worker, request(map));
+        await().until(() -> worker.granted().equals(List.of(map, map)));
+    }
 }
