@@ -238,7 +238,7 @@ final class Checker {
         int maps = last.isFirst() ? plan.maps() : shadow.steps().maps(last);
         int count = plan.reduces() == 0 ? maps : shadow.steps().reduces(last);
         ShadowState.ShadowStep made = shadow.step(last);
-        count += sideFiles(id);
+        count += sideFiles(last, maps, plan);
         ShadowState.require(winners.size() == count, SimCheck.PUBLISHED_ARE_WINNERS, job + " publishes " + winners);
         for (Winner winner : winners) {
             TaskKind kind = winner.name().startsWith("part-m-") ? TaskKind.MAP : TaskKind.REDUCE;
@@ -256,13 +256,13 @@ final class Checker {
         ShadowState.require(before == null, SimCheck.PUBLISHED_IS_FINAL, output + " was published twice");
     }
 
-    /** Returns how many of the committed map attempts wrote a side file. */
-    private int sideFiles(JobId id) {
-        ShadowState.ShadowStep account = Objects.requireNonNull(shadow.step(StepId.first(id)));
+    /** Returns how many of the committed map attempts of {@code step} wrote a side file. */
+    private int sideFiles(StepId step, int maps, SimJobPlan plan) {
+        ShadowState.ShadowStep account = Objects.requireNonNull(shadow.step(step));
         int count = 0;
-        for (int i = 0; i < account.plan().maps(); i++) {
-            AttemptId won = account.winner(new TaskId(id, TaskKind.MAP, i));
-            if (won != null && account.plan().hasSideFile(i, won.number())) {
+        for (int i = 0; i < maps; i++) {
+            AttemptId won = account.winner(new TaskId(step, TaskKind.MAP, i));
+            if (won != null && plan.hasSideFile(i, won.number())) {
                 sim.cover(Coverage.SIDE_FILE_PUBLISHED);
                 count++;
             }
