@@ -57,7 +57,7 @@ const newToken = () => crypto.getRandomValues(new Uint32Array(4)).join('-');
 function Actions({ job }) {
   const { id, state, output } = job;
   const appends = output?.dataSet?.mode === 'APPEND';
-  const overwrite = state === 'SUCCEEDED' && Boolean(output);
+  const overwrite = state === 'SUCCEEDED' && Boolean(output) && !appends;
   const effect = appends ? ' It adds its records to the data set again.' : overwrite ? ` It will replace ${outputText(output)}.` : '';
   const rerun = async () => location.assign(to(`jobs/${(await post(`jobs/${id}/rerun`, { token: newToken(), overwrite })).job}`));
   return html`

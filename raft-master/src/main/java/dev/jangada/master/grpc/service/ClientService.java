@@ -147,16 +147,7 @@ public final class ClientService extends ClientGrpc.ClientImplBase {
             }
             JobRequest.Builder job = queries.readApplied(
                     leader, at -> SpecCodec.encode(at.job(id).spec()).toBuilder());
-            if (job.getProgram().hasRemoval() || job.getOutput().hasResult()) {
-                throw Errors.exception(
-                        ErrorCode.WRONG_STATE,
-                        id + " deleted data or returned its result to a client: repeat the command that submitted it");
-            } else if (job.getProgram().hasRuntime()) {
-                throw Errors.exception(
-                        ErrorCode.WRONG_STATE,
-                        "the driver of " + id
-                                + " has divided its input, which may have changed since: run the driver again");
-            }
+            checkRerun(id, job.build(), request.getOverwrite());
             // The first job's permission to overwrite does not extend to whatever is at its output by now.
             if (job.getOutput().hasFiles()) {
                 job.getOutputBuilder().getFilesBuilder().setOverwrite(request.getOverwrite());
@@ -180,6 +171,26 @@ public final class ClientService extends ClientGrpc.ClientImplBase {
                         throw withoutJars(id, failure);
                     });
         });
+    }
+
+    private static void checkRerun(JobId id, JobRequest job, boolean overwrite) {
+        String problem;
+        if (job.getProgram().hasRemoval()) {
+            problem = id + " deleted data: repeat the command that submitted it";
+        } else if (job.getOutput().hasResult()) {
+            problem = id + " returned its result to a client: repeat the command that submitted it";
+        } else if (job.getProgram().hasRuntime()) {
+            problem = "the driver of " + id
+                    + " has divided its input, which may have changed since: run the driver again";
+        } else if (overwrite
+                && job.getOutput().hasDataSet()
+                && job.getOutput().getDataSet().getMode() == WriteMode.APPEND) {
+            problem = id
+                    + " appends to a data set, and what it added cannot be replaced: remove --overwrite to append again";
+        } else {
+            return;
+        }
+        throw Errors.exception(ErrorCode.WRONG_STATE, problem);
     }
 
     private StatusRuntimeException withoutJars(JobId id, Throwable failure) {

@@ -195,8 +195,11 @@ class ApiIT {
                 .isEqualTo(JobRequests.files("/w/_results/a", false));
         assertThat(rerun(JobRequests.dataSet("/w", "a", WriteMode.CREATE), true))
                 .isEqualTo(JobRequests.dataSet("/w", "a", WriteMode.REPLACE));
-        assertThat(rerun(JobRequests.dataSet("/w", "b", WriteMode.APPEND), true))
+        assertThat(rerun(JobRequests.dataSet("/w", "b", WriteMode.APPEND), false))
                 .isEqualTo(JobRequests.dataSet("/w", "b", WriteMode.APPEND));
+        assertThat(refusal(() -> rerun(JobRequests.dataSet("/w", "c", WriteMode.APPEND), true))
+                        .getMessage())
+                .contains("remove --overwrite to append again");
         OutputTarget result = OutputTarget.newBuilder()
                 .setResult(ResultOutput.newBuilder().setPath("/w/r"))
                 .build();
