@@ -5,6 +5,7 @@ import com.fasterxml.jackson.core.JsonGenerator;
 import dev.jangada.api.internal.DataSetNames;
 import dev.jangada.cli.options.ClusterOptions;
 import dev.jangada.cli.options.OutputOption;
+import dev.jangada.cli.render.Format;
 import dev.jangada.cli.terminal.CommandException;
 import dev.jangada.cli.terminal.ExitCode;
 import dev.jangada.cli.terminal.Terminal;
@@ -58,10 +59,10 @@ public final class OutputCommand {
             terminal.out()
                     .println(String.format(
                             Locale.ROOT,
-                            "%s is what %s published: %d parts, %,d records, %,d bytes",
+                            "%s is what %s published: %s, %,d records, %,d bytes",
                             directory,
                             found.job(),
-                            found.parts(),
+                            Format.count(found.parts(), "part"),
                             found.records(),
                             found.bytes()));
         } else {

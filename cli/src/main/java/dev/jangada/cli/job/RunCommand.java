@@ -400,8 +400,8 @@ public final class RunCommand implements Callable<Integer> {
     private OptionalInt handleExit(EmbeddedCluster embedded, String id, Optional<EmbeddedCluster.UserExit> exit) {
         InterruptHook.markEnding();
         terminal.err().println();
-        exit.ifPresent(call ->
-                terminal.printMessage(id + " failed: " + call.message() + ". Nothing was published" + where() + "."));
+        exit.ifPresent(call -> terminal.printMessage(
+                id + " failed: " + call.message() + ". This job published nothing" + where() + "."));
         String end = cancel(embedded, id, exit.isPresent() ? "user code ended the JVM" : "interrupted");
         if (exit.isEmpty()) {
             terminal.printMessage(end);

@@ -156,7 +156,7 @@ class ProgressTest {
         assertThat(console.err().lines())
                 .containsExactly(
                         "jangada: job-7 (wordcount) failed: map task 3, attempt 1 on w2: no number in a.txt at offset 17."
-                                + " Nothing was published at /tmp/out."
+                                + " This job published nothing at /tmp/out."
                                 + " For details, run: jangada jobs explain job-7",
                         "Last lines of the log:",
                         "  | reading a.txt",

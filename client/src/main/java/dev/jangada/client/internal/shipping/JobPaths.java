@@ -74,7 +74,10 @@ final class JobPaths {
                             || (job.overwrites() && saveTarget.get().appends()),
                     (saveTarget.get().appends() ? "adds to" : "replaces") + " the data set '"
                             + saveTarget.get().name()
-                            + "' in its definition: remove --output, --append and --overwrite");
+                            + "' in its definition: remove --output, --append and --overwrite"
+                            + (saveTarget.get().appends()
+                                    ? ""
+                                    : ". To add to the data set, end the job with append instead of save"));
             WriteMode mode = saveTarget.get().appends() ? WriteMode.APPEND : WriteMode.REPLACE;
             request.setOutput(JobRequests.dataSet(warehouse(), saveTarget.get().name(), mode));
             return;

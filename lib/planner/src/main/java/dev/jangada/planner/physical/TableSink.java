@@ -36,6 +36,10 @@ public final class TableSink {
      * @throws JobDefinitionException if the output cannot be stored as one data set
      */
     public static SinkNode of(NodeTable nodes, SinkNode sink, List<BroadcastValue<?>> values) {
+        if (sink.output().codec().isPresent()) {
+            throw new JobDefinitionException(
+                    "a data set has no files that could be compressed: remove --compress, or write to a directory");
+        }
         if (!sink.output().equals(OutputSpec.TEXT) && !sink.output().equals(OutputSpec.DATA_SET)) {
             throw new JobDefinitionException("the job ends with " + sink.callSite()
                     + ", but only a single output of pairs or lines can be stored as a data"

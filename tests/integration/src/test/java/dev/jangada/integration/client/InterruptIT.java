@@ -93,7 +93,7 @@ class InterruptIT {
                         "job-1 failed: user code of job-1/map/0/0 called System.exit",
                         "ExitingJob",
                         "throw an exception instead",
-                        "Nothing was published at " + output)
+                        "This job published nothing at " + output)
                 .doesNotContain("\tat ");
         assertThat(process.exitValue()).isEqualTo(ExitCode.FAILED);
         assertNothingIsLeft();

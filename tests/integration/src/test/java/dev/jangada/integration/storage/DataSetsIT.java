@@ -242,6 +242,7 @@ class DataSetsIT {
             run wordcount data:nothing --output data:no | 1 | There is no data set 'nothing' in
             run wordcount data:left --output ~no --append | 2 | can append only to a named data set
             run by-country data:left --output data:no | 2 | only a single output of pairs or lines can be stored as a data set
+            run wordcount data:left --output data:no --compress gzip | 2 | remove --compress
             run wordcount data:left --output data:left --append | 1 | can't be added to it
             run wordcount ~home/left --output ~no | 1 | is a part of a named data set
             data put no ../../examples/data/visits.tsv --key 1 | 1 | has several values

@@ -219,7 +219,7 @@ class CorruptionIT {
         assertThat(intact.run("output", "verify", output.toString()))
                 .as(intact.err())
                 .isZero();
-        assertThat(intact.out()).contains("1 parts, 2 records");
+        assertThat(intact.out()).contains("1 part, 2 records");
 
         flipBit(output.resolve("part-r-00000"), 1);
         TestTerminal damaged = new TestTerminal();
