@@ -67,4 +67,14 @@
       <scope>test</scope>
     </dependency>
   </dependencies>
+
+  <profiles>
+    <profile>
+      <id>nightly</id>
+      <properties>
+        <!-- The randomized tests run for minutes in this profile, which is long enough for the C2 compiler to pay. -->
+        <argLine>-XX:+UseParallelGC -XX:MetaspaceSize=256m</argLine>
+      </properties>
+    </profile>
+  </profiles>
 </project>

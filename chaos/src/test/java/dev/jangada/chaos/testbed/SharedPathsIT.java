@@ -93,6 +93,7 @@ class SharedPathsIT {
     }
 
     @Test
+    @Tag("nightly")
     void clientWithoutTheStoragePutsAndGetsObjects() throws IOException {
         // Random data does not compress, so the table is large enough to need several reads.
         client().shell("head -c 600000 /dev/urandom | base64 | cat -n | tr -d ' ' > /tmp/rows");

@@ -22,6 +22,7 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.slf4j.Logger;
@@ -140,6 +141,7 @@ class RatisNodeIT {
     }
 
     @Test
+    @Tag("nightly")
     void proposalsBeyondTheBoundEndTheTerm() throws Exception {
         try (TestGroup group = TestGroup.started(base, 1, RaftTuning.single())) {
             RatisNode leader = group.leader();

@@ -380,6 +380,7 @@ class OutputMatrixIT {
     }
 
     @Test
+    @Tag("nightly")
     void clusterThatWasRecoveredWithLossOfData() throws IOException {
         run(new Processes(directory.resolve("servers"), Loss.RECOVERED));
     }
