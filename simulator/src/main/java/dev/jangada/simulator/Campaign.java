@@ -5,7 +5,6 @@ import dev.jangada.simulator.check.SimCheck;
 import dev.jangada.simulator.check.Violation;
 import dev.jangada.simulator.event.EventQueue;
 import dev.jangada.simulator.schedule.Schedule;
-import dev.jangada.simulator.schedule.ScheduleGenerator;
 import java.lang.management.ManagementFactory;
 import java.lang.management.ThreadMXBean;
 import java.util.Optional;
@@ -42,19 +41,6 @@ public final class Campaign {
      * @param violation the first violation
      */
     public record Failure(Schedule schedule, Violation violation) {}
-
-    /**
-     * Runs the schedules of {@code count} consecutive seeds, starting at {@code first}, and stops at the first failure.
-     */
-    public Optional<Failure> run(long first, long count, Schedule.Mode mode) {
-        for (long seed = first; seed < first + count; seed++) {
-            Optional<Failure> failure = run(ScheduleGenerator.generate(seed, mode));
-            if (failure.isPresent()) {
-                return failure;
-            }
-        }
-        return Optional.empty();
-    }
 
     /** Runs one schedule and returns its failure, if any. */
     public Optional<Failure> run(Schedule schedule) {

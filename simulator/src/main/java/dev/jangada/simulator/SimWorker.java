@@ -25,7 +25,6 @@ final class SimWorker extends SimProcess {
     private @Nullable SimSession session;
     private String incarnation = "";
     private boolean isGone;
-    private long downSince;
 
     /** Identifies a run file by the epoch and the attempt that wrote it. */
     record Output(long epoch, String job, TaskStage stage, int task, int number) {
@@ -115,7 +114,6 @@ final class SimWorker extends SimProcess {
         SimSession dead = session;
         session = null;
         markDead();
-        downSince = sim.events().now();
         if (dead != null) {
             dead.died();
         }
@@ -127,10 +125,6 @@ final class SimWorker extends SimProcess {
         if (!isAlive()) {
             start(false);
         }
-    }
-
-    long downSince() {
-        return downSince;
     }
 
     void store(Output output, RunFile file) {

@@ -16,20 +16,12 @@ public record CounterSet(SortedMap<String, Long> values) {
 
     /** Returns the sum of this set and {@code other}. */
     public CounterSet plus(CounterSet other) {
-        return combined(other, 1);
-    }
 
-    /** Returns this set minus {@code other}. */
-    public CounterSet minus(CounterSet other) {
-        return combined(other, -1);
-    }
-
-    private CounterSet combined(CounterSet other, int sign) {
         if (other.values.isEmpty()) {
             return this;
         }
         TreeMap<String, Long> sums = new TreeMap<>(values);
-        other.values.forEach((name, value) -> sums.merge(name, sign * value, Long::sum));
+        other.values.forEach((name, value) -> sums.merge(name, value, Long::sum));
         return new CounterSet(sums);
     }
 }

@@ -112,16 +112,6 @@ public final class SoftState {
         stalls = List.copyOf(latest);
     }
 
-    /** Returns the number of workers that have a session. */
-    public int attachedWorkers() {
-        return (int) contacts.values().stream().filter(Contact::isAttached).count();
-    }
-
-    /** Returns the progress of a live attempt from 0 to 1, or 0 if none was reported. */
-    public double progress(AttemptId attempt) {
-        return progress.getOrDefault(attempt, 0.0);
-    }
-
     /**
      * Returns the summed progress of a job's running tasks of one kind. For each task, the most advanced attempt
      * counts.

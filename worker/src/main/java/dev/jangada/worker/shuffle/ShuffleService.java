@@ -90,10 +90,6 @@ public final class ShuffleService {
      *
      * @throws FetchException if the output is missing
      */
-    public FileChannel open(WorkerToken holder, AttemptRef output) throws IOException {
-        return open(locate(holder, output));
-    }
-
     private static FileChannel open(Path path) throws IOException {
         try {
             // An output in memory or on another disk is a link to a file with the same name. Any other link may be a

@@ -1,6 +1,5 @@
 package dev.jangada.core.state;
 
-import dev.jangada.core.AttemptId;
 import dev.jangada.core.Limits;
 import dev.jangada.core.TaskId;
 import dev.jangada.core.TaskKind;
@@ -218,11 +217,6 @@ public final class Task {
 
     void changedAt(long version) {
         lastChange = version;
-    }
-
-    /** Returns the id that the next attempt will get. */
-    public AttemptId nextAttempt() {
-        return id().attempt(started);
     }
 
     @Override
