@@ -21,11 +21,16 @@ public final class CostLedger {
      */
     static final Duration GRACE_PERIOD = Duration.ofSeconds(15);
 
+    /** How long an overload of the machine still explains a loss after it has ended. */
+    static final Duration OVERLOAD_EFFECT = Duration.ofSeconds(5);
+
     private static final int MAX_FAULTS = 20_000;
     private static final int MAX_LOSSES_PER_FAULT = 10_000;
 
     private final CheckResults findings;
+    private final MachineLoad load;
     private final List<Account> accounts = new ArrayList<>();
+    private final List<Loss> lossesInOverload = new ArrayList<>();
 
     private static final class Account {
         private final String fault;
@@ -53,9 +58,15 @@ public final class CostLedger {
         }
     }
 
-    /** Creates a ledger without faults. */
+    /** Creates a ledger without faults, which does not know whether the machine is overloaded. */
     public CostLedger(CheckResults findings) {
+        this(findings, new MachineLoad(() -> 0));
+    }
+
+    /** Creates a ledger without faults. The load must be measured on the ledger's clock. */
+    public CostLedger(CheckResults findings, MachineLoad load) {
         this.findings = findings;
+        this.load = load;
     }
 
     /**
@@ -82,7 +93,7 @@ public final class CostLedger {
     }
 
     /**
-     * Charges a loss to a fault, and reports a violation if no fault explains it.
+     * Charges a loss to a fault, and reports a violation if neither a fault nor an overload of the machine explains it.
      *
      * @param notBefore the earliest time of its cause. For a fence, that is when it was last known not to have happened.
      *     For finished work, it is when the job was last known not to exist, since damage may be found long after a fault
@@ -94,14 +105,28 @@ public final class CostLedger {
                 return;
             }
         }
+        // A worker that the machine starves is as silent as a dead one. Its fence follows a few seconds later.
+        if (!load.overloadedSince(notBefore.minus(OVERLOAD_EFFECT)).isZero()) {
+            if (lossesInOverload.size() < MAX_LOSSES_PER_FAULT) {
+                lossesInOverload.add(loss);
+            }
+            return;
+        }
         String when = "before the first fault";
         if (!accounts.isEmpty()) {
             Account latest = accounts.get(accounts.size() - 1);
             add(latest, loss);
             when = "after fault " + latest.fault;
         }
-        findings.violated(
-                Check.COST_IS_EXPLAINED, when + ", a loss that no fault of that worker explains: " + loss.text());
+        if (loss.kind() != Loss.Kind.ATTEMPT) {
+            findings.violated(
+                    Check.COST_IS_EXPLAINED, when + ", a loss that no fault of that worker explains: " + loss.text());
+        }
+    }
+
+    /** Returns the first 10,000 losses that no fault explains, and that followed an overload of the machine. */
+    public List<Loss> lossesInOverload() {
+        return List.copyOf(lossesInOverload);
     }
 
     private static void add(Account account, Loss loss) {

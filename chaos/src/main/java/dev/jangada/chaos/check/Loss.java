@@ -10,7 +10,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /**
- * A fence, or finished work that must be repeated, as recorded in the cluster's journal or a job's history.
+ * A fence, or work that must be repeated, as recorded in the cluster's journal or a job's history.
  *
  * @param kind the kind of loss
  * @param count the number of fences, tasks or rollbacks
@@ -27,6 +27,8 @@ public record Loss(Kind kind, int count, Set<String> workers, String text) {
     public enum Kind {
         /** A worker was fenced. */
         FENCE,
+        /** A running attempt was interrupted. This is reported, but needs no explanation. */
+        ATTEMPT,
         /** Finished tasks of the current step have to run again. */
         TASKS,
         /** A job was rolled back, so whole steps run again. */
@@ -44,7 +46,7 @@ public record Loss(Kind kind, int count, Set<String> workers, String text) {
         return new Loss(Kind.FENCE, 1, Set.of(worker), fence.getText());
     }
 
-    /** Reads an entry of a job's history; empty if it is not about finished work. */
+    /** Reads an entry of a job's history; empty if it is not about repeated work. */
     static Optional<Loss> of(String job, HistoryEntry entry, List<String> workers) {
         String text = job + ": " + entry.getText();
         Set<String> named = WORKER.matcher(entry.getText())
@@ -52,6 +54,7 @@ public record Loss(Kind kind, int count, Set<String> workers, String text) {
                 .map(match -> match.group(1))
                 .filter(workers::contains)
                 .collect(Collectors.toSet());
+        Optional<Loss> attempt = Optional.of(new Loss(Kind.ATTEMPT, 1, named, text));
         return switch (entry.getKind()) {
             case "OUTPUT_LOST" -> Optional.of(new Loss(Kind.TASKS, leadingNumber(entry.getText()), named, text));
             case "STEPS_UNDONE" -> Optional.of(new Loss(Kind.ROLLBACK, 1, named, text));
@@ -59,7 +62,9 @@ public record Loss(Kind kind, int count, Set<String> workers, String text) {
             case "TASK_REQUEUED" ->
                 entry.getText().contains("its output was lost")
                         ? Optional.of(new Loss(Kind.TASKS, 1, named, text))
-                        : Optional.empty();
+                        : attempt.filter(loss -> text.contains("released its attempt"));
+            case "ATTEMPT_LOST" -> attempt;
+            case "ATTEMPT_FAILED" -> attempt.filter(loss -> !text.contains("FAILED (USER_CODE)"));
             default -> Optional.empty();
         };
     }

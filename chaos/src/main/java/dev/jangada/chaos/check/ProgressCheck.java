@@ -1,10 +1,10 @@
 package dev.jangada.chaos.check;
 
+import dev.jangada.chaos.check.MachineLoad.Deadline;
 import dev.jangada.client.JangadaException;
 import dev.jangada.client.JobState;
 import dev.jangada.client.JobStatus;
 import dev.jangada.client.StageProgress;
-import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -29,8 +29,16 @@ public final class ProgressCheck {
     private boolean hasLooked;
 
     /** A job's current step and its number of finished tasks. */
-    record JobProgress(String step, int finishedTasks) {
-        boolean isBeyond(JobProgress earlier) {
+    public record JobProgress(String step, int finishedTasks) {
+        /** Returns the progress of a job. */
+        public static JobProgress of(JobStatus job) {
+            return new JobProgress(
+                    job.steps().map(JobStatus.Steps::id).orElse(job.id()),
+                    job.stages().stream().mapToInt(StageProgress::committed).sum());
+        }
+
+        /** Returns whether the job has advanced. */
+        public boolean isBeyond(JobProgress earlier) {
             return !step.equals(earlier.step) || finishedTasks > earlier.finishedTasks;
         }
     }
@@ -41,11 +49,10 @@ public final class ProgressCheck {
      * Waits until each currently working job has made progress.
      *
      * @param jobs queries the leader for the jobs; may throw {@link JangadaException}
-     * @return a message for each job that made no progress within the timeout
+     * @return a message for each job that made no progress before the deadline
      */
-    public static List<String> await(Supplier<List<JobStatus>> jobs, Duration timeout) throws InterruptedException {
+    public static List<String> await(Supplier<List<JobStatus>> jobs, Deadline deadline) throws InterruptedException {
         ProgressCheck progress = new ProgressCheck();
-        long deadline = System.nanoTime() + timeout.toNanos();
         while (true) {
             List<String> stalled;
             try {
@@ -53,7 +60,7 @@ public final class ProgressCheck {
             } catch (JangadaException e) {
                 stalled = List.of(String.valueOf(e.getMessage()));
             }
-            if (stalled.isEmpty() || System.nanoTime() > deadline) {
+            if (stalled.isEmpty() || deadline.isOver()) {
                 return stalled;
             }
             TimeUnit.MILLISECONDS.sleep(POLL_MILLIS);
@@ -64,10 +71,7 @@ public final class ProgressCheck {
         Map<String, JobProgress> marks = new TreeMap<>();
         for (JobStatus job : jobs) {
             if (WORKING.contains(job.state())) {
-                String step = job.steps().map(JobStatus.Steps::id).orElse(job.id());
-                int finished =
-                        job.stages().stream().mapToInt(StageProgress::committed).sum();
-                marks.put(job.id(), new JobProgress(step, finished));
+                marks.put(job.id(), JobProgress.of(job));
             }
         }
         return marks;

@@ -2,8 +2,6 @@ package dev.jangada.chaos.cli;
 
 import dev.jangada.chaos.docker.ContainerCluster;
 import dev.jangada.chaos.docker.ScenarioFile;
-import dev.jangada.chaos.fault.Variant;
-import dev.jangada.chaos.report.ChaosReport;
 import dev.jangada.chaos.run.ChaosRun;
 import dev.jangada.chaos.run.RunResult;
 import dev.jangada.chaos.system.Watchdog;
@@ -19,6 +17,7 @@ import java.util.TreeMap;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /**
@@ -36,6 +35,9 @@ final class ChaosDockerCommand implements Callable<Integer> {
 
     private final Terminal terminal;
 
+    @Mixin
+    private final RunOutput output;
+
     @Option(names = "--seed", paramLabel = "N", description = "Seed for the jobs and faults (default: random).")
     private @Nullable Long seed;
 
@@ -43,7 +45,7 @@ final class ChaosDockerCommand implements Callable<Integer> {
             names = "--minutes",
             paramLabel = "M",
             description = "How long to inject faults (default: ${DEFAULT-VALUE}).")
-    private double minutes = 3;
+    private double minutes = 1.5;
 
     @Option(names = "--every-way", description = "Continue until every variant of every fault has been injected.")
     private boolean usesEveryWay;
@@ -59,13 +61,13 @@ final class ChaosDockerCommand implements Callable<Integer> {
 
     ChaosDockerCommand(Terminal terminal) {
         this.terminal = terminal;
+        this.output = new RunOutput(terminal);
     }
 
     @Override
     public Integer call() throws Exception {
         long chosen = seed == null ? System.nanoTime() & 0xffff : seed;
         Path workDirectory = Files.createTempDirectory("jangada-containers-");
-        terminal.printMessage("seed " + chosen + ", commit " + BuildVersion.current() + ", in " + workDirectory);
         ContainerCluster target;
         try {
             target = ContainerCluster.of(image, workDirectory);
@@ -75,7 +77,7 @@ final class ChaosDockerCommand implements Callable<Integer> {
             return ExitCode.USAGE;
         }
         if (isKept) {
-            terminal.printMessage("the containers, the network and the files will be kept");
+            terminal.printMessage("the containers, the network and the files in " + workDirectory + " will be kept");
             return run(target, chosen);
         }
         try (Watchdog watchdog = target.startWatchdog();
@@ -97,23 +99,18 @@ final class ChaosDockerCommand implements Callable<Integer> {
                 usesEveryWay ? target.variants().size() : 0);
         RunResult result;
         try {
-            result = new ChaosRun(target, plan, entry -> terminal.printMessage(entry.toString())).run();
+            result = new ChaosRun(target, plan, output::progress).run();
         } finally {
             target.collectLogs(report.resolve("logs"));
         }
-        String replay = "docker/chaos-test --seed " + chosen + " --minutes " + minutes;
-        ChaosReport written = new ChaosReport(result, BuildVersion.current(), replay);
-        written.write(report);
+        String replay =
+                "docker/chaos-test --seed " + chosen + " --minutes " + minutes + (usesEveryWay ? " --every-way" : "");
         Map<String, Integer> scenarios = new TreeMap<>();
-        result.faults().done().stream()
-                .map(Variant::scenario)
+        result.faults().hits().stream()
+                .map(fault -> fault.variant().scenario())
                 .filter(id -> !id.isEmpty())
                 .forEach(id -> scenarios.merge(id, 1, Integer::sum));
         ScenarioFile.write(report, chosen, result.passed(), scenarios);
-        terminal.out().println(written.markdown());
-        terminal.out().println("scenarios covered: " + scenarios);
-        terminal.out().println("report and logs: " + report.toAbsolutePath());
-        terminal.out().flush();
-        return result.passed() ? ExitCode.SUCCEEDED : ExitCode.FAILED;
+        return output.finish(result, report, replay);
     }
 }

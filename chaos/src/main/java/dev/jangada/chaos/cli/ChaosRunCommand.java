@@ -4,26 +4,25 @@ import dev.jangada.chaos.cluster.ProcessCluster;
 import dev.jangada.chaos.fault.FaultKind;
 import dev.jangada.chaos.inject.ChaosTarget;
 import dev.jangada.chaos.process.ProcessTarget;
-import dev.jangada.chaos.report.ChaosReport;
 import dev.jangada.chaos.run.ChaosRun;
 import dev.jangada.chaos.run.RunResult;
 import dev.jangada.chaos.testbed.TestBed;
 import dev.jangada.chaos.testbed.TestBedCluster;
 import dev.jangada.cli.cluster.LocalCluster;
 import dev.jangada.cli.terminal.CommandException;
-import dev.jangada.cli.terminal.ExitCode;
 import dev.jangada.cli.terminal.Terminal;
 import dev.jangada.storage.fs.FileTrees;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.Collections;
 import java.util.EnumSet;
+import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /** The {@code jangada chaos run} command, which runs a chaos test on local processes or on the multi-host test bed. */
@@ -32,6 +31,7 @@ import picocli.CommandLine.Option;
         description = "Run jobs on a new local cluster, inject faults, and check that no job or data is lost.",
         footerHeading = "%nExamples:%n",
         footer = {
+            "  jangada chaos run",
             "  jangada chaos run --seed 1 --minutes 10 --report /tmp/chaos-report",
             "  jangada chaos run --seed 7 --minutes 2 --faults kill,partition",
             "  sudo jangada chaos run --hosts --minutes 10"
@@ -39,11 +39,14 @@ import picocli.CommandLine.Option;
 final class ChaosRunCommand implements Callable<Integer> {
     private final Terminal terminal;
 
+    @Mixin
+    private final RunOutput output;
+
     @Option(names = "--masters", paramLabel = "N", description = "Number of masters (default: ${DEFAULT-VALUE}).")
     private int masters = 3;
 
     @Option(names = "--workers", paramLabel = "N", description = "Number of workers (default: ${DEFAULT-VALUE}).")
-    private int workers = 4;
+    private int workers = 3;
 
     @Option(names = "--seed", paramLabel = "N", description = "Seed for the jobs and faults (default: random).")
     private @Nullable Long seed;
@@ -52,7 +55,7 @@ final class ChaosRunCommand implements Callable<Integer> {
             names = "--minutes",
             paramLabel = "M",
             description = "How long to inject faults, such as 0.5 (default: ${DEFAULT-VALUE}).")
-    private double minutes = 5;
+    private double minutes = 1.5;
 
     @Option(
             names = "--faults",
@@ -92,11 +95,15 @@ final class ChaosRunCommand implements Callable<Integer> {
             description = "An empty directory for the cluster (default: a temporary one, removed if all checks pass).")
     private @Nullable Path directory;
 
-    @Option(names = "--report", paramLabel = "DIR", description = "Directory for report.md and report.html.")
-    private @Nullable Path report;
+    @Option(
+            names = "--report",
+            paramLabel = "DIR",
+            description = "Directory for the report and the logs (default: target/chaos in the clone).")
+    private Path report = Path.of(System.getProperty("jangada.home", ".")).resolve("target/chaos");
 
     ChaosRunCommand(Terminal terminal) {
         this.terminal = terminal;
+        this.output = new RunOutput(terminal);
     }
 
     @Override
@@ -105,31 +112,35 @@ final class ChaosRunCommand implements Callable<Integer> {
         long chosen = seed == null ? System.nanoTime() & 0xffff : seed;
         Duration duration = Duration.ofMillis((long) (minutes * 60_000));
         ChaosRun.Plan plan = new ChaosRun.Plan(chosen, duration, kinds, clients, Duration.ofSeconds(boundSeconds));
+        if (!System.getProperty("os.name").equals("Linux")) {
+            throw CommandException.usage("chaos tests need Linux: run this in a virtual machine or a container");
+        }
         if (usesHosts) {
             requireTestBed();
         }
+        Files.createDirectories(report); // Fails before the run, not after it.
         Path workDirectory = directory == null ? Files.createTempDirectory("jangada-chaos-") : directory;
-        String commit = BuildVersion.current();
-        String replay = replay(chosen, kinds);
-        terminal.printMessage("seed " + chosen + ", commit " + commit + ", in " + workDirectory);
         RunResult result;
         try (ChaosTarget target = target(workDirectory);
                 ShutdownHook end = ShutdownHook.of(target)) {
-            if (Collections.disjoint(kinds, target.kinds())) {
-                throw CommandException.usage(
-                        "--faults: the test bed supports none of these kinds: run without --hosts");
+            Map<FaultKind, String> unavailable = target.unavailable();
+            if (unavailable.keySet().containsAll(kinds)) {
+                FaultKind first = kinds.iterator().next();
+                throw CommandException.usage("--faults: none of these kinds is possible here; " + first.option() + ": "
+                        + unavailable.get(first));
             }
-            result = new ChaosRun(target, plan, entry -> terminal.printMessage(entry.toString())).run();
-            if (!result.passed() && report != null) {
+            try {
+                result = new ChaosRun(target, plan, output::progress).run();
+            } finally {
                 target.collectLogs(report.resolve("logs"));
             }
         }
-        finish(new ChaosReport(result, commit, replay), result, workDirectory);
-        if (!result.passed()) {
-            terminal.printMessage("FAILED: seed " + chosen + ", commit " + commit + ", logs in "
-                    + workDirectory.resolve("cluster").resolve("logs") + ", replay with:\n  " + replay);
+        if (directory == null && result.findings().violations().isEmpty()) {
+            FileTrees.delete(workDirectory);
+        } else {
+            terminal.printMessage("the cluster's files are in " + workDirectory);
         }
-        return result.passed() ? ExitCode.SUCCEEDED : ExitCode.FAILED;
+        return output.finish(result, report, replay(chosen, kinds));
     }
 
     private static void requireTestBed() {
@@ -159,23 +170,11 @@ final class ChaosRunCommand implements Callable<Integer> {
                 workDirectory.toAbsolutePath().resolve("data"));
     }
 
-    private void finish(ChaosReport written, RunResult result, Path workDirectory) throws IOException {
-        if (report != null) {
-            written.write(report);
-            terminal.printMessage("report: " + report.resolve("report.html"));
-        }
-        terminal.out().println(written.markdown());
-        terminal.out().flush();
-        if (result.passed() && directory == null) {
-            FileTrees.delete(workDirectory);
-        }
-    }
-
     private String replay(long chosen, Set<FaultKind> kinds) {
         String list = String.join(",", kinds.stream().map(FaultKind::option).toList());
         String cluster = "--masters " + masters + " --workers " + workers + " --executor " + executor
                 + (usesHosts ? " --hosts" : "");
         return "jangada chaos run " + cluster + " --clients " + clients + " --seed " + chosen + " --minutes " + minutes
-                + " --bound " + boundSeconds + " --faults " + list;
+                + " --bound " + boundSeconds + (faults == null ? "" : " --faults " + list);
     }
 }

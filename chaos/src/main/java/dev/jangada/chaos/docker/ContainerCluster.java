@@ -230,13 +230,25 @@ public final class ContainerCluster extends MultiHostTarget {
         };
     }
 
+    @Override
+    protected boolean hasDroppedTraffic() throws IOException {
+        for (String node : nodes()) {
+            // A rule is listed with its counters, as "-A INPUT ... -c PACKETS BYTES".
+            if (isRunning(node)
+                    && iptables(node, "-v -S INPUT").lines().anyMatch(rule -> rule.matches("-A .* -c [1-9].*"))) {
+                return true;
+            }
+        }
+        return false;
+    }
+
     /** Enters the container's network namespace from the host, so the container needs neither iptables nor privileges. */
-    private void iptables(String node, String arguments) throws IOException {
+    private String iptables(String node, String arguments) throws IOException {
         long pid = engine.pid(container(node));
         if (pid <= 0) {
             throw new IOException(container(node) + " is not running, so its links cannot be cut");
         }
-        SystemCommands.run(("nsenter -t " + pid + " -n iptables -w " + arguments).split(" "));
+        return SystemCommands.run(("nsenter -t " + pid + " -n iptables -w " + arguments).split(" "));
     }
 
     /** Disconnects a container through the Docker API. It may get a new address when it is reconnected. */

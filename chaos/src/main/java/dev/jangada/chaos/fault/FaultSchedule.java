@@ -25,6 +25,7 @@ public final class FaultSchedule {
     private static final int LONGEST_MILLIS = 8_000;
     private static final int SOONEST_MILLIS = 500;
     private static final int LATEST_MILLIS = 4_000;
+    private static final Set<String> OPENING = Set.of("kill/leader", "kill/worker");
 
     private final Random random;
     private final List<Variant> variants;
@@ -51,9 +52,22 @@ public final class FaultSchedule {
         if (round.isEmpty()) {
             planRound();
         }
+        return plan(round.remove());
+    }
+
+    /** Returns the faults with which every run starts, if it includes kills: those of the leader and of a worker. */
+    public List<PlannedFault> opening() {
+        return variants.stream()
+                .filter(variant -> OPENING.contains(variant.toString()))
+                .map(this::plan)
+                .toList();
+    }
+
+    private PlannedFault plan(Variant variant) {
         Duration after = Duration.ofMillis(SOONEST_MILLIS + random.nextInt(LATEST_MILLIS - SOONEST_MILLIS));
         Duration duration = Duration.ofMillis(SHORTEST_MILLIS + random.nextInt(LONGEST_MILLIS - SHORTEST_MILLIS));
-        return new PlannedFault(++number, after, round.remove(), random.nextLong(), duration);
+        return new PlannedFault(
+                ++number, after, variant, random.nextLong(), variant.duration().orElse(duration));
     }
 
     private void planRound() {

@@ -10,12 +10,28 @@ import java.util.Random;
  * @param leader the leader, if there is one
  * @param followers the other masters
  * @param workers all workers
+ * @param busyWorkers the workers that are known to run an attempt
  */
-public record Roles(Optional<String> leader, List<String> followers, List<String> workers) {
+public record Roles(Optional<String> leader, List<String> followers, List<String> workers, List<String> busyWorkers) {
     /** Copies the lists. */
     public Roles {
         followers = List.copyOf(followers);
         workers = List.copyOf(workers);
+        busyWorkers = List.copyOf(busyWorkers);
+    }
+
+    /** Creates roles without knowing which workers are busy. */
+    public Roles(Optional<String> leader, List<String> followers, List<String> workers) {
+        this(leader, followers, workers, List.of());
+    }
+
+    /** Adds the role to the first mention of the leader and of a worker, as in "the leader m2 is killed". */
+    public String explain(String text) {
+        // A name in a list or a path stays as it is.
+        String named = text.replaceFirst("(?<!worker |, |/)\\bw[0-9]+\\b(?!,)", "worker $0");
+        return leader.filter(id -> !text.contains("leader"))
+                .map(id -> named.replaceFirst("(?<!/)\\b" + id + "\\b", "the leader $0"))
+                .orElse(named);
     }
 
     /** Picks the leader half of the time, and otherwise a follower. */
@@ -36,9 +52,9 @@ public record Roles(Optional<String> leader, List<String> followers, List<String
         return pick(followers, random);
     }
 
-    /** Picks a random worker, or returns empty if there is none. */
+    /** Picks a random worker, a busy one if possible, or returns empty if there is none. */
     public Optional<String> worker(Random random) {
-        return pick(workers, random);
+        return pick(busyWorkers.isEmpty() ? workers : busyWorkers, random);
     }
 
     /** Picks a master half of the time, and otherwise a worker. */

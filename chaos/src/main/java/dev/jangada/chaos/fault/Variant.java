@@ -1,5 +1,6 @@
 package dev.jangada.chaos.fault;
 
+import java.time.Duration;
 import java.util.Optional;
 import java.util.Random;
 
@@ -9,9 +10,10 @@ import java.util.Random;
  * @param kind the kind of fault
  * @param name distinguishes it from the other variants of its kind
  * @param scenario the id of the verification scenario that it covers; empty if there is none
+ * @param duration how long the fault lasts; empty if the schedule chooses that
  * @param injector starts the fault
  */
-public record Variant(FaultKind kind, String name, String scenario, Injector injector) {
+public record Variant(FaultKind kind, String name, String scenario, Optional<Duration> duration, Injector injector) {
     /** Starts a fault. */
     @FunctionalInterface
     public interface Injector {
@@ -26,12 +28,17 @@ public record Variant(FaultKind kind, String name, String scenario, Injector inj
 
     /** Creates a variant that covers no verification scenario. */
     public Variant(FaultKind kind, String name, Injector injector) {
-        this(kind, name, "", injector);
+        this(kind, name, "", Optional.empty(), injector);
     }
 
     /** Returns a copy that covers a verification scenario. */
     public Variant covering(String scenarioId) {
-        return new Variant(kind, name, scenarioId, injector);
+        return new Variant(kind, name, scenarioId, duration, injector);
+    }
+
+    /** Returns a copy that lasts for a fixed time. A run that has less time left skips it. */
+    public Variant lasting(Duration time) {
+        return new Variant(kind, name, scenario, Optional.of(time), injector);
     }
 
     @Override

@@ -190,6 +190,9 @@ public abstract class ChaosTarget implements AutoCloseable {
     /** Applies an effect to links. A target may ignore the links of {@link Link#CLIENT}. */
     protected abstract Healing disturb(List<Link> links, Effect effect) throws IOException;
 
+    /** Returns whether anything has been sent on the links that have {@link Effect#DROP} now. */
+    protected abstract boolean hasDroppedTraffic() throws IOException;
+
     /** Cuts a node off from all other nodes and from clients. */
     protected abstract Healing unplug(String node) throws IOException;
 

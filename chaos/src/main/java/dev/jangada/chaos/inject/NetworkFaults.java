@@ -168,8 +168,9 @@ public final class NetworkFaults {
         Impact impact = masters.contains(node) && workers.containsAll(peers)
                 ? Impact.on(Stream.concat(Stream.of(node), peers.stream()).toList())
                 : Impact.on(node).alsoTouching(peers);
-        return Optional.of(
-                new Injection(description, impact, target.disturb(links(node, peers, direction), Effect.DROP)));
+        Healing healing = target.disturb(links(node, peers, direction), Effect.DROP);
+        // Some links are often idle, such as those between followers or between workers.
+        return Optional.of(new Injection(description, impact, healing).hittingIf(target::hasDroppedTraffic));
     }
 
     /** Cuts a node off from all other nodes and from clients. */

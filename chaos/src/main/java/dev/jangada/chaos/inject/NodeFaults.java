@@ -114,8 +114,8 @@ public final class NodeFaults {
         for (String node : nodes) {
             target.kill(node);
         }
-        return Optional.of(
-                new Injection("SIGKILL of " + String.join(", ", nodes), Impact.on(nodes), () -> launch(nodes)));
+        String description = String.join(", ", nodes) + (nodes.size() == 1 ? " is killed" : " are killed");
+        return Optional.of(new Injection(description, Impact.on(nodes), () -> launch(nodes)));
     }
 
     /**
@@ -139,7 +139,7 @@ public final class NodeFaults {
             next = victims.size() < count ? awaitSuccessor(victim) : Optional.empty();
         }
         return Optional.of(new Injection(
-                "SIGKILL of leaders in a row: " + String.join(", ", victims), Impact.on(dead), () -> launch(dead)));
+                "leaders are killed in a row: " + String.join(", ", victims), Impact.on(dead), () -> launch(dead)));
     }
 
     private Optional<String> awaitSuccessor(String leader) {
@@ -167,19 +167,22 @@ public final class NodeFaults {
             return Optional.empty();
         }
         return Optional.of(new Injection(
-                "SIGKILL of an executor of " + worker, Impact.NONE.alsoTouching(List.of(worker)), Healing.NONE));
+                        "an executor of " + worker + " is killed",
+                        Impact.NONE.alsoTouching(List.of(worker)),
+                        Healing.NONE)
+                .hittingIfCostly());
     }
 
     /** Uses the call that operators use. */
     private Optional<Injection> transfer(String follower) {
-        String what = "leadership transfer to " + follower;
         try (MasterClient client =
                 new MasterClient(MasterAddresses.parse(target.masterAddresses()), TRANSFER_TIMEOUT)) {
-            what += "; " + client.transferLeadership(follower) + " is the leader";
+            String what = "the leadership is transferred to " + client.transferLeadership(follower);
+            return Optional.of(new Injection(what, Impact.NONE, Healing.NONE));
         } catch (JangadaException e) {
-            what += " failed: " + e.getMessage();
+            String what = "a transfer of the leadership to " + follower + " failed: " + e.getMessage();
+            return Optional.of(new Injection(what, Impact.NONE, Healing.NONE).hittingIfCostly());
         }
-        return Optional.of(new Injection(what, Impact.NONE, Healing.NONE));
     }
 
     /** Pauses a node with all of its child processes. */
@@ -226,7 +229,7 @@ public final class NodeFaults {
 
     private Optional<Injection> preempted(String worker, String how, Set<String> touched) {
         return Optional.of(new Injection(
-                "preemption of " + worker + " " + how,
+                worker + " is preempted " + how,
                 new Impact(touched, Set.of(worker), false, false),
                 () -> target.launch(worker)));
     }
@@ -241,8 +244,9 @@ public final class NodeFaults {
     public Optional<Injection> fillDisk(String node) throws IOException {
         Healing free = target.fillDisk(node);
         return Optional.of(new Injection("the disk of " + node + " is full", Impact.on(node), () -> {
-            free.run();
-            target.launch(node);
-        }));
+                    free.run();
+                    target.launch(node);
+                })
+                .hittingIf(() -> target.server(node).isEmpty()));
     }
 }

@@ -67,7 +67,8 @@ final class LogFaults {
                 healing,
                 () -> !wasHit.getAsBoolean() || cluster.awaitEnd(master, TIMEOUT)
                         ? Optional.empty()
-                        : Optional.of(master + " must exit, but it keeps running: " + description));
+                        : Optional.of(master + " must exit, but it keeps running: " + description),
+                wasHit::getAsBoolean);
     }
 
     private Optional<Injection> failSync(String master) {
@@ -85,9 +86,10 @@ final class LogFaults {
         String description = "each sync of the log takes 5 s on " + master;
         return install(master, hook)
                 .map(hooks -> new Injection(description, Impact.slowing(List.of(master)), () -> {
-                    hooks.remove(hook);
-                    cluster.launch(master); // Does nothing if it is still running.
-                }));
+                            hooks.remove(hook);
+                            cluster.launch(master); // Does nothing if it is still running.
+                        })
+                        .hittingIf(() -> hooks.timesReached(hook) > 0));
     }
 
     /** Returns the master's hook file, or empty if the master is not running, exiting or still starting. */
@@ -135,8 +137,7 @@ final class LogFaults {
             cluster.launch(master); // Does nothing if it is still running.
             return Optional.empty();
         }
-        String description = "the kernel returns " + error + " for " + calls + " on the log of " + master + " (see "
-                + cluster.directory().relativize(trace) + ")";
+        String description = "the kernel returns " + error + " for " + calls + " on the log of " + master;
         return Optional.of(fatal(master, description, () -> detach(strace), () -> contains(trace, "INJECTED")));
     }
 

@@ -72,9 +72,10 @@ final class MachineFaults {
             return Optional.empty();
         }
         return Optional.of(new Injection(
-                "a bit of " + cluster.directory().relativize(run.get()) + " is flipped",
-                Impact.NONE.alsoTouching(worker.stream().toList()),
-                Healing.NONE));
+                        "a bit of a map output on " + worker.orElseThrow() + " is flipped",
+                        Impact.NONE.alsoTouching(worker.stream().toList()),
+                        Healing.NONE)
+                .hittingIfCostly());
     }
 
     /** Kills the nodes and discards the data that they have not synced. */

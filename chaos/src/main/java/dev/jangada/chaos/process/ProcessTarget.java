@@ -122,6 +122,11 @@ public final class ProcessTarget extends ChaosTarget {
     }
 
     @Override
+    protected boolean hasDroppedTraffic() {
+        return cluster.links().isHoldingBytes();
+    }
+
+    @Override
     protected Healing unplug(String node) {
         return applyToAllLinks(List.of(node), LinkRule.HOLD);
     }

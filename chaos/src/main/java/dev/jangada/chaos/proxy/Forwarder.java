@@ -7,6 +7,9 @@ import io.netty.channel.ChannelFutureListener;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
 import io.netty.channel.ChannelOption;
+import io.netty.channel.nio.AbstractNioChannel;
+import java.io.IOException;
+import java.nio.channels.SocketChannel;
 import java.util.concurrent.TimeUnit;
 
 /**
@@ -49,6 +52,18 @@ final class Forwarder extends ChannelInboundHandlerAdapter {
                 || (rule.kind() == LinkRule.Kind.PASS && bytesInFlight < MAX_BYTES_IN_FLIGHT && to.isWritable());
         if (from.config().isAutoRead() != reads) {
             from.config().setAutoRead(reads);
+        }
+    }
+
+    /** Held bytes are not read, so they are in the socket's buffer. This may be called from any thread. */
+    boolean isHoldingBytes() {
+        try {
+            SocketChannel socket =
+                    (SocketChannel) ((AbstractNioChannel) from).unsafe().ch();
+            return rules.of(link).kind() == LinkRule.Kind.HOLD
+                    && socket.socket().getInputStream().available() > 0;
+        } catch (IOException e) {
+            return false; // The connection is closed.
         }
     }
 

@@ -203,6 +203,11 @@ public final class Proxies implements AutoCloseable {
         rules.clear();
     }
 
+    /** Returns whether any bytes are waiting at a link with the rule {@link LinkRule#HOLD}. */
+    public boolean isHoldingBytes() {
+        return forwarders.stream().anyMatch(Forwarder::isHoldingBytes);
+    }
+
     /** Returns the number of open connections. */
     public int connections() {
         return forwarders.size() / 2;

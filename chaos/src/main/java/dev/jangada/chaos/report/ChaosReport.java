@@ -5,6 +5,7 @@ import dev.jangada.chaos.check.CheckResults.Violation;
 import dev.jangada.chaos.check.FaultCost;
 import dev.jangada.chaos.check.Loss;
 import dev.jangada.chaos.fault.FaultKind;
+import dev.jangada.chaos.run.InjectedFault;
 import dev.jangada.chaos.run.RunResult;
 import dev.jangada.client.MastersStatus.Failover;
 import java.io.IOException;
@@ -42,12 +43,14 @@ public final class ChaosReport {
     }
 
     private String title() {
-        return "Chaos run, seed " + result.plan().seed() + ": " + (result.passed() ? "all checks passed" : "FAILED");
+        String failure = result.findings().violations().isEmpty() ? "NOT TESTED" : "FAILED";
+        return "Chaos run, seed " + result.plan().seed() + ": " + (result.passed() ? "all checks passed" : failure);
     }
 
     /** Returns the report as Markdown. */
     public String markdown() {
         StringBuilder text = new StringBuilder("# " + title() + "\n\n");
+        Summary.conclusions(result).forEach(line -> text.append(line.strip()).append("\n\n"));
         for (Section section : sections()) {
             text.append("## ").append(section.title()).append("\n\n");
             String head = "| " + String.join(" | ", section.columns()) + " |\n";
@@ -72,7 +75,9 @@ public final class ChaosReport {
     record Section(String title, List<String> columns, List<List<String>> rows) {}
 
     private List<Section> sections() {
-        return List.of(run(), checks(), violations(), faults(), costs(), times(), jobs());
+        return List.of(costs(), checks(), violations(), overload(), faults(), times(), jobs(), run()).stream()
+                .filter(section -> !section.rows().isEmpty())
+                .toList();
     }
 
     private Section run() {
@@ -107,15 +112,24 @@ public final class ChaosReport {
         for (Violation violation : result.findings().violations()) {
             rows.add(List.of(String.valueOf(violation.check().letter()), violation.message()));
         }
-        return new Section("Violations", List.of("", ""), rows.isEmpty() ? List.of(List.of("", "nothing")) : rows);
+        return new Section("Violations", List.of("", ""), rows);
+    }
+
+    private Section overload() {
+        return new Section(
+                "Losses while the machine was overloaded",
+                List.of("not blamed on a fault"),
+                result.overload().losses().stream()
+                        .map(loss -> List.of(loss.text()))
+                        .toList());
     }
 
     private Section faults() {
         List<List<String>> rows = new ArrayList<>();
         for (FaultKind kind : FaultKind.values()) {
             String skipped = result.faults().skipped().get(kind);
-            long done = result.faults().done().stream()
-                    .filter(variant -> variant.kind() == kind)
+            long done = result.faults().hits().stream()
+                    .filter(fault -> fault.variant().kind() == kind)
                     .count();
             String count = skipped != null ? "SKIPPED: " + skipped : String.valueOf(done);
             rows.add(List.of(
@@ -123,21 +137,33 @@ public final class ChaosReport {
                     kind.description(),
                     result.plan().faults().contains(kind) ? count : "not requested"));
         }
-        return new Section("Faults", List.of("kind", "description", "count"), rows);
+        return new Section("Faults", List.of("kind", "description", "hits"), rows);
     }
 
     private Section costs() {
         List<List<String>> rows = new ArrayList<>();
-        for (FaultCost cost : result.faults().costs()) {
+        for (InjectedFault fault : result.faults().injected()) {
+            FaultCost cost = fault.cost();
             rows.add(List.of(
-                    cost.fault(),
+                    cost.fault() + (fault.hasHit() ? "" : " (hit no work, not counted)"),
                     cost.touched().isEmpty() ? "none" : String.join(", ", new TreeSet<>(cost.touched())),
                     String.valueOf(cost.count(Loss.Kind.FENCE)),
+                    String.valueOf(cost.count(Loss.Kind.ATTEMPT)),
                     String.valueOf(cost.count(Loss.Kind.TASKS)),
-                    String.valueOf(cost.count(Loss.Kind.ROLLBACK))));
+                    String.valueOf(cost.count(Loss.Kind.ROLLBACK)),
+                    Summary.delay(fault)));
         }
         return new Section(
-                "Cost of each fault", List.of("fault", "workers touched", "fences", "tasks rerun", "rollbacks"), rows);
+                "What was broken, and what it cost",
+                List.of(
+                        "fault",
+                        "workers touched",
+                        "fences",
+                        "running tasks repeated",
+                        "finished tasks repeated",
+                        "rollbacks",
+                        "longest delay"),
+                rows);
     }
 
     private Section times() {

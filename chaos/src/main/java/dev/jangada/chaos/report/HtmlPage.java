@@ -51,8 +51,10 @@ final class HtmlPage {
                 .append(result.passed() ? "ok" : "bad")
                 .append("\">")
                 .append(escape(title))
-                .append("</h1>\n")
-                .append(picture());
+                .append("</h1>\n");
+        Summary.conclusions(result)
+                .forEach(line -> page.append("<p>").append(escape(line)).append("</p>\n"));
+        page.append(picture());
         for (Section section : sections) {
             page.append("<h2>").append(escape(section.title())).append("</h2>\n<table>\n");
             row(page, "th", section.columns());

@@ -3,13 +3,17 @@ package dev.jangada.chaos.run;
 import dev.jangada.chaos.check.Check;
 import dev.jangada.chaos.check.CheckResults;
 import dev.jangada.chaos.check.JobLedger;
+import dev.jangada.chaos.check.MachineLoad;
+import dev.jangada.chaos.check.MachineLoad.Deadline;
 import dev.jangada.chaos.check.ReplicaHashCheck;
 import dev.jangada.chaos.fault.FaultKind;
 import dev.jangada.chaos.fault.FaultSchedule;
+import dev.jangada.chaos.fault.PlannedFault;
 import dev.jangada.chaos.inject.ChaosTarget;
 import dev.jangada.chaos.mix.JobMix;
 import dev.jangada.chaos.mix.MixedJob;
 import dev.jangada.chaos.run.Timeline.Kind;
+import dev.jangada.cli.render.Format;
 import dev.jangada.client.Jangada;
 import dev.jangada.client.JangadaException;
 import dev.jangada.client.JobHandle;
@@ -32,11 +36,15 @@ import java.util.function.Consumer;
 public final class ChaosRun {
     private static final long POLL_MILLIS = 200;
 
+    /** How often a fault that a run must include is injected until it meets work. */
+    private static final int MAX_TRIES = 4;
+
     private final ChaosTarget target;
     private final Plan plan;
     private final Timeline timeline;
     private final CheckResults findings;
     private final JobLedger ledger;
+    private final MachineLoad load;
     private final List<Duration> resumed = new ArrayList<>();
 
     /**
@@ -73,6 +81,7 @@ public final class ChaosRun {
         this.timeline = new Timeline(progress);
         this.findings = new CheckResults(violation -> timeline.add(Kind.VIOLATION, violation.toString()));
         this.ledger = new JobLedger(findings);
+        this.load = new MachineLoad(() -> timeline.elapsed().toNanos());
     }
 
     /** Performs the run. The caller must close the target. */
@@ -81,13 +90,16 @@ public final class ChaosRun {
         // Kinds that this machine lacks stay in the schedule, so that the other faults are the same on every machine.
         FaultSchedule schedule = new FaultSchedule(plan.seed(), target.variants(), plan.faults());
         target.makeOneWorkerPreemptible();
+        timeline.add(Kind.PHASE, "starting " + target.description() + ", seed " + plan.seed());
         target.start();
-        timeline.add(Kind.NOTE, "started: " + target.description());
         JobMix mix = new JobMix(target.data(), plan.seed());
         // A job may meet several faults in a row.
         Duration jobTimeout = plan.bound().multipliedBy(3);
-        try (Workload work = new Workload(mix, ledger, findings, target.masterAddresses(), jobTimeout);
-                FaultChecks checks = new FaultChecks(target, ledger, timeline, findings, plan.bound())) {
+        JobWaits waits = new JobWaits(timeline::elapsed);
+        try (MachineLoad measuring = load.start();
+                Workload work =
+                        new Workload(mix, ledger, findings, target.masterAddresses(), limit(jobTimeout), waits);
+                FaultChecks checks = new FaultChecks(target, ledger, timeline, findings, limit(plan.bound()))) {
             checks.securityWarnings().forEach(warning -> timeline.add(Kind.NOTE, warning));
             ReplicaHashCheck hashes = new ReplicaHashCheck(findings);
             Monitor monitor = new Monitor(target.health(), work.client(), ledger, hashes, timeline);
@@ -98,15 +110,20 @@ public final class ChaosRun {
             for (int client = 0; client < plan.clients(); client++) {
                 work.begin(seeds.nextLong());
             }
+            timeline.add(Kind.PHASE, "running jobs, and injecting faults for " + Format.duration(plan.duration()));
             FaultLoop faults = injectFaults(schedule, mix, work, checks);
-            timeline.add(Kind.NOTE, "no more faults; waiting for the running jobs");
-            boolean isEnded = work.awaitStopped(jobTimeout.plus(plan.bound()));
+            timeline.add(Kind.PHASE, "waiting for the last jobs");
+            boolean isEnded = work.awaitStopped(load.deadline(jobTimeout.plus(plan.bound())));
             monitor.stop();
             if (!isEnded) {
                 findings.violated(Check.RECOVERS_IN_TIME, "clients are still waiting for jobs at the end of the run");
             }
-            runFinalChecks(work.client(), hashes);
-            checks.readCosts();
+            try {
+                runFinalChecks(work.client(), hashes);
+                checks.readCosts();
+            } catch (JangadaException e) {
+                findings.violated(Check.RECOVERS_IN_TIME, "the final checks could not be done: " + e.getMessage());
+            }
             timeline.add(Kind.NOTE, "over");
             return new RunResult(
                     plan,
@@ -115,8 +132,13 @@ public final class ChaosRun {
                     findings,
                     ledger.ends(),
                     new RunResult.Faults(
-                            faults.done(), skipped, monitor.failovers(), faults.recoveries(), resumed, checks.costs()));
+                            checks.injected(waits), skipped, monitor.failovers(), faults.recoveries(), resumed),
+                    checks.overload());
         }
+    }
+
+    private FaultLoop.Limit limit(Duration bound) {
+        return new FaultLoop.Limit(bound, load);
     }
 
     /** Returns the requested fault kinds that are unavailable, with the reasons. */
@@ -138,26 +160,52 @@ public final class ChaosRun {
                 schedule,
                 timeline,
                 findings,
-                plan.bound(),
+                limit(plan.bound()),
                 (bound, after) -> runProbeJob(mix, work, bound, after),
                 checks);
         long end = System.nanoTime() + plan.duration().toNanos();
         boolean keepGoing = true;
-        for (int turn = 0; keepGoing && (turn < plan.minFaults() || System.nanoTime() < end); turn++) {
-            keepGoing = loop.once();
+        for (PlannedFault fault : schedule.opening()) {
+            keepGoing = keepGoing && runUntilItHits(loop, fault, checks);
+        }
+        Set<FaultKind> unavailable = target.unavailable().keySet();
+        // The loop ends when no fault of a whole round fits into the remaining time.
+        int passedOver = 0;
+        for (int turn = 0; keepGoing && passedOver < 2 * target.variants().size(); turn++) {
+            PlannedFault fault = schedule.next();
+            long left = turn < plan.minFaults() ? Long.MAX_VALUE : end - System.nanoTime();
+            if (unavailable.contains(fault.variant().kind()) || fault.duration().toNanos() > left) {
+                passedOver++;
+            } else {
+                passedOver = 0;
+                boolean isRequired =
+                        turn < plan.minFaults() && !fault.variant().scenario().isEmpty();
+                keepGoing = isRequired ? runUntilItHits(loop, fault, checks) : loop.run(fault);
+            }
         }
         return loop;
+    }
+
+    /** Returns false if the cluster did not recover. */
+    private static boolean runUntilItHits(FaultLoop loop, PlannedFault fault, FaultChecks checks) throws Exception {
+        long before = checks.metWork();
+        boolean keepGoing = true;
+        for (int tries = 0; keepGoing && tries < MAX_TRIES && checks.metWork() == before; tries++) {
+            keepGoing = loop.run(fault);
+        }
+        return keepGoing;
     }
 
     /** Checks that a newly submitted job finishes within the bound. */
     private boolean runProbeJob(JobMix mix, Workload work, Duration bound, String after) {
         MixedJob job = mix.probe();
         long begin = System.nanoTime();
+        Deadline deadline = load.deadline(bound);
         Optional<JobHandle> handle = work.submit(job);
         boolean isDone = handle.isPresent() && work.follow(job, handle.get());
         Duration took = Duration.ofNanos(System.nanoTime() - begin);
         findings.performed(Check.RECOVERS_IN_TIME);
-        if (!isDone || took.compareTo(bound) > 0) {
+        if (!isDone || deadline.isOver()) {
             findings.violated(
                     Check.RECOVERS_IN_TIME,
                     "after fault " + after + " a small job took " + took.toMillis() + " ms, but the limit is "
@@ -171,10 +219,10 @@ public final class ChaosRun {
 
     /** Checks that all jobs have ended, the masters agree and nothing has leaked. */
     private void runFinalChecks(Jangada client, ReplicaHashCheck hashes) throws InterruptedException, IOException {
-        long deadline = System.nanoTime() + plan.bound().toNanos();
+        Deadline deadline = load.deadline(plan.bound());
         boolean areEqual = false;
         List<String> left = List.of("the cluster could not be checked");
-        while ((!areEqual || !left.isEmpty() || !ledger.open().isEmpty()) && System.nanoTime() < deadline) {
+        while ((!areEqual || !left.isEmpty() || !ledger.open().isEmpty()) && !deadline.isOver()) {
             try {
                 ledger.compare(ledger.snapshot(), client.jobs(0));
                 areEqual = hashes.sample(client.masters());

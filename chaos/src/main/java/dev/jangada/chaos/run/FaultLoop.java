@@ -3,10 +3,12 @@ package dev.jangada.chaos.run;
 import dev.jangada.chaos.check.Check;
 import dev.jangada.chaos.check.CheckResults;
 import dev.jangada.chaos.check.HealthProbe;
+import dev.jangada.chaos.check.MachineLoad;
+import dev.jangada.chaos.check.MachineLoad.Deadline;
 import dev.jangada.chaos.fault.FaultSchedule;
 import dev.jangada.chaos.fault.Injection;
 import dev.jangada.chaos.fault.PlannedFault;
-import dev.jangada.chaos.fault.Variant;
+import dev.jangada.chaos.fault.Roles;
 import dev.jangada.chaos.inject.ChaosTarget;
 import dev.jangada.chaos.run.Timeline.Kind;
 import java.time.Duration;
@@ -26,12 +28,18 @@ public final class FaultLoop {
     private final FaultSchedule schedule;
     private final Timeline timeline;
     private final CheckResults findings;
-    private final Duration bound;
+    private final Limit limit;
     private final Probe probe;
     private final Observer observer;
-    private final List<Variant> done = new ArrayList<>();
     private final List<Duration> recoveries = new ArrayList<>();
     private final CountDownLatch stopping = new CountDownLatch(1);
+
+    /** The time within which the cluster must be healthy after a fault. Overload of the machine does not count. */
+    record Limit(Duration bound, MachineLoad load) {
+        Deadline start() {
+            return load.deadline(bound);
+        }
+    }
 
     /** Tests whether a cluster that looks healthy can run jobs. */
     @FunctionalInterface
@@ -42,29 +50,40 @@ public final class FaultLoop {
 
     /** Observes the phases of each fault. It is called on the loop's thread and may block the loop. */
     interface Observer {
-        /** The next fault is about to begin. */
-        default void beforeFault() {}
+        /** The next fault is about to begin. Returns the roles from which its nodes are chosen. */
+        default Roles beforeFault(HealthProbe health) {
+            return health.roles();
+        }
 
         /** A fault has begun. */
         default void began(PlannedFault fault, Injection injection) {}
 
         /** A fault has lasted as long as planned, and is healed when this returns. */
-        default void beforeHealing(PlannedFault fault, Injection injection) throws InterruptedException {}
+        default void beforeHealing(PlannedFault fault, Injection injection) throws Exception {}
 
         /** The fault has been healed. */
         default void healed() {}
+
+        /** The cluster has recovered from the fault, or has failed to. */
+        default void ended(PlannedFault fault) {}
     }
 
     /** Creates a loop that only requires the cluster to become healthy after each fault. */
     public FaultLoop(
             ChaosTarget target, FaultSchedule schedule, Timeline timeline, CheckResults findings, Duration bound) {
-        this(target, schedule, timeline, findings, bound, (within, after) -> true, new Observer() {});
+        this(
+                target,
+                schedule,
+                timeline,
+                findings,
+                new Limit(bound, new MachineLoad(System::nanoTime)),
+                (within, after) -> true,
+                new Observer() {});
     }
 
     /**
      * Creates a loop.
      *
-     * @param bound the time within which the cluster must be healthy after a fault
      * @param probe tests the cluster once it is healthy
      */
     FaultLoop(
@@ -72,7 +91,7 @@ public final class FaultLoop {
             FaultSchedule schedule,
             Timeline timeline,
             CheckResults findings,
-            Duration bound,
+            Limit limit,
             Probe probe,
             Observer observer) {
         this.target = target;
@@ -80,7 +99,7 @@ public final class FaultLoop {
         this.schedule = schedule;
         this.timeline = timeline;
         this.findings = findings;
-        this.bound = bound;
+        this.limit = limit;
         this.probe = probe;
         this.observer = observer;
     }
@@ -96,20 +115,23 @@ public final class FaultLoop {
      * @return false if the cluster did not recover or the loop was stopped
      */
     public boolean once() throws Exception {
-        PlannedFault fault = schedule.next();
+        return run(schedule.next());
+    }
+
+    /** Like {@link #once}, for a given fault. */
+    boolean run(PlannedFault fault) throws Exception {
         if (isStoppedWithin(fault.delay())) {
             return false;
         }
-        observer.beforeFault();
-        Optional<Injection> begun = fault.inject(health.roles());
+        Roles roles = observer.beforeFault(health);
+        Optional<Injection> begun = fault.inject(roles);
         if (begun.isEmpty()) {
             String why = target.unavailable()
                     .getOrDefault(fault.variant().kind(), "no suitable target at this moment, or the system refused");
             timeline.add(Kind.SKIPPED, fault + ": " + why);
             return true;
         }
-        done.add(fault.variant());
-        timeline.add(Kind.FAULT, fault + ": " + begun.get().description());
+        timeline.add(Kind.FAULT, fault + ": " + roles.explain(begun.get().description()));
         observer.began(fault, begun.get());
         try {
             boolean unused = isStoppedWithin(fault.duration());
@@ -123,7 +145,9 @@ public final class FaultLoop {
             observer.healed();
             timeline.add(Kind.HEALED, fault.toString());
         }
-        return recover(fault) && stopping.getCount() > 0;
+        boolean hasRecovered = recover(fault);
+        observer.ended(fault);
+        return hasRecovered && stopping.getCount() > 0;
     }
 
     private boolean isStoppedWithin(Duration time) throws InterruptedException {
@@ -132,24 +156,25 @@ public final class FaultLoop {
 
     private boolean recover(PlannedFault fault) {
         long healed = System.nanoTime();
-        List<String> missing = health.awaitHealthy(bound);
+        Deadline deadline = limit.start();
+        List<String> missing;
+        do {
+            missing = health.awaitHealthy(deadline.remaining());
+        } while (!missing.isEmpty()
+                && !deadline.isOver()
+                && !Thread.currentThread().isInterrupted());
         Duration took = Duration.ofNanos(System.nanoTime() - healed);
         findings.performed(Check.RECOVERS_IN_TIME);
         if (!missing.isEmpty()) {
             findings.violated(
                     Check.RECOVERS_IN_TIME,
-                    "after fault " + fault + " the cluster was not healthy within " + bound.toSeconds() + " s: "
-                            + String.join("; ", missing));
+                    "after fault " + fault + " the cluster was not healthy within "
+                            + limit.bound().toSeconds() + " s: " + String.join("; ", missing));
             return false;
         }
         recoveries.add(took);
         timeline.add(Kind.HEALTHY, fault + ": healthy after " + took.toMillis() + " ms");
-        return probe.worksWithin(bound, fault.toString());
-    }
-
-    /** Returns the variant of each injected fault. */
-    public List<Variant> done() {
-        return List.copyOf(done);
+        return probe.worksWithin(limit.bound(), fault.toString());
     }
 
     /** Returns the time from each healing until the cluster was healthy. */

@@ -1,9 +1,9 @@
 package dev.jangada.chaos.run;
 
+import dev.jangada.chaos.check.Check;
 import dev.jangada.chaos.check.CheckResults;
-import dev.jangada.chaos.check.FaultCost;
+import dev.jangada.chaos.check.Loss;
 import dev.jangada.chaos.fault.FaultKind;
-import dev.jangada.chaos.fault.Variant;
 import dev.jangada.client.MastersStatus.Failover;
 import java.time.Duration;
 import java.util.List;
@@ -18,6 +18,7 @@ import java.util.Map;
  * @param findings the results of the checks
  * @param ends the number of jobs in each final state
  * @param faults the injected faults and their costs
+ * @param overload the overload of the machine
  */
 public record RunResult(
         ChaosRun.Plan plan,
@@ -25,28 +26,42 @@ public record RunResult(
         Timeline timeline,
         CheckResults findings,
         Map<String, Integer> ends,
-        Faults faults) {
+        Faults faults,
+        Overload overload) {
+    /**
+     * The overload of the machine during a run.
+     *
+     * @param time how long it lasted in total
+     * @param losses the losses that followed it and that no fault explains
+     */
+    public record Overload(Duration time, List<Loss> losses) {}
+
     /**
      * The injected faults and their costs.
      *
-     * @param done the variant of each injected fault
+     * @param injected every fault, also those that hit nothing
      * @param skipped the requested kinds that were unavailable, with the reasons
      * @param failovers the leader changes
      * @param recoveries the time from each healing until the cluster was healthy
      * @param resumed the duration of the probe job after each recovery
-     * @param costs the fences and the repeated work of each fault
      */
     public record Faults(
-            List<Variant> done,
+            List<InjectedFault> injected,
             Map<FaultKind, String> skipped,
             List<Failover> failovers,
             List<Duration> recoveries,
-            List<Duration> resumed,
-            List<FaultCost> costs) {}
+            List<Duration> resumed) {
+        /** Returns the faults that count. */
+        public List<InjectedFault> hits() {
+            return injected.stream().filter(InjectedFault::hasHit).toList();
+        }
+    }
 
-    /** Returns whether all checks passed. */
+    /** Returns whether all checks passed, at least one fault hit, and at least one output was compared. */
     public boolean passed() {
-        return findings.violations().isEmpty();
+        return findings.violations().isEmpty()
+                && !faults.hits().isEmpty()
+                && findings.timesPerformed(Check.OUTPUT_CORRECT) > 0;
     }
 
     /** Returns the number of jobs that were seen to end. */

@@ -15,6 +15,8 @@ public final class Timeline {
 
     /** The kind of an entry. */
     public enum Kind {
+        /** The run has entered its next phase. */
+        PHASE,
         /** A fault began. */
         FAULT,
         /** A fault was healed. */

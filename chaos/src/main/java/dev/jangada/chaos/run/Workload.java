@@ -3,6 +3,7 @@ package dev.jangada.chaos.run;
 import dev.jangada.chaos.check.Check;
 import dev.jangada.chaos.check.CheckResults;
 import dev.jangada.chaos.check.JobLedger;
+import dev.jangada.chaos.check.MachineLoad.Deadline;
 import dev.jangada.chaos.mix.JobMix;
 import dev.jangada.chaos.mix.MixedJob;
 import dev.jangada.client.Jangada;
@@ -20,6 +21,7 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 
 /**
  * The clients of a chaos run. Each has its own thread, repeatedly submits jobs from the {@link JobMix}, and records
@@ -36,7 +38,8 @@ final class Workload implements AutoCloseable {
     private final CheckResults findings;
     private final Jangada client;
     private final Jangada otherClient;
-    private final Duration jobTimeout;
+    private final FaultLoop.Limit jobLimit;
+    private final JobWaits waits;
     private final CountDownLatch stopping = new CountDownLatch(1);
     private final ExecutorService threads = Executors.newCachedThreadPool(task -> {
         Thread thread = new Thread(task, "chaos-client");
@@ -48,13 +51,20 @@ final class Workload implements AutoCloseable {
      * Creates a workload without clients.
      *
      * @param addresses the addresses of the masters
-     * @param jobTimeout how long a job may take
+     * @param jobLimit how long a job may take
      */
-    Workload(JobMix mix, JobLedger ledger, CheckResults findings, String addresses, Duration jobTimeout) {
+    Workload(
+            JobMix mix,
+            JobLedger ledger,
+            CheckResults findings,
+            String addresses,
+            FaultLoop.Limit jobLimit,
+            JobWaits waits) {
         this.mix = mix;
         this.ledger = ledger;
         this.findings = findings;
-        this.jobTimeout = jobTimeout;
+        this.jobLimit = jobLimit;
+        this.waits = waits;
         this.client = Jangada.connect(MasterAddresses.parse(addresses), CALL_TIMEOUT, WAIT_TIMEOUT);
         this.otherClient = Jangada.connect(MasterAddresses.parse(addresses), CALL_TIMEOUT, WAIT_TIMEOUT);
     }
@@ -108,10 +118,12 @@ final class Workload implements AutoCloseable {
     }
 
     private Optional<JobHandle> submitBy(Jangada by, MixedJob job) {
-        long deadline = System.nanoTime() + jobTimeout.toNanos();
-        while (System.nanoTime() < deadline) {
+        Duration begin = waits.now();
+        Deadline deadline = jobLimit.start();
+        while (!deadline.isOver()) {
             try {
                 JobHandle handle = by.submit(job.job());
+                waits.waitedSince(begin);
                 ledger.acknowledged(job.token(), handle.id());
                 return Optional.of(handle);
             } catch (JangadaException e) {
@@ -123,7 +135,8 @@ final class Workload implements AutoCloseable {
             }
         }
         findings.violated(
-                Check.RECOVERS_IN_TIME, job.token() + " was not acknowledged within " + jobTimeout.toSeconds() + " s");
+                Check.RECOVERS_IN_TIME,
+                job.token() + " was not acknowledged within " + jobLimit.bound().toSeconds() + " s");
         return Optional.empty();
     }
 
@@ -145,14 +158,17 @@ final class Workload implements AutoCloseable {
             boolean unused = isStoppedWithin(after);
             cancel(handle);
         });
-        long deadline = System.nanoTime() + jobTimeout.toNanos();
-        while (System.nanoTime() < deadline) {
+        Consumer<JobStatus> watcher = waits.watcher();
+        Deadline deadline = jobLimit.start();
+        while (!deadline.isOver()) {
             try {
-                JobStatus end = handle.watch(status -> {}, Duration.ofNanos(deadline - System.nanoTime()));
+                JobStatus end =
+                        handle.watch(watcher::accept, deadline.remaining().plusMillis(1));
+                watcher.accept(end);
                 ledger.observe(end);
                 return true;
             } catch (WaitTimedOutException e) {
-                break;
+                // The loop continues if an overload has extended the deadline.
             } catch (JangadaException e) {
                 if (!e.retryable()) {
                     findings.violated(
@@ -164,7 +180,8 @@ final class Workload implements AutoCloseable {
         }
         findings.violated(
                 Check.RECOVERS_IN_TIME,
-                handle + " (" + job.token() + ") did not end within " + jobTimeout.toSeconds() + " s");
+                handle + " (" + job.token() + ") did not end within "
+                        + jobLimit.bound().toSeconds() + " s");
         return false;
     }
 
@@ -187,10 +204,15 @@ final class Workload implements AutoCloseable {
     }
 
     /** Stops the clients and waits for them. Returns false on timeout. */
-    boolean awaitStopped(Duration atMost) throws InterruptedException {
+    boolean awaitStopped(Deadline deadline) throws InterruptedException {
         stop();
         threads.shutdown();
-        return threads.awaitTermination(atMost.toMillis(), TimeUnit.MILLISECONDS);
+        while (!threads.awaitTermination(1, TimeUnit.SECONDS)) {
+            if (deadline.isOver()) {
+                return false;
+            }
+        }
+        return true;
     }
 
     @Override

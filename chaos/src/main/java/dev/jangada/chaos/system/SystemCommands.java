@@ -16,9 +16,11 @@ public final class SystemCommands {
 
     private SystemCommands() {}
 
-    /** Runs a command for at most a minute. If it fails, the exception includes its output. */
-    public static void run(String... command) throws IOException {
-        CommandResult.of(new ProcessBuilder(command), TIMEOUT).orThrow("'" + String.join(" ", command) + "'");
+    /** Runs a command for at most a minute, and returns its output. If it fails, the exception includes the output. */
+    public static String run(String... command) throws IOException {
+        CommandResult result = CommandResult.of(new ProcessBuilder(command), TIMEOUT);
+        result.orThrow("'" + String.join(" ", command) + "'");
+        return result.output();
     }
 
     /** Returns a message that lists the commands that are not installed, or empty if all are. */

@@ -204,8 +204,21 @@ public final class TestBed implements AutoCloseable {
     }
 
     private void drop(String from, String to, String match) throws IOException {
-        host(to).shell("nft add rule inet testbed input ip saddr " + host(from).address() + match + " drop");
+        host(to).shell("nft add rule inet testbed input ip saddr " + host(from).address() + match + " counter drop");
         filtering.add(to);
+    }
+
+    /** Returns whether a current cut has dropped a packet. */
+    synchronized boolean hasDropped() throws IOException {
+        for (String name : filtering) {
+            if (host(name)
+                    .run("nft", "list", "chain", "inet", "testbed", "input")
+                    .output()
+                    .matches("(?s).*packets [1-9].*")) {
+                return true;
+            }
+        }
+        return false;
     }
 
     /** Limits a host's link to a rate in each direction. Packets wait up to 400 ms in a queue, and are dropped beyond. */

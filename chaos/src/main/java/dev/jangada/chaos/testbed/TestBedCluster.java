@@ -142,6 +142,11 @@ public final class TestBedCluster extends MultiHostTarget {
     }
 
     @Override
+    protected boolean hasDroppedTraffic() throws IOException {
+        return bed.hasDropped();
+    }
+
+    @Override
     protected Healing unplug(String node) throws IOException {
         bed.unplug(node);
         return bed::heal;

@@ -103,6 +103,9 @@ class CostLedgerTest {
         TaskId reduce = new TaskId(new JobId("job-1"), TaskKind.REDUCE, 1);
         assertThat(read(new JobHistoryEvent.TaskRequeued(reduce, RetryReason.OUTPUT_LOST)))
                 .isPresent();
+        assertThat(read(new JobHistoryEvent.TaskRequeued(reduce, RetryReason.ATTEMPT_RELEASED))
+                        .map(Loss::kind))
+                .hasValue(Loss.Kind.ATTEMPT);
         assertThat(read(new JobHistoryEvent.TaskRequeued(reduce, RetryReason.ATTEMPT_FAILED)))
                 .isEmpty();
     }

@@ -42,7 +42,7 @@ class ProgressCheckTest {
                 () -> {
                     throw new NoLeaderException("there is no leader");
                 },
-                Duration.ZERO);
+                () -> Duration.ZERO);
         assertThat(stalled).containsExactly("there is no leader");
     }
 }

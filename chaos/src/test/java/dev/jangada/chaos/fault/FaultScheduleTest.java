@@ -3,6 +3,7 @@ package dev.jangada.chaos.fault;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import java.time.Duration;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Optional;
@@ -59,6 +60,37 @@ class FaultScheduleTest {
         assertThat(roles.worker(new Random(fault.seed()))).isEqualTo(roles.worker(new Random(fault.seed())));
         assertThat(first(50, 3).stream().map(each -> roles.master(new Random(each.seed()))))
                 .contains("m1", "m2", "m3");
+    }
+
+    @Test
+    void everySeedOpensWithTheKillsOfTheLeaderAndOfAWorker() {
+        List<Variant> kills = Stream.of("leader", "follower", "worker")
+                .map(name -> new Variant(FaultKind.KILL, name, (random, roles) -> Optional.empty()))
+                .toList();
+        for (int seed = 0; seed < 20; seed++) {
+            assertThat(new FaultSchedule(seed, kills, EnumSet.allOf(FaultKind.class)).opening())
+                    .extracting(fault -> fault.variant().name())
+                    .containsExactly("leader", "worker");
+        }
+    }
+
+    @Test
+    void aVariantCanHaveItsOwnDuration() {
+        List<Variant> one = List.of(VARIANTS.get(0).lasting(Duration.ofMinutes(2)));
+        assertThat(new FaultSchedule(1, one, EnumSet.allOf(FaultKind.class))
+                        .next()
+                        .duration())
+                .hasMinutes(2);
+    }
+
+    @Test
+    void aFaultGoesToABusyWorkerAndNamesTheRoles() {
+        Roles roles = new Roles(Optional.of("m2"), List.of("m1", "m3"), List.of("w1", "w2"), List.of("w2"));
+        assertThat(first(20, 3))
+                .allSatisfy(fault ->
+                        assertThat(roles.worker(new Random(fault.seed()))).hasValue("w2"));
+        assertThat(roles.explain("m2 is cut off from w1")).isEqualTo("the leader m2 is cut off from worker w1");
+        assertThat(roles.explain("w1, w2 are killed")).isEqualTo("w1, w2 are killed");
     }
 
     @Test

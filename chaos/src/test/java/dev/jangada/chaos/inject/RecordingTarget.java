@@ -78,6 +78,11 @@ final class RecordingTarget extends ChaosTarget {
     }
 
     @Override
+    protected boolean hasDroppedTraffic() {
+        return false;
+    }
+
+    @Override
     protected Healing unplug(String node) {
         return record("unplug " + node);
     }

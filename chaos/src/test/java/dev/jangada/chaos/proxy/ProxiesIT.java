@@ -114,6 +114,22 @@ class ProxiesIT {
         }
     }
 
+    @Test
+    void aCutHoldsBytesOnlyOnceSomethingIsSent() throws IOException {
+        try (Socket socket = connect()) {
+            assertThat(ask(socket, 1)).isEqualTo(1);
+            proxies.set(Map.of(THERE, LinkRule.HOLD));
+            assertThat(proxies.isHoldingBytes()).isFalse();
+
+            socket.getOutputStream().write(2);
+            await().until(proxies::isHoldingBytes);
+
+            proxies.heal();
+            assertThat(socket.getInputStream().read()).isEqualTo(2);
+            assertThat(proxies.isHoldingBytes()).isFalse();
+        }
+    }
+
     /** A healthy worker must not wait behind other callers, or the harness itself gets it fenced. */
     @Test
     void slowLookupDoesNotDelayOtherCallers() throws IOException {

@@ -9,14 +9,17 @@ import dev.jangada.chaos.check.Loss;
 import dev.jangada.chaos.fault.FaultKind;
 import dev.jangada.chaos.fault.Variant;
 import dev.jangada.chaos.run.ChaosRun;
+import dev.jangada.chaos.run.InjectedFault;
 import dev.jangada.chaos.run.RunResult;
 import dev.jangada.chaos.run.Timeline;
 import dev.jangada.chaos.run.Timeline.Kind;
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.io.PrintStream;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -32,44 +35,105 @@ class ChaosReportTest {
     private final Timeline timeline = new Timeline(entry -> {});
     private final CheckResults findings = new CheckResults(violation -> {});
 
+    private RunResult.Overload overload = new RunResult.Overload(Duration.ZERO, List.of());
+    private List<InjectedFault> faults = List.of(
+            fault("the leader m1 is killed", true),
+            fault(
+                    "worker w1 is killed",
+                    true,
+                    loss(Loss.Kind.FENCE, 1),
+                    loss(Loss.Kind.ATTEMPT, 2),
+                    loss(Loss.Kind.TASKS, 4)),
+            fault("worker w2 is killed", false));
+
+    private static Loss loss(Loss.Kind kind, int count) {
+        return new Loss(kind, count, Set.of("w1"), "w1 was lost");
+    }
+
+    private static InjectedFault fault(String description, boolean hasHit, Loss... losses) {
+        Variant variant = new Variant(FaultKind.KILL, "worker", (random, roles) -> Optional.empty());
+        FaultCost cost = new FaultCost(description, Set.of("w1"), List.of(losses));
+        return new InjectedFault(variant, description, hasHit, cost, Duration.ofMillis(1_500), false);
+    }
+
+    private String summary() {
+        ByteArrayOutputStream bytes = new ByteArrayOutputStream();
+        Summary.print(result(), new PrintStream(bytes, true, StandardCharsets.UTF_8));
+        return bytes.toString(StandardCharsets.UTF_8);
+    }
+
     private ChaosReport report() {
+        return new ChaosReport(result(), "abc123", "jangada chaos run --seed 42");
+    }
+
+    private RunResult result() {
         ChaosRun.Plan plan = new ChaosRun.Plan(
                 42, Duration.ofMinutes(1), Set.of(FaultKind.KILL, FaultKind.CLOCK), 2, Duration.ofMinutes(1));
-        RunResult result = new RunResult(
+        return new RunResult(
                 plan,
                 "3 masters",
                 timeline,
                 findings,
                 Map.of("SUCCEEDED", 7, "FAILED", 2),
                 new RunResult.Faults(
-                        Collections.nCopies(
-                                5, new Variant(FaultKind.KILL, "worker", (random, roles) -> Optional.empty())),
+                        faults,
                         Map.of(FaultKind.CLOCK, "libfaketime is not installed"),
                         List.of(),
                         Stream.iterate(1, number -> number + 1)
                                 .limit(20)
                                 .map(Duration::ofMillis)
                                 .toList(),
-                        List.of(),
-                        List.of(new FaultCost(
-                                "#1 kill: SIGKILL of w1",
-                                Set.of("w1"),
-                                List.of(
-                                        new Loss(Loss.Kind.FENCE, 1, Set.of("w1"), ""),
-                                        new Loss(Loss.Kind.TASKS, 4, Set.of("w1"), ""))))));
-        return new ChaosReport(result, "abc123", "jangada chaos run --seed 42");
+                        List.of()),
+                overload);
+    }
+
+    @Test
+    void summarySaysWhatWasBrokenWhatItCostAndThatTheOutputsAreEqual() {
+        findings.performed(Check.OUTPUT_CORRECT);
+        assertThat(summary()).isEqualTo("""
+
+                TASKS REPEATED         LONGEST DELAY  WHAT WAS BROKEN
+                none                           1.5 s  the leader m1 is killed
+                2 running, 4 finished          1.5 s  worker w1 is killed
+
+                Not counted: 1 fault that hit no work.
+                Not possible here: clock. The report says why.
+                PASSED: 9 jobs ran through 2 faults, and no job was lost.
+                The outputs equal those of a run without faults, record for record (1 compared).
+                """);
+    }
+
+    @Test
+    void runWhoseFaultsHitNothingHasNotPassed() {
+        findings.performed(Check.OUTPUT_CORRECT);
+        faults = List.of(fault("worker w2 is killed", false));
+        assertThat(result().passed()).isFalse();
+        assertThat(summary()).contains("NOT TESTED").doesNotContain("PASSED", "w2");
+    }
+
+    @Test
+    void overloadIsNamedAndExcusesNoWrongOutput() {
+        findings.performed(Check.OUTPUT_CORRECT);
+        overload = new RunResult.Overload(Duration.ofSeconds(12), List.of(loss(Loss.Kind.FENCE, 1)));
+        assertThat(summary()).contains("The machine was overloaded for 12 s.", "not blamed on a fault", "PASSED");
+        assertThat(report().markdown()).contains("| w1 was lost |");
+
+        findings.violated(Check.OUTPUT_CORRECT, "job-1: a record is missing");
+        assertThat(summary()).contains("FAILED", "a record is missing").doesNotContain("PASSED", "outputs equal");
     }
 
     @Test
     void passedRunIsReportedWithItsFigures() {
-        findings.performed(Check.JOBS_KEPT);
+        findings.performed(Check.OUTPUT_CORRECT);
         assertThat(report().markdown())
                 .contains("seed 42: all checks passed", "abc123", "jangada chaos run --seed 42")
-                .contains("| kill | processes are killed | 5 |")
+                .contains("| kill | processes are killed | 2 |")
                 .contains("SKIPPED: libfaketime is not installed")
                 .contains("| pause | processes are paused and resumed | not requested |")
                 .contains("| from healing a fault until the cluster is healthy | 20 | 10 | 19 | 20 |")
-                .contains("| #1 kill: SIGKILL of w1 | w1 | 1 | 4 | 0 |")
+                .contains(
+                        "| worker w1 is killed | w1 | 1 | 2 | 4 | 0 | 1.5 s |",
+                        "w2 is killed (hit no work, not counted)")
                 .contains("| total | 9 |");
     }
 

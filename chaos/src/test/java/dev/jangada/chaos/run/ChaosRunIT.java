@@ -47,7 +47,11 @@ class ChaosRunIT {
         String report = new ChaosReport(result, "of this build", "jangada chaos run --seed " + SEED).markdown();
         assertThat(result.findings().violations()).as(report).isEmpty();
         assertThat(result.jobs()).as(report).isPositive();
-        assertThat(result.faults().done()).as(report).isNotEmpty();
+        assertThat(result.passed()).as(report).isTrue();
+        assertThat(result.faults().hits())
+                .as(report)
+                .extracting(fault -> fault.variant().toString())
+                .contains("kill/leader", "kill/worker");
         for (Check check : Check.values()) {
             assertThat(result.findings().timesPerformed(check))
                     .as(check + "\n" + report)

@@ -1,0 +1,77 @@
+package dev.jangada.chaos.check;
+
+import static java.time.Duration.ofMillis;
+import static java.time.Duration.ofSeconds;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.jangada.chaos.check.MachineLoad.Deadline;
+import java.time.Duration;
+import java.util.Set;
+import org.junit.jupiter.api.Test;
+
+class MachineLoadTest {
+    private static final Loss FENCE = new Loss(Loss.Kind.FENCE, 1, Set.of("w1"), "w1 was lost");
+
+    private Duration now = Duration.ZERO;
+    private final MachineLoad load = new MachineLoad(() -> now.toNanos());
+    private final CheckResults findings = new CheckResults(violation -> {});
+    private final CostLedger ledger = new CostLedger(findings, load);
+
+    /** Lets time pass, with a stall at the end of every 100 ms. */
+    private void run(int seconds, int stallMillis) {
+        for (int round = 0; round < 10 * seconds; round++) {
+            now = now.plusMillis(100);
+            load.stalled(ofMillis(stallMillis));
+        }
+    }
+
+    private void pause(int seconds) {
+        now = now.plusSeconds(seconds);
+        load.stalled(ofSeconds(seconds));
+    }
+
+    @Test
+    void busyMachineExcusesNothing() {
+        ledger.began("#1 kill of m1", Set.of());
+        run(30, 20);
+        pause(1);
+        ledger.charge(FENCE, Duration.ZERO);
+        assertThat(load.overloadedSince(Duration.ZERO)).isZero();
+        assertThat(findings.violations()).hasSize(1);
+    }
+
+    @Test
+    void fenceOnAStarvedMachineIsNotBlamedOnTheFault() {
+        ledger.began("#1 kill of m1", Set.of());
+        run(10, 70);
+        ledger.charge(FENCE, Duration.ZERO);
+        assertThat(findings.violations()).isEmpty();
+        assertThat(ledger.costs().get(0).losses()).isEmpty();
+        assertThat(ledger.lossesInOverload()).containsExactly(FENCE);
+    }
+
+    @Test
+    void overloadHidesNoCostThatAFaultExplains() {
+        ledger.began("#1 kill of w1", Set.of("w1"));
+        pause(10);
+        ledger.charge(FENCE, Duration.ZERO);
+        assertThat(ledger.costs().get(0).losses()).containsExactly(FENCE);
+    }
+
+    @Test
+    void earlierOverloadExcusesNoLaterLoss() {
+        pause(6);
+        run(20, 0);
+        ledger.charge(FENCE, ofSeconds(20));
+        assertThat(findings.violations()).hasSize(1);
+    }
+
+    @Test
+    void overloadExtendsADeadlineButNotForEver() {
+        Deadline deadline = load.deadline(ofSeconds(10));
+        pause(30);
+        assertThat(deadline.remaining()).isEqualTo(ofSeconds(10));
+        pause(30);
+        assertThat(deadline.isOver()).isTrue();
+    }
+}
