@@ -113,6 +113,14 @@ record DataPortAddress(InetSocketAddress bind, String advertisedHost) {
         return Optional.empty();
     }
 
+    /** Returns whether only this host can use the address. */
+    boolean isLoopback(HostNetwork network) {
+        return bind.getAddress().isLoopbackAddress()
+                || literal(advertisedHost, network)
+                        .filter(InetAddress::isLoopbackAddress)
+                        .isPresent();
+    }
+
     /** Returns the advertised host with {@code port}, as host:port. */
     String advertised(int port) {
         boolean needsBrackets = advertisedHost.contains(":") && !advertisedHost.startsWith("[");

@@ -2,6 +2,7 @@ package dev.jangada.worker;
 
 import com.codahale.metrics.Gauge;
 import com.codahale.metrics.MetricRegistry;
+import dev.jangada.api.internal.DaemonThreads;
 import dev.jangada.protocol.v1.WorkerDetails;
 import dev.jangada.worker.artifact.ArtifactCache;
 import dev.jangada.worker.attempt.AttemptNames;
@@ -16,6 +17,7 @@ import dev.jangada.worker.session.WorkerRefusedException;
 import dev.jangada.worker.shuffle.ShuffleServer;
 import dev.jangada.worker.task.OutputCapture;
 import java.io.IOException;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -25,6 +27,8 @@ import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Executors;
+import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -47,7 +51,9 @@ public final class Worker implements AutoCloseable {
     private final Session session;
     private final MetricRegistry metrics;
     private final Telemetry telemetry;
-    private final DataPortAddress address;
+    private volatile DataPortAddress address;
+    private final ScheduledExecutorService addressChecks =
+            Executors.newSingleThreadScheduledExecutor(DaemonThreads.named("address-check"));
     private final AtomicBoolean isClosed = new AtomicBoolean();
     private final CountDownLatch closed = new CountDownLatch(1);
 
@@ -103,7 +109,28 @@ public final class Worker implements AutoCloseable {
             }
         }
         worker.session.start();
+        worker.followAddress();
         return worker;
+    }
+
+    private void followAddress() {
+        AddressWatcher.Listener moves = new AddressWatcher.Listener() {
+            @Override
+            public void listenOn(InetAddress local) throws IOException {
+                shuffle.moveTo(local);
+            }
+
+            @Override
+            public void advertise(DataPortAddress now) {
+                telemetry.moved(address.advertisedHost(), now.advertisedHost());
+                address = now;
+                session.advertise(now.advertised(shuffle.port()));
+            }
+        };
+        AddressWatcher watcher = new AddressWatcher(
+                configuration.dataPort(), configuration.masters(), address, HostNetwork.SYSTEM, moves);
+        var unused = addressChecks.scheduleWithFixedDelay(
+                () -> telemetry.staleAddress(watcher.check()), 0, 1, TimeUnit.SECONDS);
     }
 
     /**
@@ -293,6 +320,7 @@ public final class Worker implements AutoCloseable {
         if (!isClosed.compareAndSet(false, true)) {
             return;
         }
+        addressChecks.shutdownNow();
         session.close();
         telemetry.close();
         shuffle.close();

@@ -48,7 +48,9 @@ public abstract class ChaosTarget implements AutoCloseable {
         /** {@link ChaosTarget#limitBandwidth}. */
         BANDWIDTH,
         /** {@link ChaosTarget#fillDisk}. */
-        DISKS
+        DISKS,
+        /** {@link ChaosTarget#changeAddress} and {@link ChaosTarget#unmount}. */
+        HOSTS
     }
 
     /** What happens to the traffic on a link. */
@@ -214,6 +216,16 @@ public abstract class ChaosTarget implements AutoCloseable {
     /** Leaves no free space on the disk of a node. */
     protected Healing fillDisk(String node) throws IOException {
         throw new UnsupportedOperationException(description() + " lack " + Feature.DISKS);
+    }
+
+    /** Gives the host of a worker another IP address. */
+    protected Healing changeAddress(String worker) throws IOException {
+        throw new UnsupportedOperationException(description() + " lack " + Feature.HOSTS);
+    }
+
+    /** Leaves a worker an empty local directory in place of the shared one. */
+    protected Healing unmount(String worker) throws IOException {
+        throw new UnsupportedOperationException(description() + " lack " + Feature.HOSTS);
     }
 
     /** Describes each leaked staging directory, map output or executor process. Call it only while no job is live. */

@@ -83,7 +83,25 @@ public final class NetworkFaults {
                     new Variant(DELAY, "worker-bandwidth", WORKER.gets((node, random) -> limit(List.of(node), random))),
                     new Variant(DELAY, "all-bandwidth", (random, roles) -> limit(target.nodes(), random)));
         }
+        if (target.has(Feature.HOSTS)) {
+            all.add(new Variant(PARTITION, "worker-address", WORKER.gets((node, random) -> changeAddress(node))));
+            all.add(new Variant(PARTITION, "worker-mount", WORKER.gets((node, random) -> unmount(node))));
+        }
         return all;
+    }
+
+    /** The worker must follow the change, so this fault explains no loss. */
+    private Optional<Injection> changeAddress(String worker) throws IOException {
+        return Optional.of(
+                new Injection(worker + " has another IP address", Impact.NONE, target.changeAddress(worker)));
+    }
+
+    /** Jobs fail if the only worker lacks their files. */
+    private Optional<Injection> unmount(String worker) throws IOException {
+        return workers.size() < 2
+                ? Optional.empty()
+                : Optional.of(
+                        new Injection(worker + " lacks the shared mount", Impact.on(worker), target.unmount(worker)));
     }
 
     private List<Variant> cuts() {

@@ -26,7 +26,7 @@ public final class TestBedCluster extends MultiHostTarget {
     public static final String CLIENT = "client";
 
     /** The optional primitives that the test bed has. */
-    public static final Set<Feature> FEATURES = Set.of(Feature.BANDWIDTH, Feature.DISKS);
+    public static final Set<Feature> FEATURES = Set.of(Feature.BANDWIDTH, Feature.DISKS, Feature.HOSTS);
 
     private final Path logs;
     private final LocalCluster.Size size;
@@ -164,6 +164,23 @@ public final class TestBedCluster extends MultiHostTarget {
     protected Healing fillDisk(String node) throws IOException {
         host(node).fillDisk();
         return host(node)::freeDisk;
+    }
+
+    /** The new address is in the same subnet, and no host name resolves to it. */
+    @Override
+    protected Healing changeAddress(String worker) throws IOException {
+        String first = host(worker).address();
+        int dot = first.lastIndexOf('.') + 1;
+        String other = first.substring(0, dot) + (254 - Integer.parseInt(first.substring(dot)));
+        String change = "ip address delete %s/24 dev eth0 && ip address add %s/24 dev eth0";
+        host(worker).shell(change.formatted(first, other));
+        return () -> host(worker).shell(change.formatted(other, first));
+    }
+
+    @Override
+    protected Healing unmount(String worker) throws IOException {
+        host(worker).shell("mount -t tmpfs local '" + data() + "'");
+        return () -> host(worker).shell("umount -l '" + data() + "'");
     }
 
     /** Runs the {@code jangada} command as an operator on the client's host, in its private {@code /tmp}. */

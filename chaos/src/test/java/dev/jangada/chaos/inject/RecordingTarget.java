@@ -103,6 +103,16 @@ final class RecordingTarget extends ChaosTarget {
     }
 
     @Override
+    protected Healing changeAddress(String worker) {
+        return record("address " + worker);
+    }
+
+    @Override
+    protected Healing unmount(String worker) {
+        return record("unmount " + worker);
+    }
+
+    @Override
     protected Optional<ProcessHandle> server(String node) {
         return Optional.empty();
     }

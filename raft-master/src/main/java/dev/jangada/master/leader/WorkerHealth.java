@@ -23,7 +23,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.function.LongSupplier;
 import java.util.regex.Pattern;
 import org.slf4j.Logger;
@@ -52,6 +54,8 @@ final class WorkerHealth {
     private final Map<WorkerId, Long> fullDisks = new TreeMap<>();
     private final Map<WorkerId, Long> freeBytes = new TreeMap<>();
     private final Map<WorkerId, List<StorageOutage>> storageOutages = new TreeMap<>();
+
+    private final Set<WorkerId> staleAddresses = new TreeSet<>();
 
     /** The last round of each trusted worker. */
     private final Map<WorkerId, Round> rounds = new TreeMap<>();
@@ -99,11 +103,17 @@ final class WorkerHealth {
         }
     }
 
+    /** Records whether a worker's advertised host still leads to it. */
+    void checkedAddress(WorkerId worker, boolean isValid) {
+        isStale |= isValid ? staleAddresses.remove(worker) : staleAddresses.add(worker);
+    }
+
     /** Updates the sets of workers and masters. Called about once per second. */
     void update(ClusterState state) {
         rounds.keySet().removeIf(worker -> !isTrusted(state, worker));
         storageOutages.keySet().removeIf(worker -> !isTrusted(state, worker));
         fullDisks.keySet().removeIf(worker -> !isTrusted(state, worker));
+        staleAddresses.removeIf(worker -> !isTrusted(state, worker));
         freeBytes.keySet().removeIf(worker -> !isTrusted(state, worker));
         hostIds = new LinkedHashMap<>();
         for (WorkerId id : rounds.keySet()) {
@@ -138,7 +148,7 @@ final class WorkerHealth {
     Availability availability(ClusterState state) {
         if (isStale) {
             isStale = false;
-            soft.decided(Availability.of(state, links.failedLinks(), fullDisks)
+            soft.decided(Availability.of(state, links.failedLinks(), fullDisks, staleAddresses)
                     .with(DiskSpace.of(state, freeBytes))
                     .with(storageOutages.values().stream().flatMap(List::stream).toList()));
         }

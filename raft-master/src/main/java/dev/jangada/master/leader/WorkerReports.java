@@ -146,6 +146,8 @@ final class WorkerReports {
         if (report.hasMetrics()) {
             soft.measured(worker.worker(), report.getMetrics());
             health.measured(worker.worker(), report.getMetrics().getResources());
+            health.checkedAddress(
+                    worker.worker(), report.getMetrics().getStaleAddress().isEmpty());
             health.probedStorage(worker.worker(), report.getMetrics().getUnreachableStorageList());
         }
         if (report.hasProbeResults()) {

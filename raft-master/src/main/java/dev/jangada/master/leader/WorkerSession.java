@@ -59,6 +59,8 @@ final class WorkerSession {
     private final List<AttemptRef> settledLosses = new ArrayList<>();
     private final UploadRequests uploads = new UploadRequests();
     private final List<WorkerToken> departed = new ArrayList<>();
+    private final boolean hasMoved;
+    private final Set<WorkerRef> moved = new LinkedHashSet<>();
     private Optional<WorkerRef> ref = Optional.empty();
     private boolean isDirty;
     private boolean hasAskedForDrain;
@@ -82,6 +84,7 @@ final class WorkerSession {
         this.profile = WorkerCodec.decode(hello.getDetails());
         this.reportedEpoch = hello.getEpoch();
         this.resources = hello.getResources();
+        this.hasMoved = hello.getMoved();
         for (AttemptRef held : hello.getHeldList()) {
             given.add(IdCodec.decode(held));
         }
@@ -244,6 +247,15 @@ final class WorkerSession {
         }
     }
 
+    /** Queues the address of {@code other}, if it has ever changed. This worker may know an older one. */
+    void learnAddressOf(WorkerSession other) {
+        if (other.hasMoved && other.ref.isPresent()) {
+            located.remove(IdCodec.encode(other.ref.get()));
+            moved.add(other.ref.get());
+            isDirty = true;
+        }
+    }
+
     /** Records a drain request, and returns whether it is the first one on this stream. */
     boolean askForDrain() {
         boolean isFirst = !hasAskedForDrain;
@@ -322,6 +334,10 @@ final class WorkerSession {
         settledLosses.clear();
         uploads.update(state, me.get(), given::contains, nowMillis, out);
         addDepartures(state, out);
+        if (!moved.isEmpty()) {
+            steps.keySet().stream().sorted().forEach(step -> outputs.addLocations(step, moved, out));
+            moved.clear();
+        }
         forgetJobs(state, me.get(), out);
         return out.finish();
     }

@@ -92,6 +92,11 @@ final class WorkerSessions {
             }
         }
         session.registered(worker, terms.term());
+        // Both directions, because a reader may have been without a leader when the other worker moved.
+        for (WorkerSession other : byWorker.values()) {
+            other.learnAddressOf(session);
+            session.learnAddressOf(other);
+        }
         mayHaveDirectives = true;
     }
 

@@ -206,6 +206,19 @@ public final class LeaderConnection {
                 now);
     }
 
+    /** Registers again with a new address. Hellos that are under way have the old one, so they are abandoned. */
+    public void advertise(String address, long now) {
+        core.moved(address);
+        MasterStream stream = current;
+        if (stream == null) {
+            search.end(null);
+            search.begin(address, "this worker's address has changed", now);
+        } else {
+            leave(stream, "this worker's address has changed", now);
+            search.ask(stream.address(), now);
+        }
+    }
+
     private void leave(MasterStream stream, String reason, long now) {
         core.streamLost();
         current = null;

@@ -117,6 +117,11 @@ public final class Session implements AutoCloseable {
         return drained;
     }
 
+    /** Registers a new address of the data port, as host:port. Attempts keep running, and outputs stay valid. */
+    public void advertise(String address) {
+        inbox.add(() -> connection.advertise(address, now));
+    }
+
     /** Stops all attempts and releases them to the leader. */
     public void releaseAll() {
         inbox.add(() -> {

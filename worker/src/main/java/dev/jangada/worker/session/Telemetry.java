@@ -70,6 +70,7 @@ public final class Telemetry implements AutoCloseable {
     private final AtomicReference<@Nullable WorkerMetrics> unreported = new AtomicReference<>();
     private volatile Resources resources;
     private volatile String probeAddress = "";
+    private volatile String staleAddress = "";
     private volatile SessionStatus status =
             new SessionStatus(false, false, "no master has been contacted yet", System.nanoTime());
 
@@ -120,6 +121,7 @@ public final class Telemetry implements AutoCloseable {
                 .setDiskWriteMillis(diskMillis.getCount())
                 .addAllUnreachableStorage(storageProber.poll(monotonicMillis()))
                 .setProbeAddress(probeAddress)
+                .setStaleAddress(staleAddress)
                 .setClockMillis(System.currentTimeMillis())
                 .setShuttingDown(status.isDraining())
                 .build());
@@ -128,6 +130,16 @@ public final class Telemetry implements AutoCloseable {
     /** Sets the address of the health probes, which is reported to the leader. */
     public void probedAt(String address) {
         probeAddress = address;
+    }
+
+    /** Updates the address of the health probes after the advertised host has changed. */
+    public void moved(String oldHost, String newHost) {
+        probeAddress = probeAddress.replace(oldHost + ":", newHost + ":");
+    }
+
+    /** Sets the advertised host if it no longer leads to this host. An empty string means that it does. */
+    public void staleAddress(String host) {
+        staleAddress = host;
     }
 
     /** Returns the liveness probe. If it fails, the process must be restarted. */

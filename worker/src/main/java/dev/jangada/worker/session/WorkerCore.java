@@ -42,7 +42,8 @@ public final class WorkerCore {
     /** A leader relies on at most the last 20,000 locations that it sent. */
     private static final int MAX_LOCATIONS = 30_000;
 
-    private final Identity self;
+    private Identity self;
+    private boolean hasMoved;
     private final OutgoingReports reports = new OutgoingReports();
     private final Map<AttemptRef, HeldAttempt> held = new LinkedHashMap<>();
     private final Set<AttemptRef> stopping = new LinkedHashSet<>();
@@ -133,6 +134,7 @@ public final class WorkerCore {
                 .setIncarnation(self.incarnation())
                 .setEpoch(epoch)
                 .setDetails(self.details())
+                .setMoved(hasMoved)
                 .addAllHeld(held.keySet())
                 .addAllUploading(uploading)
                 .addAllUploading(reports.uploads())
@@ -142,6 +144,15 @@ public final class WorkerCore {
         jobs.forEach((job, version) ->
                 hello.addKnownJobs(JobVersion.newBuilder().setJob(job).setMapOutputsVersion(version)));
         return WorkerMessage.newBuilder().setHello(hello).build();
+    }
+
+    /** Changes the address in later Hellos. */
+    void moved(String address) {
+        hasMoved = true;
+        self = new Identity(
+                self.worker(),
+                self.incarnation(),
+                self.details().toBuilder().setAddress(address).build());
     }
 
     /** Records that the stream has closed. Attempts keep running. */
@@ -290,7 +301,9 @@ public final class WorkerCore {
             }
         }
         Long known = jobs.get(changes.getJob());
-        if (known != null && changes.getToVersion() == 0 && changes.getDepartedCount() > 0) {
+        if (known != null
+                && changes.getToVersion() == 0
+                && changes.getDepartedCount() + changes.getWorkersCount() > 0) {
             out.add(new Instruction.UpdateMapOutputs(changes));
         }
         if (known == null || changes.getToVersion() <= known) {

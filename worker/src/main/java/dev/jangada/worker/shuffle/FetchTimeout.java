@@ -12,7 +12,7 @@ import java.util.function.BooleanSupplier;
  * <p>The wait ends after {@link #MAX_MILLIS}, or as soon as the leader declares the output lost. A hung worker
  * therefore delays a job no more than a killed one does, plus the time that the leader needs to fence it.
  *
- * @param isLost tests whether the output being read has been declared lost
+ * @param isLost tests whether the output being read has been declared lost, or its worker has a new address
  */
 record FetchTimeout(BooleanSupplier isLost) {
     /** The policy for connections that fetch no output. */

@@ -127,6 +127,16 @@ public final class MapOutputTable {
         return ended.getOrDefault(map, version);
     }
 
+    /** Returns the latest known address of a worker, which may have moved since {@code holder} was looked up. */
+    public String addressOf(WorkerLocation holder) {
+        return workers.getOrDefault(holder.getWorker(), holder).getAddress();
+    }
+
+    /** Returns whether no change has been applied. */
+    public boolean isEmpty() {
+        return version == 0 && departed.isEmpty() && workers.isEmpty();
+    }
+
     /** Returns whether the leader has said that a worker has left. A drained worker may have returned since. */
     public boolean hasDeparted(WorkerToken worker) {
         return departed.contains(worker);

@@ -3,6 +3,7 @@ package dev.jangada.worker.shuffle;
 import dev.jangada.protocol.v1.AttemptRef;
 import dev.jangada.protocol.v1.MapOutputs;
 import dev.jangada.protocol.v1.ResultDescription;
+import dev.jangada.protocol.v1.WorkerLocation;
 import dev.jangada.protocol.v1.WorkerToken;
 import dev.jangada.worker.shuffle.MapOutputTable.Location;
 import java.util.Collection;
@@ -39,6 +40,11 @@ public final class MapOutputTracker {
     /** Returns the number of workers that have left. */
     public synchronized int departures() {
         return table.departures();
+    }
+
+    /** Returns the latest known address of a worker. */
+    public synchronized String addressOf(WorkerLocation holder) {
+        return table.addressOf(holder);
     }
 
     /** Returns the table's version. */

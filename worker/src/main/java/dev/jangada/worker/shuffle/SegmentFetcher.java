@@ -212,7 +212,7 @@ public final class SegmentFetcher implements SegmentSource, Closeable {
                 return;
             }
             ShuffleClient reader = new ShuffleClient(
-                    next.get().getAddress(),
+                    () -> access.step().addressOf(next.get()),
                     access.tls(),
                     output -> access.outputs().isLost(output) || prefersStorage(next.get(), output));
             readers.put(next.get(), reader);
@@ -353,7 +353,7 @@ public final class SegmentFetcher implements SegmentSource, Closeable {
         List<LostOutput> unreachable = new ArrayList<>();
         others.values().stream()
                 .limit(HOLDERS_TRIED)
-                .forEach(place -> DataPortProbe.failure(place.holder().getAddress())
+                .forEach(place -> DataPortProbe.failure(access.step().addressOf(place.holder()))
                         .filter(reason -> !stored.has(place))
                         .ifPresent(reason ->
                                 unreachable.add(lost(place, FetchErrorKind.FETCH_ERROR_KIND_UNREACHABLE, reason))));

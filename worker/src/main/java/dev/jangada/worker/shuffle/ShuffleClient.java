@@ -15,6 +15,7 @@ import java.util.Deque;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -32,7 +33,10 @@ final class ShuffleClient implements Closeable {
     private static final int CONNECT_MILLIS = 2_000;
     private static final long PAUSE_MILLIS = 50;
 
-    private final String address;
+    /** Supplies the worker's latest address. */
+    private final Supplier<String> latestAddress;
+
+    private final Predicate<AttemptRef> isLost;
     private final ShuffleClientTls tls;
     private final FetchTimeout timeout;
     /**
@@ -42,6 +46,7 @@ final class ShuffleClient implements Closeable {
     private final Deque<FetchRequest> asked = new ArrayDeque<>();
 
     private @Nullable ShuffleConnection connection;
+    private String address;
     private int failures;
 
     /** The length of the current segment, or -1 until its response header has arrived. */
@@ -52,14 +57,24 @@ final class ShuffleClient implements Closeable {
     private boolean isAnswered;
 
     ShuffleClient(String address, ShuffleClientTls tls) {
-        this(address, tls, output -> false);
+        this(() -> address, tls, output -> false);
     }
 
     /** Creates a client that stops waiting for an output once {@code isLost} returns true for it. */
-    ShuffleClient(String address, ShuffleClientTls tls, Predicate<AttemptRef> isLost) {
-        this.timeout = new FetchTimeout(() -> isLost.test(asked.element().getMap()));
+    ShuffleClient(Supplier<String> latestAddress, ShuffleClientTls tls, Predicate<AttemptRef> isLost) {
+        this.timeout = new FetchTimeout(() -> isLost() || hasMoved());
         this.tls = tls;
-        this.address = address;
+        this.isLost = isLost;
+        this.latestAddress = latestAddress;
+        this.address = latestAddress.get();
+    }
+
+    private boolean isLost() {
+        return isLost.test(asked.element().getMap());
+    }
+
+    private boolean hasMoved() {
+        return !address.equals(latestAddress.get());
     }
 
     /** Returns the number of outstanding requests. */
@@ -128,7 +143,7 @@ final class ShuffleClient implements Closeable {
 
     /** Returns a connection that is positioned in the data of the current segment. Connects if necessary. */
     private ShuffleConnection answered() throws IOException {
-        if (connection == null && failures > 0 && timeout.isLost().getAsBoolean()) {
+        if (connection == null && failures > 0 && isLost()) {
             throw FetchException.broken("it does not answer, and its output has been declared lost", null);
         }
         ShuffleConnection open = connection == null ? connect() : connection;
@@ -172,7 +187,11 @@ final class ShuffleClient implements Closeable {
             Thread.currentThread().interrupt();
             throw new InterruptedIOException("the attempt was told to stop");
         }
-        if (failures >= MAX_TRIES || timeout.isLost().getAsBoolean()) {
+        if (hasMoved()) { // Failures at the old address say nothing about the worker.
+            address = latestAddress.get();
+            failures = 0;
+        }
+        if (failures >= MAX_TRIES || isLost()) {
             throw FetchException.broken(message, cause);
         }
     }

@@ -14,6 +14,7 @@ import io.netty.handler.timeout.IdleStateHandler;
 import io.netty.util.concurrent.DefaultThreadFactory;
 import java.io.Closeable;
 import java.io.IOException;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.util.concurrent.TimeUnit;
 
@@ -35,8 +36,9 @@ public final class ShuffleServer implements Closeable {
     /** Each connection may hold several open files. */
     static final int MAX_CONNECTIONS = 4096;
 
-    private final Channel listening;
+    private final ServerBootstrap bootstrap;
     private final EventLoopGroup threads;
+    private volatile Channel listening;
 
     /** Limits the number of open connections. Further clients wait in the kernel's backlog. */
     private static final class Acceptor {
@@ -60,7 +62,8 @@ public final class ShuffleServer implements Closeable {
         }
     }
 
-    private ShuffleServer(Channel listening, EventLoopGroup threads) {
+    private ShuffleServer(ServerBootstrap bootstrap, Channel listening, EventLoopGroup threads) {
+        this.bootstrap = bootstrap;
         this.listening = listening;
         this.threads = threads;
     }
@@ -79,7 +82,7 @@ public final class ShuffleServer implements Closeable {
         Acceptor acceptor = new Acceptor(connections);
         EventLoopGroup threads = new MultiThreadIoEventLoopGroup(
                 THREADS, new DefaultThreadFactory("shuffle-server", true), NioIoHandler.newFactory());
-        ChannelFuture bound = new ServerBootstrap()
+        ServerBootstrap bootstrap = new ServerBootstrap()
                 .group(threads)
                 .channel(NioServerSocketChannel.class)
                 .option(ChannelOption.SO_BACKLOG, WAITING_CONNECTIONS)
@@ -99,15 +102,29 @@ public final class ShuffleServer implements Closeable {
                                 .addLast(new RequestDecoder())
                                 .addLast(new RequestHandler(service));
                     }
-                })
-                .bind(address)
-                .awaitUninterruptibly();
-        ShuffleServer server = new ShuffleServer(bound.channel(), threads);
+                });
+        ChannelFuture bound = bootstrap.bind(address).awaitUninterruptibly();
+        ShuffleServer server = new ShuffleServer(bootstrap, bound.channel(), threads);
         if (!bound.isSuccess()) {
             server.close();
             throw new IOException("cannot listen on " + address, bound.cause());
         }
         return server;
+    }
+
+    /**
+     * Listens on another address of this host instead, with the same port. Open connections stay open.
+     *
+     * @throws IOException if the address cannot be bound; the server then keeps its old address
+     */
+    public void moveTo(InetAddress address) throws IOException {
+        ChannelFuture bound = bootstrap.bind(address, port()).awaitUninterruptibly();
+        if (!bound.isSuccess()) {
+            throw new IOException("cannot listen on " + address.getHostAddress() + ": " + bound.cause(), bound.cause());
+        }
+        Channel old = listening;
+        listening = bound.channel();
+        old.close().awaitUninterruptibly();
     }
 
     /** Returns the port that the server listens on. */

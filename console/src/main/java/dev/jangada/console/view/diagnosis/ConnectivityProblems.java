@@ -15,6 +15,7 @@ import dev.jangada.core.value.FailedAttempt;
 import dev.jangada.master.leader.SoftState;
 import dev.jangada.protocol.v1.MasterInfo;
 import dev.jangada.protocol.v1.Problem;
+import dev.jangada.protocol.v1.WorkerMetrics;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -32,7 +33,8 @@ public final class ConnectivityProblems {
 
     /** Returns the problems of the cluster, causes before their effects. */
     static List<Problem> all(ClusterState state, SoftState soft, List<MasterInfo> masters) {
-        List<Problem> problems = new ArrayList<>(links(state, soft.availability(), masters));
+        List<Problem> problems = new ArrayList<>(staleAddresses(state, soft));
+        problems.addAll(links(state, soft.availability(), masters));
         problems.addAll(storage(soft.availability().storageOutages().stream()));
         soft.stalls().stream()
                 .limit(MAX_SUBJECTS)
@@ -85,6 +87,22 @@ public final class ConnectivityProblems {
                         byMaster.values().stream().map(ConnectivityProblems::unreachableMaster),
                         byWorker.entrySet().stream()
                                 .map(entry -> unreachable(entry.getKey(), entry.getValue(), availability)))
+                .limit(MAX_SUBJECTS)
+                .toList();
+    }
+
+    private static List<Problem> staleAddresses(ClusterState state, SoftState soft) {
+        return state.workers().stream()
+                .flatMap(worker -> soft.metrics(worker.id()).map(WorkerMetrics::getStaleAddress).stream()
+                        .filter(host -> !host.isEmpty())
+                        .map(host -> Problems.of(
+                                EventKind.LINK_DOWN,
+                                "worker/" + worker.id(),
+                                "Worker " + worker.id() + " advertises " + host
+                                        + ", which no longer leads to its host.",
+                                "Update the DNS record, or restart the worker with a new --advertised-host and"
+                                        + " --listen-host. Without these options, a worker follows changes of its address.",
+                                "")))
                 .limit(MAX_SUBJECTS)
                 .toList();
     }

@@ -84,12 +84,22 @@ public final class Availability {
         this.unavailable = Collections.unmodifiableMap(unavailable);
     }
 
+    /** Computes the availability of workers whose addresses are valid. */
+    static Availability of(ClusterState state, List<FailedLink> failedLinks, Map<WorkerId, Long> fullDisks) {
+        return of(state, failedLinks, fullDisks, Set.of());
+    }
+
     /**
      * Computes the availability of the active workers in {@code state}.
      *
      * @param fullDisks the free bytes of each worker whose disk counts as full
+     * @param staleAddresses the workers that advertise an address that they no longer have; a failed link is their fault
      */
-    public static Availability of(ClusterState state, List<FailedLink> failedLinks, Map<WorkerId, Long> fullDisks) {
+    public static Availability of(
+            ClusterState state,
+            List<FailedLink> failedLinks,
+            Map<WorkerId, Long> fullDisks,
+            Set<WorkerId> staleAddresses) {
         if (failedLinks.isEmpty() && fullDisks.isEmpty()) {
             return ALL;
         }
@@ -107,8 +117,10 @@ public final class Availability {
             }
         });
         Map<WorkerId, Set<WorkerId>> conflicts = conflicts(failedLinks);
+        List<WorkerId> order = byPreference(slots, conflicts, failing(state));
+        order.sort(Comparator.comparing(staleAddresses::contains));
         // The largest set without conflicts is NP-hard to find. The greedy choice is exact for a clean partition.
-        for (WorkerId worker : byPreference(slots, conflicts, failing(state))) {
+        for (WorkerId worker : order) {
             if (!unavailable.containsKey(worker)) {
                 conflicts.getOrDefault(worker, Set.of()).stream()
                         .filter(slots::containsKey)

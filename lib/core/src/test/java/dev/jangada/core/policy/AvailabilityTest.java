@@ -52,6 +52,16 @@ class AvailabilityTest {
     }
 
     @Test
+    void workerWithAStaleAddressIsBlamedForTheLinksToIt() {
+        List<FailedLink> cuts = List.of(cut(w2, w1));
+
+        assertThat(out(Availability.of(world.state(), cuts, Map.of(), Set.of(w1.worker()))))
+                .containsExactly("w1");
+        assertThat(out(Availability.of(world.state(), List.of(), Map.of(), Set.of(w1.worker()))))
+                .isEmpty();
+    }
+
+    @Test
     void availableWorkersAreAMaximalConnectedSetInEveryGraphOfFive() {
         List<WorkerRef> all = List.of(w1, w2, world.worker("w3"), world.worker("w4"), world.worker("w5"));
         List<FailedLink> pairs = new ArrayList<>();

@@ -62,6 +62,13 @@ public final class MapOutputLists {
         }
     }
 
+    /** Adds the current locations of {@code workers} to {@code out}, for the readers of a step. */
+    public void addLocations(StepId step, Set<WorkerRef> workers, DirectiveBuilder out) {
+        MapOutputs.Builder places = MapOutputs.newBuilder().setJob(step.value());
+        workers.forEach(worker -> places.addWorkers(locate(state, worker)));
+        out.mapOutputs(places.build());
+    }
+
     private List<MapOutputs> make(Step step, long version) {
         List<MapOutputChange> changes = step.mapOutputsSince(version);
         List<MapOutputs> all = new ArrayList<>();

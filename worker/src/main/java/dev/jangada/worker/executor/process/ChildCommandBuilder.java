@@ -190,6 +190,7 @@ public record ChildCommandBuilder(
         }
         // A restarted worker may have a new address. Cache DNS results for one second, as the worker does.
         command.add("-Dsun.net.inetaddr.ttl=1");
+        command.add("-Dsun.net.inetaddr.negative.ttl=1");
         command.add("-Dnetworkaddress.cache.ttl=1");
         command.add(
                 "-Djava.util.concurrent.ForkJoinPool.common.threadFactory=" + CommonPoolThreadFactory.class.getName());

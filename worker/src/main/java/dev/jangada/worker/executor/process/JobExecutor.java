@@ -106,7 +106,7 @@ final class JobExecutor implements ChildProcess.Owner {
         /** Sends the description and all map outputs to a child. */
         void sendTo(ChildProcess child) {
             child.send(ExecutorCommand.newBuilder().setDescribe(description).build());
-            if (outputs.version() > 0 || outputs.departures() > 0) {
+            if (!outputs.isEmpty()) {
                 child.send(ExecutorCommand.newBuilder()
                         .setMapOutputs(outputs.snapshot())
                         .build());

@@ -1,0 +1,183 @@
+package dev.jangada.chaos.testbed;
+
+import static dev.jangada.api.type.Type.LONG;
+import static dev.jangada.api.type.Type.TEXT;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+import static org.junit.jupiter.api.Assumptions.abort;
+
+import dev.jangada.api.JobBuilder;
+import dev.jangada.api.JobDefinition;
+import dev.jangada.api.text.Utf8;
+import dev.jangada.chaos.fault.Healing;
+import dev.jangada.cli.cluster.LocalCluster;
+import dev.jangada.client.Jangada;
+import dev.jangada.client.Job;
+import dev.jangada.client.JobHandle;
+import dev.jangada.client.JobState;
+import dev.jangada.client.JobStatus;
+import dev.jangada.client.OutputPart;
+import dev.jangada.client.WorkerStatus;
+import dev.jangada.testsupport.Timeouts;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Base64;
+import java.util.List;
+import java.util.Random;
+import java.util.concurrent.locks.LockSupport;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.CleanupMode;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Changes the address, the shared mount and the link of one of two workers, which have the default settings. */
+class ChangingMachinesIT {
+    private static final int MAPS = 12;
+    private static final int REDUCERS = 4;
+    private static final int LINE_BYTES = 8;
+
+    @TempDir(cleanup = CleanupMode.ON_SUCCESS)
+    private static Path directory;
+
+    private static TestBedCluster cluster;
+    private static Jangada client;
+
+    private final List<Healing> faults = new ArrayList<>();
+
+    /** Each map task writes random keys of 256 bytes. The last one waits while the file {@code gate} exists. */
+    public static final class Gated implements JobDefinition {
+        @Override
+        public void define(JobBuilder job) {
+            Path gate = Path.of(job.arguments().required("gate", "FILE"));
+            int keys = Integer.parseInt(job.arguments().required("keys", "NUMBER"));
+            job.readText()
+                    .map(TEXT, LONG, (line, out) -> {
+                        int number = Integer.parseInt(line.toString());
+                        while (number == MAPS - 1 && Files.exists(gate)) {
+                            LockSupport.parkNanos(20_000_000);
+                        }
+                        Random random = new Random(number);
+                        byte[] key = new byte[192];
+                        for (int i = 0; i < keys; i++) {
+                            random.nextBytes(key);
+                            out.emit(Utf8.of(Base64.getEncoder().encodeToString(key)), 1);
+                        }
+                    })
+                    .sum()
+                    .writeText();
+        }
+    }
+
+    @BeforeAll
+    static void start() throws IOException {
+        TestBed.unavailableReason().ifPresent(why -> abort("SKIPPED: " + why));
+        cluster = TestBedCluster.create(directory, new LocalCluster.Size(1, 2, 2, "process"));
+        // The sandboxes of w2 see its later mounts, as under systemd. Those of w1 keep the mounts that they began with.
+        cluster.host("w2").shell("mount --make-shared " + cluster.data());
+        cluster.start();
+        client = Jangada.connect(cluster.masterAddresses());
+        StringBuilder lines = new StringBuilder();
+        for (int i = 0; i < MAPS; i++) {
+            lines.append("%07d\n".formatted(i));
+        }
+        Files.writeString(Files.createDirectory(cluster.data().resolve("in")).resolve("numbers"), lines);
+    }
+
+    @AfterEach
+    void heal() throws Exception {
+        Files.deleteIfExists(gate());
+        cluster.bed().heal();
+        for (Healing fault : faults) {
+            fault.run();
+        }
+        faults.clear();
+        await().atMost(Timeouts.MEDIUM)
+                .untilAsserted(() -> assertThat(output("status")).doesNotContain("DEGRADED"));
+    }
+
+    @AfterAll
+    static void stop() throws IOException {
+        if (client != null) {
+            client.close();
+        }
+        if (cluster != null) {
+            cluster.close();
+        }
+    }
+
+    /** The gate is in the input directory, where a sandbox can read it. Its name is not that of an input file. */
+    private static Path gate() {
+        return cluster.data().resolve("in/_gate");
+    }
+
+    private static Job job(String output, int keys) {
+        return Job.of(Gated.class)
+                .input(cluster.data().resolve("in"))
+                .output(cluster.data().resolve(output))
+                .arg("gate", gate().toString())
+                .arg("keys", String.valueOf(keys))
+                .splitSize(LINE_BYTES)
+                .reducers(REDUCERS);
+    }
+
+    /** Returns when all map tasks but the last have finished, and {@code holder} has some of their outputs. */
+    private static JobHandle runToGate(Job job, String holder) throws IOException {
+        Files.createFile(gate());
+        JobHandle handle = client.submit(job);
+        await().atMost(Timeouts.LONG)
+                .until(() -> handle.status().stages().stream()
+                        .anyMatch(stage -> stage.tasks() == MAPS && stage.committed() == MAPS - 1));
+        assertThat(worker(holder).outputs()).isPositive();
+        return handle;
+    }
+
+    private static JobStatus awaitOutput(JobHandle job, String output, int keys) throws IOException {
+        JobStatus status = job.await(Timeouts.LONG);
+        assertThat(status.state()).isEqualTo(JobState.SUCCEEDED);
+        long records = 0;
+        for (OutputPart part : status.parts()) {
+            records += Files.readAllLines(cluster.data().resolve(output).resolve(part.name()))
+                    .size();
+        }
+        assertThat(records).isEqualTo((long) MAPS * keys);
+        System.out.println(output + ": " + status.duration().orElseThrow() + ", " + status.attempts());
+        return status;
+    }
+
+    private static WorkerStatus worker(String id) {
+        return client.workers().stream()
+                .filter(worker -> worker.id().equals(id))
+                .findFirst()
+                .orElseThrow();
+    }
+
+    private static String output(String command) throws IOException {
+        return cluster.jangada(command.split(" ")).output().replaceAll("\\s+", " ");
+    }
+
+    private static void awaitStatus(String... expected) {
+        await().atMost(Timeouts.MEDIUM)
+                .untilAsserted(() -> assertThat(output("status")).contains(expected));
+    }
+
+    @Test
+    void outputsOfAWorkerWithANewAddressAreFetchedFromThere() throws IOException {
+        WorkerStatus before = worker("w2");
+        JobHandle job = runToGate(job("moved", 10).withoutSpeculation(), "w2");
+
+        faults.add(cluster.changeAddress("w2"));
+        Files.delete(gate());
+
+        JobStatus status = awaitOutput(job, "moved", 10);
+        assertThat(status.attempts().started())
+                .as("with the plan and the publication")
+                .isEqualTo(MAPS + REDUCERS + 2);
+        assertThat(worker("w2").address()).isNotEqualTo(before.address());
+        assertThat(worker("w2").epoch()).isEqualTo(before.epoch());
+        assertThat(client.workers()).allMatch(worker -> worker.reason().isEmpty(), "gets tasks");
+    }
+}
