@@ -53,6 +53,7 @@ nav:
           - guides/write-a-job.md
           - guides/test-a-job.md
           - guides/submit-a-job.md
+          - guides/schedulers.md
           - guides/tables.md
           - guides/joins.md
           - guides/iteration.md

@@ -25,6 +25,7 @@ x-client: &client
   <<: *jangada
   environment:
     JANGADA_MASTERS: /etc/jangada
+    JANGADA_CLIENT_TIMEOUT: 5m # a command may start before the masters listen
 
 x-master: &master
   <<: *jangada

@@ -20,6 +20,13 @@ export interface Settings {
   warehouse?: string;
   /** The interpreter on the workers. The default is `node`, or this interpreter without a cluster. */
   node?: string;
+  /**
+   * Identifies one `exec`, `put` or `putAll` on a cluster. A second call with it waits for the first job, and returns its
+   * result. A different job with the same token is refused. Reads ignore it.
+   */
+  token?: string;
+  /** How many milliseconds to wait for a leader without progress. It does not limit how long a job may run. */
+  clientTimeout?: number;
   /** Further options of `jangada run`, such as `['--reducers', '8']`. */
   options?: string[];
 }

@@ -2,6 +2,7 @@
 // Submits map and reduce jobs over named data sets. index.d.ts documents the API.
 
 const childProcess = require('node:child_process');
+const crypto = require('node:crypto');
 const fs = require('node:fs');
 const os = require('node:os');
 const path = require('node:path');
@@ -9,7 +10,7 @@ const values = require('./values.js');
 
 const SHIPPED = '.jangada-node';
 const FUNCTIONS = ['map', 'compact', 'reduce'];
-const SETTINGS = ['masters', 'warehouse', 'node', 'options'];
+const SETTINGS = ['masters', 'warehouse', 'node', 'token', 'clientTimeout', 'options'];
 const PARAMETERS = [...FUNCTIONS, ...SETTINGS,
   'data', 'keys', 'out', 'memory', 'rounds', 'context', 'files', 'collect', 'deterministic', 'name'];
 const MAX_ERROR_LENGTH = 16 << 10;
@@ -91,15 +92,19 @@ async function submit(plan, settings, {sources = {}, context = null, files = [],
     const isRemote = settings.masters || process.env.JANGADA_MASTERS;
     const command = [settings.node ?? (isRemote ? 'node' : process.execPath), `${SHIPPED}/worker.js`];
     const planText = values.stringify({protocol: 1, name: plan.name, command, context: plan.stages, nodes: plan.nodes, ...flags});
+    // The path of the rows differs in each call, so this hash tells a repeated call from a different one.
+    const rowsHash = rows ? crypto.createHash('sha256').update(rows).digest('hex') : null;
     const resultFile = path.join(directory, 'result');
     const status = JSON.parse(await launch([
       'run', '-o', 'json', `--plan=${write('plan.json', planText)}`,
-      `--file=${write('job.json', values.stringify({sources, context}))}#${SHIPPED}/job.json`,
+      `--file=${write('job.json', values.stringify({sources, context, rowsHash}))}#${SHIPPED}/job.json`,
       ...['package.json', 'values.js', 'worker.js'].map((name) => `--file=${path.join(__dirname, name)}#${SHIPPED}/${name}`),
       ...files.map((file) => `--file=${file}`),
       ...['masters', 'warehouse'].filter((name) => settings[name]).map((name) => `--${name}=${settings[name]}`),
+      ...(settings.token == null ? [] : [`--token=${settings.token}`]),
+      ...(settings.clientTimeout == null ? [] : [`--client-timeout=${settings.clientTimeout}ms`]),
       ...(collect ? [`--collect=${resultFile}`] : []),
-      ...(rows ? [write('rows.jsonl', rows), '--upload'] : []),
+      ...(rows ? [write('plan.json.input', rows), '--upload'] : []),
       ...(settings.options ?? []),
     ]));
     const text = collect ? new TextDecoder('utf-8', {fatal: true}).decode(fs.readFileSync(resultFile)) : '';
@@ -113,7 +118,7 @@ async function submit(plan, settings, {sources = {}, context = null, files = [],
 async function read(name, keys, settings) {
   const plan = new Plan(`read-${name}`);
   plan.add('write', plan.add('load', null, {name, keys}), {format: 'json'});
-  return (await submit(plan, {...settings, options: []}, {collect: true})).pairs;
+  return (await submit(plan, {...settings, token: null, options: []}, {collect: true})).pairs;
 }
 
 function sourceOf(name, fn) {

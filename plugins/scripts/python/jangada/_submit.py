@@ -22,6 +22,7 @@ usage: {script} INPUT... [--output DIR] [--arg NAME=VALUE] [--python PATH] [OPTI
   --arg NAME=VALUE  an argument for the job; may be repeated
   --file PATH       a further file or directory that the functions need; may be repeated
   --masters PROFILE run on a cluster instead of this machine
+  --token TOKEN     on a cluster, attach to the job that this token has already submitted
   --python PATH     the interpreter on the workers (default: python3, or this one without a cluster)
   --explain         show the steps of the job without running it
 
@@ -69,6 +70,8 @@ def submit(
     *inputs: str | os.PathLike,
     output: str | os.PathLike | None = None,
     args: Mapping[str, object] | None = None,
+    token: str | None = None,
+    client_timeout: float | None = None,
     options: Iterable[str] = (),
 ) -> Result:
     """Runs a job from a program, and waits for it.
@@ -78,15 +81,19 @@ def submit(
         inputs: Paths, each optionally preceded by ``NAME=``.
         output: The output directory, unless the job saves a data set or discards its result.
         args: The job's arguments. They are converted to strings.
+        token: Identifies this submission on a cluster. A second call with it waits for the first job, and returns its result.
+        client_timeout: How many seconds to wait for a leader without progress. It does not limit how long the job may run.
         options: Further options of ``jangada run``, such as ``["--overwrite"]``.
 
     Raises:
         DefinitionError: If the definition or its arguments are invalid.
-        JobFailed: If the job was refused, has failed or was cancelled.
+        JobFailed: If the job was refused, has failed or was cancelled, or if its outcome is unknown (exit code 7).
     """
     _check_not_in_task()
     words = [f"--arg={name}={value}" for name, value in (args or {}).items()] + list(options)
     words += [] if output is None else [f"--output={os.fspath(output)}"]
+    words += [] if token is None else [f"--token={token}"]
+    words += [] if client_timeout is None else [f"--client-timeout={round(client_timeout * 1000)}ms"]
     code, printed = _launch(define, [*words, "-o", "json", "--", *(os.fspath(path) for path in inputs)], captures_output=True)
     status = json.loads(printed) if printed.startswith(b"{") else {}
     if code != 0:
@@ -152,6 +159,7 @@ def _launch(define: Any, words: list[str], captures_output: bool) -> tuple[int, 
     if action == "plan":
         words.remove("--explain")
         _take(words, "--output")
+        _take(words, "--token")
     with tempfile.NamedTemporaryFile(prefix="jangada-plan-", suffix=".json") as file:
         file.write(_values.dumps(plan))
         file.flush()

@@ -53,13 +53,19 @@ const SUSPENDED = ['PAUSED', 'HELD'];
 
 /** crypto.randomUUID needs HTTPS. */
 const newToken = () => crypto.getRandomValues(new Uint32Array(4)).join('-');
+// A click after a failed request repeats its token, because that request may have submitted the job.
+let pageToken = newToken();
 
 function Actions({ job }) {
   const { id, state, output } = job;
   const appends = output?.dataSet?.mode === 'APPEND';
   const overwrite = state === 'SUCCEEDED' && Boolean(output) && !appends;
   const effect = appends ? ' It adds its records to the data set again.' : overwrite ? ` It will replace ${outputText(output)}.` : '';
-  const rerun = async () => location.assign(to(`jobs/${(await post(`jobs/${id}/rerun`, { token: newToken(), overwrite })).job}`));
+  const rerun = async () => {
+    const submitted = await post(`jobs/${id}/rerun`, { token: `${pageToken}-${id}`, overwrite });
+    pageToken = newToken();
+    location.assign(to(`jobs/${submitted.job}`));
+  };
   return html`
     <span class="row actions">
       ${WORKING.includes(state) && may('PauseJob', job) && html`

@@ -87,8 +87,8 @@ final class ErrorHandler implements IExecutionExceptionHandler, IParameterExcept
             return known.exitCode();
         } else if (e instanceof SettingsException) {
             return ExitCode.USAGE;
-        } else if (e instanceof NoLeaderException) {
-            return ExitCode.NO_LEADER;
+        } else if (e instanceof NoLeaderException lost) {
+            return lost.isOutcomeUnknown() ? ExitCode.OUTCOME_UNKNOWN : ExitCode.NO_LEADER;
         } else if (e instanceof JobCancelledException) {
             return ExitCode.CANCELLED;
         } else if (e instanceof WaitTimedOutException) {

@@ -7,6 +7,7 @@ import dev.jangada.data.Warehouse;
 import dev.jangada.storage.StorageException;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * A client for submitting and monitoring jobs. It connects to a cluster or runs an embedded cluster in this JVM.
@@ -21,10 +22,14 @@ import java.util.List;
  * cluster can throw these exceptions:
  *
  * <ul>
- *   <li>{@link NoLeaderException} if it finds no leader within {@link #CALL_TIMEOUT}
+ *   <li>{@link NoLeaderException} if no leader serves it within the client's timeout
  *   <li>{@link RefusedException} if the masters refuse the request
  *   <li>{@link InterruptedCallException} if the calling thread is interrupted
  * </ul>
+ *
+ * <p>By default, a call waits for 10 minutes while the masters name a leader, and for 3 minutes while they start or
+ * elect one. If the first call cannot connect to a majority, it fails after 15 seconds. Time in which this process is
+ * paused does not count. {@value #TIMEOUT_VARIABLE} replaces these three limits with one.
  *
  * <p>Instances are thread-safe. Applications should not implement this interface, because methods may be added.
  */
@@ -33,11 +38,8 @@ public interface Jangada extends AutoCloseable {
     /** The environment variable from which {@link #connect()} reads the masters. */
     String MASTERS_VARIABLE = "JANGADA_MASTERS";
 
-    /** The default time that a call looks for a leader: 10 seconds. */
-    Duration CALL_TIMEOUT = Duration.ofSeconds(10);
-
-    /** The default time that a wait for a job looks for a leader, each time the leader is lost: 90 seconds. */
-    Duration WAIT_TIMEOUT = Duration.ofSeconds(90);
+    /** The environment variable that sets the client's timeout, such as {@code 90s} or {@code 10m}. */
+    String TIMEOUT_VARIABLE = "JANGADA_CLIENT_TIMEOUT";
 
     /**
      * Creates a client for the cluster named by {@value #MASTERS_VARIABLE}. If the variable is not set, starts an
@@ -59,22 +61,23 @@ public interface Jangada extends AutoCloseable {
      * @param masters the path of a profile, {@code PROFILE@host:port,...}, or {@code host:port,...} for a cluster
      *     without security
      * @return a client, which the caller must close
-     * @throws IllegalArgumentException if {@code masters} is malformed or the profile cannot be read
+     * @throws IllegalArgumentException if {@code masters} or {@value #TIMEOUT_VARIABLE} is malformed, or the profile
+     *     cannot be read
      */
     static Jangada connect(String masters) {
-        return connect(MasterAddresses.parse(masters), CALL_TIMEOUT, WAIT_TIMEOUT);
+        return JangadaProvider.load().connect(MasterAddresses.parse(masters), Optional.empty());
     }
 
     /**
-     * Creates a client for a cluster, with custom timeouts.
+     * Creates a client for a cluster, with one timeout in place of the defaults and of {@value #TIMEOUT_VARIABLE}.
      *
      * @param masters the addresses and credentials of the cluster
-     * @param callTimeout how long a call looks for a leader
-     * @param waitTimeout how long a wait for a job looks for a leader, each time the leader is lost
+     * @param timeout how long a call waits for a leader without progress; it does not limit how long a job may run
      * @return a client, which the caller must close
+     * @throws IllegalArgumentException if the timeout is not positive
      */
-    static Jangada connect(MasterAddresses masters, Duration callTimeout, Duration waitTimeout) {
-        return JangadaProvider.load().connect(masters, callTimeout, waitTimeout);
+    static Jangada connect(MasterAddresses masters, Duration timeout) {
+        return JangadaProvider.load().connect(masters, Optional.of(timeout));
     }
 
     /**
@@ -101,11 +104,11 @@ public interface Jangada extends AutoCloseable {
      * <p>The arguments are a subset of those of {@code jangada run}: {@code INPUT... --output DIR}, and optionally
      * {@code --overwrite}, {@code --append}, {@code --compress gzip|zstd},
      * {@code --warehouse LOCATION}, {@code --reducers N}, {@code --split-size SIZE},
-     * {@code --arg KEY=VALUE}, {@code --library FILE} and {@code --masters PROFILE}. Without {@code --masters}, the
-     * cluster is chosen as in {@link #connect()}. The libraries on the class path are uploaded with the job.
+     * {@code --arg KEY=VALUE}, {@code --library FILE}, {@code --token TOKEN} and {@code --masters PROFILE}. Without
+     * {@code --masters}, the cluster is chosen as in {@link #connect()}. The libraries on the class path are uploaded with the job.
      *
      * <p>This method returns only if the job succeeds. Otherwise it exits the JVM, with code 2 if the arguments are
-     * malformed and with code 1 for any other failure.
+     * malformed, with code 7 if the outcome is unknown, and with code 1 for any other failure.
      *
      * @param program the class that defines the job
      * @param args the command-line arguments
@@ -121,7 +124,7 @@ public interface Jangada extends AutoCloseable {
             System.exit(2);
         } catch (JangadaException | IllegalStateException e) {
             System.err.println(e.getMessage());
-            System.exit(1);
+            System.exit(e instanceof NoLeaderException lost && lost.isOutcomeUnknown() ? 7 : 1);
         }
     }
 
@@ -135,8 +138,8 @@ public interface Jangada extends AutoCloseable {
      * @throws PathMismatchException if a path refers to different files on this host and on the workers; nothing was
      *     submitted
      * @throws RefusedException if the masters refuse the job
-     * @throws NoLeaderException if no leader is found in time; the job may have been accepted, so retry only with the
-     *     same {@linkplain Job#token(String) token}
+     * @throws NoLeaderException if no leader is found in time; if the job may have been accepted, retry only with the
+     *     {@linkplain NoLeaderException#token() exception's token}
      */
     JobHandle submit(Job job);
 
@@ -163,6 +166,8 @@ public interface Jangada extends AutoCloseable {
      *
      * List<WordCount> counts = jangada.collect(Job.builtIn("wordcount").input("README.md"), WordCount.class);
      * }</pre>
+     *
+     * <p>With a {@linkplain Job#token(String) token}, the records stay in the warehouse for later calls.
      *
      * @param <R> the class of the records
      * @param job a job without an output path
@@ -212,6 +217,15 @@ public interface Jangada extends AutoCloseable {
      * @throws RefusedException if a job is writing to the output, or the caller may not submit jobs
      */
     void remove(String output);
+
+    /**
+     * Deletes an output like {@link #remove(String)}. A second call with the same token waits for the first removal, and
+     * deletes nothing more.
+     *
+     * @param output a directory, or {@code data:NAME}
+     * @param token identifies the removal, like {@link Job#token(String)}
+     */
+    void remove(String output, String token);
 
     /**
      * Returns a handle for a job that any client submitted earlier. This method does not check that the job exists.

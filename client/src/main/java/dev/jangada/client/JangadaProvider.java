@@ -29,14 +29,13 @@ public interface JangadaProvider {
     }
 
     /**
-     * Implements {@link Jangada#connect(MasterAddresses, Duration, Duration)}.
+     * Implements {@link Jangada#connect(MasterAddresses, Duration)}.
      *
      * @param masters the addresses and credentials of the cluster
-     * @param callTimeout how long a call looks for a leader
-     * @param waitTimeout how long a wait for a job looks for a leader
+     * @param timeout the client's timeout, or empty for that of the environment or the defaults
      * @return a new client
      */
-    Jangada connect(MasterAddresses masters, Duration callTimeout, Duration waitTimeout);
+    Jangada connect(MasterAddresses masters, Optional<Duration> timeout);
 
     /**
      * Implements {@link Jangada#embedded}.

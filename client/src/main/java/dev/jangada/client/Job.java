@@ -512,9 +512,9 @@ public final class Job implements Cloneable {
 
     /**
      * Sets an idempotency token. Submitting the same job again with the same token returns the existing job, even from
-     * another process. Without a token, every call of {@link Jangada#submit} creates a new job.
+     * another process or after it has ended. A different job is refused. Without a token, each submission is a new job.
      *
-     * @param unique a string that identifies this submission
+     * @param unique 1 to 200 characters that identify this submission among the user's own
      * @return the modified copy
      */
     public Job token(String unique) {

@@ -90,7 +90,7 @@ public interface JobHandle {
      * @throws JobCancelledException if the job is cancelled
      * @throws PathMismatchException if this handle submitted the job, and its output exists on a worker but not on
      *     this host
-     * @throws NoLeaderException if there is no leader for {@link Jangada#WAIT_TIMEOUT}
+     * @throws NoLeaderException if no leader responds within the client's timeout; the job does not depend on the client
      */
     JobStatus await();
 
@@ -111,7 +111,7 @@ public interface JobHandle {
      * @return the final status
      * @throws PathMismatchException if this handle submitted the job, and its output exists on a worker but not on
      *     this host
-     * @throws NoLeaderException if there is no leader for {@link Jangada#WAIT_TIMEOUT}
+     * @throws NoLeaderException if no leader responds within the client's timeout; the job does not depend on the client
      */
     JobStatus watch(JobListener listener);
 

@@ -10,7 +10,6 @@ import dev.jangada.chaos.process.NodeDisks;
 import dev.jangada.chaos.process.ProcessTarget;
 import dev.jangada.chaos.system.Poll;
 import dev.jangada.client.Jangada;
-import dev.jangada.client.address.MasterAddresses;
 import dev.jangada.storage.fs.FileTrees;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -26,7 +25,6 @@ import java.util.stream.Collectors;
 /** The running processes of a {@link JangadaCluster}, and the state of its checks for the current test. */
 final class RunningCluster implements AutoCloseable {
     private static final Duration BOUND = Duration.ofMinutes(2);
-    private static final Duration CALL_TIMEOUT = Duration.ofMinutes(1);
     /** Most polls call the masters, which share the CPUs with the tests. */
     private static final long POLL_MILLIS = 150;
 
@@ -43,8 +41,7 @@ final class RunningCluster implements AutoCloseable {
         this.directory = directory;
         this.processes = processes;
         this.disks = disks;
-        this.client =
-                Jangada.connect(MasterAddresses.parse(processes.masterAddresses()), CALL_TIMEOUT, Jangada.WAIT_TIMEOUT);
+        this.client = Jangada.connect(processes.masterAddresses());
     }
 
     static RunningCluster start(ProcessCluster.Config config, boolean haveDisks, boolean isSecured) throws IOException {

@@ -28,8 +28,7 @@ import java.util.function.Consumer;
  * their outcomes in the {@link JobLedger}. Thread-safe.
  */
 final class Workload implements AutoCloseable {
-    private static final Duration CALL_TIMEOUT = Duration.ofSeconds(20);
-    private static final Duration WAIT_TIMEOUT = Duration.ofSeconds(30);
+    private static final Duration CALL_TIMEOUT = Duration.ofSeconds(30);
     private static final int SHORTEST_REST_MILLIS = 200;
     private static final int LONGEST_REST_MILLIS = 1_500;
 
@@ -65,8 +64,8 @@ final class Workload implements AutoCloseable {
         this.findings = findings;
         this.jobLimit = jobLimit;
         this.waits = waits;
-        this.client = Jangada.connect(MasterAddresses.parse(addresses), CALL_TIMEOUT, WAIT_TIMEOUT);
-        this.otherClient = Jangada.connect(MasterAddresses.parse(addresses), CALL_TIMEOUT, WAIT_TIMEOUT);
+        this.client = Jangada.connect(MasterAddresses.parse(addresses), CALL_TIMEOUT);
+        this.otherClient = Jangada.connect(MasterAddresses.parse(addresses), CALL_TIMEOUT);
     }
 
     /** Starts a client. The seed determines its jobs. */

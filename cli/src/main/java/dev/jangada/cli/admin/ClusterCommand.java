@@ -128,7 +128,7 @@ public final class ClusterCommand {
         LocalCluster cluster = LocalCluster.openOrCreate(
                 location.directory, sizeOptions.size(), sizeOptions.isGiven(), terminal::printMessage);
         if (warehouse.isGiven() || cluster.layout().warehouse().isEmpty()) {
-            cluster.useWarehouse(warehouse.find(terminal, Optional.empty()).location());
+            cluster.useWarehouse(warehouse.findWithoutCluster(terminal).location());
         }
         if (!cluster.secure(
                         security == null ? LocalSecurity.isSecureByDefault() : security == SecurityOptions.CERTIFICATES)

@@ -6,6 +6,7 @@ import dev.jangada.cli.doctor.Finding;
 import dev.jangada.cli.options.ClusterOptions;
 import dev.jangada.cli.terminal.ExitCode;
 import dev.jangada.cli.terminal.Terminal;
+import dev.jangada.client.internal.rpc.ClientTimeouts;
 import dev.jangada.client.internal.rpc.MasterClient;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -27,8 +28,9 @@ import picocli.CommandLine.Option;
             "  jangada doctor --masters /etc/jangada/worker@m1:7102,m2:7102,m3:7102   # on a worker that does not join"
         })
 public final class DoctorCommand implements Callable<Integer> {
-    /** How long to look for a leader. This is longer than an election takes. */
-    private static final Duration LEADER_TIMEOUT = Duration.ofSeconds(6);
+    /** A missing leader is a finding, so the command waits only for longer than an election takes. */
+    private static final ClientTimeouts TIMEOUTS =
+            new ClientTimeouts(Duration.ofSeconds(6), Duration.ofSeconds(10), Duration.ofMinutes(1));
 
     @Mixin
     private ClusterOptions options = new ClusterOptions();
@@ -48,7 +50,7 @@ public final class DoctorCommand implements Callable<Integer> {
     @Override
     public Integer call() {
         List<Finding> findings;
-        try (MasterClient client = new MasterClient(options.required(terminal), LEADER_TIMEOUT)) {
+        try (MasterClient client = options.client(terminal, options.required(terminal), TIMEOUTS)) {
             findings = new Doctor(client).examine(paths);
         }
         for (Finding finding : findings) {

@@ -6,6 +6,7 @@ import dev.jangada.cli.terminal.CommandException;
 import dev.jangada.cli.terminal.ExitCode;
 import dev.jangada.cli.terminal.Terminal;
 import dev.jangada.client.InterruptedCallException;
+import dev.jangada.client.NoLeaderException;
 import dev.jangada.client.internal.rpc.MasterClient;
 import dev.jangada.protocol.v1.ChangeMastersResponse;
 import dev.jangada.protocol.v1.MasterInfo;
@@ -25,6 +26,7 @@ final class MembershipChange {
 
     private final MasterClient client;
     private final Terminal terminal;
+    private boolean hasBegun;
 
     MembershipChange(MasterClient client, Terminal terminal) {
         this.client = client;
@@ -79,18 +81,19 @@ final class MembershipChange {
 
     private void follow(Supplier<ChangeMastersResponse> step) {
         String lastState = "";
-        long lastChangeNanos = System.nanoTime();
+        int unchangedPolls = 0; // Unlike a clock, this count stands still while the command is paused.
         while (true) {
-            ChangeMastersResponse now = step.get();
+            ChangeMastersResponse now = call(step);
+            hasBegun = true;
             if (!now.getState().equals(lastState)) {
                 lastState = now.getState();
-                lastChangeNanos = System.nanoTime();
+                unchangedPolls = 0;
                 terminal.printMessage(lastState);
             }
             if (now.getDone()) {
                 return;
             }
-            if (System.nanoTime() - lastChangeNanos > STALL_TIMEOUT.toNanos()) {
+            if (++unchangedPolls * POLL_MILLIS > STALL_TIMEOUT.toMillis()) {
                 throw new CommandException(
                         ExitCode.TIMED_OUT,
                         "no progress for " + STALL_TIMEOUT.toSeconds() + " s (" + lastState
@@ -105,8 +108,19 @@ final class MembershipChange {
         }
     }
 
+    /** Once a master has accepted the change, a missing leader leaves its outcome unknown. */
+    private <T> T call(Supplier<T> call) {
+        try {
+            return call.get();
+        } catch (NoLeaderException e) {
+            throw hasBegun && !e.isOutcomeUnknown()
+                    ? new NoLeaderException(e, "The change has begun. To see its state, run jangada masters list", null)
+                    : e;
+        }
+    }
+
     private List<String> members() {
-        return client.masterList().getMastersList().stream()
+        return call(client::masterList).getMastersList().stream()
                 .map(MasterInfo::getId)
                 .toList();
     }

@@ -257,9 +257,10 @@ public final class SecurityCommand {
                             + "'), or omit --ca if the certificate is stored elsewhere");
         }
         try (MasterClient client = options.client(terminal)) {
-            client.ask(
+            client.change(
                     ClientGrpc.getRevokeMethod(),
-                    RevokeRequest.newBuilder().setSubject(kind + "/" + name).build());
+                    RevokeRequest.newBuilder().setSubject(kind + "/" + name).build(),
+                    "events");
             boolean isRetired = Optional.ofNullable(ca)
                     .or(() -> client.masters()
                             .security()

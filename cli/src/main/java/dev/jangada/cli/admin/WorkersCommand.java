@@ -60,11 +60,12 @@ public final class WorkersCommand {
             @Mixin OutputOption form) {
         try (MasterClient client = options.client(terminal)) {
             show(
-                    client.ask(
+                    client.change(
                                     ClientGrpc.getResumeWorkerMethod(),
                                     DrainWorkerRequest.newBuilder()
                                             .setWorker(worker)
-                                            .build())
+                                            .build(),
+                                    "workers list")
                             .getWorkersList(),
                     form);
         }

@@ -11,7 +11,6 @@ import dev.jangada.cli.terminal.CommandException;
 import dev.jangada.cli.terminal.ExitCode;
 import dev.jangada.cli.terminal.Terminal;
 import dev.jangada.client.Job;
-import dev.jangada.client.address.MasterAddresses;
 import dev.jangada.data.Maintenance;
 import dev.jangada.data.Snapshot;
 import dev.jangada.data.Version;
@@ -70,12 +69,21 @@ public final class DataCommand {
         }
     }
 
+    /** The options that {@code put} shares with {@code jangada run}. */
+    static final class PutOptions {
+        @Mixin
+        private PathOptions paths = new PathOptions();
+
+        @Mixin
+        private TokenOptions tokens = new TokenOptions();
+    }
+
     private VersionLog open(Target target) throws StorageException {
-        return target.warehouse.find(terminal, target.cluster.masters(terminal)).versions(target.name());
+        return target.warehouse.find(terminal, target.cluster).versions(target.name());
     }
 
     private void read(Target target, WarehouseOption.Reader reader) throws StorageException {
-        target.warehouse.read(terminal, target.cluster.masters(terminal), Optional.of(target.name()), reader);
+        target.warehouse.read(terminal, target.cluster, Optional.of(target.name()), reader);
     }
 
     @Command(
@@ -105,7 +113,7 @@ public final class DataCommand {
                             description = "number of parts, which limits how many tasks can read them in parallel")
                     @Nullable
                     Integer reducers,
-            @Mixin PathOptions paths,
+            @Mixin PutOptions options,
             @Mixin OutputOption form)
             throws Exception {
         Job job = Job.builtIn("put").output(DataSetNames.PREFIX + target.name());
@@ -122,8 +130,8 @@ public final class DataCommand {
         if (reducers != null) {
             job = job.reducers(JobCommandLine.atLeastOne("--reducers", reducers));
         }
-        return new RunCommand(terminal, target.cluster, target.warehouse, form)
-                .run(paths.apply(overwrite ? job.overwrite() : job.append()));
+        return new RunCommand(terminal, target.cluster, target.warehouse, form, options.tokens)
+                .run(options.paths.apply(overwrite ? job.overwrite() : job.append()));
     }
 
     @Command(
@@ -152,7 +160,7 @@ public final class DataCommand {
     @Command(name = "ls", description = "List the data sets in the warehouse.")
     void list(@Mixin WarehouseOption option, @Mixin ClusterOptions cluster, @Mixin OutputOption form)
             throws StorageException {
-        option.read(terminal, cluster.masters(terminal), Optional.empty(), warehouse -> printList(warehouse, form));
+        option.read(terminal, cluster, Optional.empty(), warehouse -> printList(warehouse, form));
     }
 
     private void printList(Warehouse warehouse, OutputOption form) throws StorageException {
@@ -177,13 +185,14 @@ public final class DataCommand {
             name = "rm",
             description = "Delete a data set. Jobs that are still reading it fail. On a cluster, the"
                     + " workers delete it, and you must be its owner or an operator.")
-    int remove(@Mixin Target target) throws StorageException {
+    int remove(@Mixin Target target, @Mixin TokenOptions tokens) throws StorageException {
         String name = "the data set '" + target.name() + "'";
-        Optional<MasterAddresses> masters = target.cluster.masters(terminal);
-        if (masters.isPresent()) {
+        boolean hasCluster = target.cluster.masters(terminal).isPresent();
+        tokens.check(hasCluster);
+        if (hasCluster) {
             OutputTarget dataSet = JobRequests.dataSet(
-                    target.warehouse.find(terminal, masters).location(), target.name(), WriteMode.REPLACE);
-            return RemovalJob.run(terminal, masters.get(), target.cluster.verbose(), dataSet, name);
+                    target.warehouse.find(terminal, target.cluster).location(), target.name(), WriteMode.REPLACE);
+            return RemovalJob.run(terminal, target.cluster, tokens, dataSet, name);
         }
         new Maintenance(open(target)).remove();
         terminal.printMessage("removed " + name);

@@ -7,8 +7,10 @@ import dev.jangada.cli.terminal.InterruptHook;
 import dev.jangada.cli.terminal.Terminal;
 import dev.jangada.client.Jangada;
 import dev.jangada.client.address.MasterAddresses;
+import dev.jangada.client.internal.rpc.ClientTimeouts;
 import dev.jangada.embedded.EmbeddedCluster;
 import dev.jangada.hadoop.gateway.Gateway;
+import dev.jangada.hadoop.job.Settings;
 import dev.jangada.hadoop.launch.HadoopJvm;
 import java.io.BufferedInputStream;
 import java.io.BufferedOutputStream;
@@ -34,8 +36,8 @@ import picocli.CommandLine.Parameters;
         description = "Run a compiled Hadoop MapReduce program, with the jars of your Hadoop installation. Without a"
                 + " cluster, its jobs run on this machine.",
         customSynopsis = {
-            "jangada hadoop [--masters=PROFILE] jar JAR [CLASS] [ARGUMENT...]",
-            "       jangada hadoop [--masters=PROFILE] CLASS [ARGUMENT...]",
+            "jangada hadoop [OPTIONS] jar JAR [CLASS] [ARGUMENT...]",
+            "       jangada hadoop [OPTIONS] CLASS [ARGUMENT...]",
             "       jangada hadoop classpath"
         },
         footerHeading = "%nExamples:%n",
@@ -51,6 +53,9 @@ public final class HadoopCommand implements Callable<Integer> {
 
     @Mixin
     private ClusterOptions cluster = new ClusterOptions();
+
+    @Mixin
+    private TokenOptions tokens = new TokenOptions();
 
     @Parameters(
             arity = "1..*",
@@ -97,6 +102,11 @@ public final class HadoopCommand implements Callable<Integer> {
         Stream.of("jangada.launcher", "java.io.tmpdir")
                 .filter(name -> System.getProperty(name) != null)
                 .forEach(name -> options.add(0, "-D" + name + "=" + System.getProperty(name)));
+        tokens.check(cluster.masters(terminal).isPresent());
+        if (tokens.token().isGiven()) {
+            options.add("-D" + Settings.TOKEN + "=" + tokens.token().text());
+            options.add("-D" + Settings.RETRY_FAILED + "=" + tokens.token().retriesFailed());
+        }
         List<String> command =
                 new ArrayList<>(HadoopJvm.find(terminal.environment()).driverCommand(options));
         command.addAll(List.of(DRIVER, mainClass));
@@ -104,6 +114,9 @@ public final class HadoopCommand implements Callable<Integer> {
         ProcessBuilder builder = new ProcessBuilder(command).inheritIO();
         cluster.masters(terminal)
                 .ifPresent(masters -> builder.environment().put(Jangada.MASTERS_VARIABLE, masters.toString()));
+        cluster.timeout()
+                .ifPresent(time ->
+                        builder.environment().put(Jangada.TIMEOUT_VARIABLE, (time.toMillis() + 999) / 1000 + "s"));
         Process driver = builder.start();
         try (InterruptHook unused = new InterruptHook(() -> {
             driver.destroy();
@@ -121,8 +134,10 @@ public final class HadoopCommand implements Callable<Integer> {
         Optional<MasterAddresses> masters = cluster.masters(terminal);
         Optional<EmbeddedCluster> embedded =
                 masters.isPresent() ? Optional.empty() : Optional.of(EmbeddedCluster.start());
+        MasterAddresses addresses =
+                masters.orElseGet(() -> embedded.orElseThrow().masters());
         try (Gateway gateway =
-                new Gateway(masters.orElseGet(() -> embedded.orElseThrow().masters()), embedded.isPresent())) {
+                new Gateway(cluster.client(terminal, addresses, ClientTimeouts.DEFAULT), embedded.isPresent())) {
             embedded.ifPresent(own -> own.onExit(exit -> {
                 gateway.cancelEmbeddedJobs();
                 return OptionalInt.of(ExitCode.FAILED);

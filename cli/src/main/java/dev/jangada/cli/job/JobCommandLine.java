@@ -6,6 +6,7 @@ import dev.jangada.client.Job;
 import dev.jangada.client.internal.JobOption;
 import dev.jangada.client.internal.shipping.BuiltInJobs;
 import dev.jangada.client.internal.shipping.BuiltInJobs.BuiltInJob;
+import dev.jangada.protocol.v1.JobRequest;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -124,5 +125,10 @@ final class JobCommandLine {
             throw CommandException.usage(option + " must be at least 1, not " + number);
         }
         return number;
+    }
+
+    /** Returns the part of the job's request that is the same when this command line is repeated. */
+    JobRequest stablePart(Job job, JobRequest request) {
+        return scripts.stablePart(job, request);
     }
 }

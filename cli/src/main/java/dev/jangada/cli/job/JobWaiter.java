@@ -6,7 +6,6 @@ import dev.jangada.cli.render.ProgressView;
 import dev.jangada.cli.terminal.ExitCode;
 import dev.jangada.cli.terminal.InterruptHook;
 import dev.jangada.cli.terminal.Terminal;
-import dev.jangada.client.Jangada;
 import dev.jangada.client.JangadaException;
 import dev.jangada.client.JobHandle.ResumeOptions;
 import dev.jangada.client.JobStatus;
@@ -77,10 +76,7 @@ final class JobWaiter {
                 .execute(this::explainDelayedStart);
         try {
             String kept = JobResumption.resume(
-                    client,
-                    job,
-                    changes,
-                    new JobWatch.Options(limit, Jangada.WAIT_TIMEOUT, info -> {}, terminal::printMessage));
+                    client, job, changes, new JobWatch.Options(limit, info -> {}, terminal::printMessage));
             PrintStream to = form.json() ? terminal.err() : terminal.out();
             to.println(job + " is resumed and keeps " + kept + ".");
             if (changes.jar().isPresent() && changes.fromStep().isEmpty() && !kept.equals("no results")) {
@@ -108,7 +104,6 @@ final class JobWaiter {
                     job,
                     new JobWatch.Options(
                             limit,
-                            Jangada.WAIT_TIMEOUT,
                             info -> {
                                 JobStatus status = StatusDecoder.job(info);
                                 isWaiting = status.attempts().started() == 0 && !status.isTerminal();

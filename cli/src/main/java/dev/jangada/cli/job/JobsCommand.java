@@ -14,16 +14,15 @@ import dev.jangada.cli.terminal.CommandException;
 import dev.jangada.cli.terminal.ExitCode;
 import dev.jangada.cli.terminal.InterruptHook;
 import dev.jangada.cli.terminal.Terminal;
-import dev.jangada.client.Jangada;
 import dev.jangada.client.JobExplanation;
 import dev.jangada.client.JobHandle.ResumeOptions;
 import dev.jangada.client.JobStatus;
+import dev.jangada.client.NoLeaderException;
 import dev.jangada.client.WaitTimedOutException;
-import dev.jangada.client.address.MasterAddresses;
 import dev.jangada.client.internal.rpc.JobWatch;
 import dev.jangada.client.internal.rpc.MasterClient;
 import dev.jangada.client.internal.rpc.StatusDecoder;
-import dev.jangada.protocol.v1.ClientGrpc;
+import dev.jangada.protocol.JobRequests;
 import dev.jangada.protocol.v1.ExplainJobResponse;
 import dev.jangada.protocol.v1.JobInfo;
 import dev.jangada.protocol.v1.JobPhase;
@@ -41,7 +40,6 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
-import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -150,16 +148,20 @@ public final class JobsCommand {
                     Duration timeout,
             @Mixin ClusterOptions options,
             @Mixin OutputOption output) {
-        MasterAddresses masters = options.required(terminal);
         try (MasterClient client = options.client(terminal)) {
-            String suffix = " --masters " + masters;
-            JobWaiter wait = new JobWaiter(terminal, client, job, Optional.of(suffix));
-            try (InterruptHook hook = new InterruptHook(() -> {
-                terminal.err().println();
-                terminal.printMessage(job + " is still running" + wait.resumeHint(suffix));
-            })) {
-                return wait.await(Optional.ofNullable(timeout), output, options.verbose());
-            }
+            return follow(client, job, timeout, options, output);
+        }
+    }
+
+    private int follow(
+            MasterClient client, String job, @Nullable Duration timeout, ClusterOptions options, OutputOption output) {
+        String suffix = " --masters " + client.masters();
+        JobWaiter wait = new JobWaiter(terminal, client, job, Optional.of(suffix));
+        try (InterruptHook hook = new InterruptHook(() -> {
+            terminal.err().println();
+            terminal.printMessage(job + " is still running" + wait.resumeHint(suffix));
+        })) {
+            return wait.await(Optional.ofNullable(timeout), output, options.verbose());
         }
     }
 
@@ -196,8 +198,13 @@ public final class JobsCommand {
         try {
             return client.watch(
                     job,
-                    new JobWatch.Options(Optional.ofNullable(timeout), Jangada.WAIT_TIMEOUT, now -> {}, notice -> {}),
+                    new JobWatch.Options(Optional.ofNullable(timeout), now -> {}, terminal::printMessage),
                     now -> now.getSuspension().getUnstoredOutputs() == 0);
+        } catch (NoLeaderException e) {
+            throw new NoLeaderException(
+                    e,
+                    job + " is paused, but may still need its workers. To find out, run jangada jobs status " + job,
+                    null);
         } catch (WaitTimedOutException e) {
             StatusDecoder.explanation(client.explain(job)).findings().forEach(terminal::printMessage);
             throw new CommandException(
@@ -235,12 +242,17 @@ public final class JobsCommand {
         }
         try (MasterClient client = options.client(terminal)) {
             new JobWaiter(terminal, client, job, Optional.empty()).resume(parsed, Optional.ofNullable(timeout), output);
-            if (detach) {
-                output.print(terminal, client.job(job), () -> {});
-                return ExitCode.SUCCEEDED;
+            try {
+                if (detach) {
+                    output.print(terminal, client.job(job), () -> {});
+                    return ExitCode.SUCCEEDED;
+                }
+                return follow(client, job, timeout, options, output);
+            } catch (NoLeaderException e) {
+                throw new NoLeaderException(
+                        e, job + " was resumed. To get its result, run jangada jobs watch " + job, null);
             }
         }
-        return watch(job, timeout, options, output);
     }
 
     @Command(name = "cancel", description = "Cancel a job. Output that it has already published is kept.")
@@ -281,20 +293,39 @@ public final class JobsCommand {
     @Command(
             name = "rerun",
             description =
-                    "Submit a job again with the same program, arguments, inputs and output, and print the new id.")
-    void rerun(
+                    "Submit a job again with the same program, arguments, inputs and output, print the new id, and wait for"
+                            + " it. The exit codes are those of 'jangada run'.")
+    int rerun(
             @Parameters(paramLabel = "JOB", description = JOB_HELP) String job,
             @Option(names = "--overwrite", description = "replace the existing output when the new job succeeds")
                     boolean overwrite,
-            @Mixin ClusterOptions options) {
+            @Option(names = "--detach", description = "exit once the new job is accepted, without waiting for it")
+                    boolean detach,
+            @Option(names = "--timeout", paramLabel = "TIME", description = "maximum time to wait, such as 90s or 10m")
+                    @Nullable
+                    Duration timeout,
+            @Mixin TokenOptions tokens,
+            @Mixin ClusterOptions options,
+            @Mixin OutputOption output) {
+        RerunJobRequest.Builder request =
+                RerunJobRequest.newBuilder().setJob(job).setOverwrite(overwrite);
         try (MasterClient client = options.client(terminal)) {
-            RerunJobRequest request = RerunJobRequest.newBuilder()
-                    .setJob(job)
-                    .setToken(UUID.randomUUID().toString())
-                    .setOverwrite(overwrite)
-                    .build();
-            terminal.out()
-                    .println(client.ask(ClientGrpc.getRerunJobMethod(), request).getJob());
+            String id = tokens.submit(
+                    terminal,
+                    token -> token.attachOr(
+                            client,
+                            JobRequests.fingerprint(request.build()),
+                            terminal::printMessage,
+                            retry -> client.rerun(request.setToken(token.text())
+                                    .setRetry(retry)
+                                    .build())));
+            if (detach || !output.json()) {
+                terminal.out().println(id);
+                terminal.out().flush();
+            }
+            return detach
+                    ? ExitCode.SUCCEEDED
+                    : tokens.token().awaiting(id, () -> follow(client, id, timeout, options, output));
         }
     }
 

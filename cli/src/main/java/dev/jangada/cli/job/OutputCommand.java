@@ -79,14 +79,15 @@ public final class OutputCommand {
                     + " You must be its owner or an operator.")
     int remove(
             @Parameters(paramLabel = "DIR", description = "the job's output directory") String directory,
+            @Mixin TokenOptions tokens,
             @Mixin ClusterOptions cluster) {
         if (directory.isBlank() || directory.startsWith(DataSetNames.PREFIX)) {
             throw CommandException.usage("specify an output directory; to delete a data set, use jangada data rm");
         }
         return RemovalJob.run(
                 terminal,
-                cluster.required(terminal),
-                cluster.verbose(),
+                cluster,
+                tokens,
                 JobRequests.files(AbsolutePaths.of(directory), false),
                 "the output " + directory);
     }

@@ -81,14 +81,12 @@ public final class PlanCommand implements Callable<Integer> {
         }
         Job job;
         try {
-            job = jobCommandLine.job(
-                    "plan", terminal, name -> warehouse.schemas(terminal, cluster.masters(terminal), name));
+            job = jobCommandLine.job("plan", terminal, name -> warehouse.schemas(terminal, cluster, name));
         } catch (IllegalArgumentException e) {
             throw new CommandException(ExitCode.USAGE, String.valueOf(e.getMessage()), e);
         }
         try {
-            JobSubmission.Preview preview =
-                    JobSubmission.preview(job, () -> warehouse.find(terminal, cluster.masters(terminal)));
+            JobSubmission.Preview preview = JobSubmission.preview(job, () -> warehouse.find(terminal, cluster));
             PlanReport report =
                     new PlanReport(job.name(), PlanPreview.of(preview.graph(), preview.request(), totalSlots));
             if (graph != null) {

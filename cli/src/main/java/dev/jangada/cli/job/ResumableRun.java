@@ -5,10 +5,10 @@ import dev.jangada.cli.terminal.CommandException;
 import dev.jangada.cli.terminal.ExitCode;
 import dev.jangada.cli.terminal.InterruptHook;
 import dev.jangada.cli.terminal.Terminal;
-import dev.jangada.client.Jangada;
 import dev.jangada.client.JangadaException;
 import dev.jangada.client.Job;
 import dev.jangada.client.JobHandle.ResumeOptions;
+import dev.jangada.client.internal.rpc.ClientTimeouts;
 import dev.jangada.client.internal.rpc.JobWatch;
 import dev.jangada.client.internal.rpc.MasterClient;
 import dev.jangada.client.internal.rpc.StatusDecoder;
@@ -42,7 +42,7 @@ final class ResumableRun implements AutoCloseable {
         this.terminal = terminal;
         this.directory = directory;
         this.cluster = EmbeddedCluster.start(directory);
-        this.client = new MasterClient(cluster.masters(), Jangada.CALL_TIMEOUT);
+        this.client = new MasterClient(cluster.masters(), ClientTimeouts.DEFAULT, terminal::printMessage);
     }
 
     /** Starts the cluster of an earlier run. */
@@ -128,7 +128,7 @@ final class ResumableRun implements AutoCloseable {
     }
 
     private static JobWatch.Options within(Duration limit) {
-        return new JobWatch.Options(Optional.of(limit), Jangada.CALL_TIMEOUT, info -> {}, notice -> {});
+        return new JobWatch.Options(Optional.of(limit), info -> {}, notice -> {});
     }
 
     @Override

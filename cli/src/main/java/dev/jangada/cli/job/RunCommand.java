@@ -14,11 +14,12 @@ import dev.jangada.cli.terminal.ExitCode;
 import dev.jangada.cli.terminal.InterruptHook;
 import dev.jangada.cli.terminal.Terminal;
 import dev.jangada.client.InvalidJobException;
-import dev.jangada.client.Jangada;
 import dev.jangada.client.JangadaException;
 import dev.jangada.client.Job;
+import dev.jangada.client.NoLeaderException;
 import dev.jangada.client.address.MasterAddresses;
 import dev.jangada.client.internal.JobOption;
+import dev.jangada.client.internal.rpc.ClientTimeouts;
 import dev.jangada.client.internal.rpc.JobWatch;
 import dev.jangada.client.internal.rpc.MasterClient;
 import dev.jangada.client.internal.shipping.JobSubmission;
@@ -28,6 +29,7 @@ import dev.jangada.data.Warehouse;
 import dev.jangada.embedded.EmbeddedCluster;
 import dev.jangada.embedded.EmbeddedStartException;
 import dev.jangada.planner.loader.ClassLoaderHandoff;
+import dev.jangada.protocol.JobRequests;
 import dev.jangada.protocol.v1.JobInfo;
 import dev.jangada.protocol.v1.JobPhase;
 import java.nio.charset.StandardCharsets;
@@ -63,8 +65,8 @@ import picocli.CommandLine.Option;
             "  jangada run books --mapper ./map.py --reducer sum --file map.py --output counts",
             "%nExit codes: 0 succeeded, 1 failed, 2 invalid command line, 3 no leader reachable,"
                     + " 4 cancelled, 5 wait timed out, 6 a loop did not converge (with"
-                    + " --require-convergence), 130 interrupted. On a cluster, the job keeps running after"
-                    + " 5 and 130."
+                    + " --require-convergence), 7 outcome unknown, 130 interrupted. On a cluster, the job may keep running after"
+                    + " 5, 7 and 130."
         })
 public final class RunCommand implements Callable<Integer> {
     private static final Duration CANCEL_WAIT = Duration.ofSeconds(5);
@@ -187,6 +189,9 @@ public final class RunCommand implements Callable<Integer> {
     private JobCommandLine jobCommandLine = new JobCommandLine();
 
     @Mixin
+    private TokenOptions tokens = new TokenOptions();
+
+    @Mixin
     private ClusterOptions cluster = new ClusterOptions();
 
     @Mixin
@@ -203,8 +208,14 @@ public final class RunCommand implements Callable<Integer> {
     }
 
     /** Creates an instance for another command that calls {@link #run}. */
-    RunCommand(Terminal terminal, ClusterOptions cluster, WarehouseOption warehouse, OutputOption form) {
+    RunCommand(
+            Terminal terminal,
+            ClusterOptions cluster,
+            WarehouseOption warehouse,
+            OutputOption form,
+            TokenOptions tokens) {
         this(terminal);
+        this.tokens = tokens;
         this.cluster = cluster;
         this.warehouse = warehouse;
         this.form = form;
@@ -223,6 +234,7 @@ public final class RunCommand implements Callable<Integer> {
 
     int run(Job job) throws Exception {
         Optional<MasterAddresses> masters = cluster.masters(terminal);
+        tokens.check(masters.isPresent());
         if (masters.isEmpty() && detach) {
             throw CommandException.usage("--detach requires a cluster: add --masters or set JANGADA_MASTERS");
         }
@@ -232,9 +244,9 @@ public final class RunCommand implements Callable<Integer> {
         } else if (report != null) {
             JobInspection.checkWritable(report);
         }
-        Supplier<Warehouse> storage = () -> warehouse.find(terminal, masters);
+        Supplier<Warehouse> storage = () -> warehouse.find(terminal, cluster);
         if (collected != null && shown == null) {
-            return collect(job, collected, masters.isEmpty(), storage);
+            return collect(job, collected, masters, storage);
         }
         if (stateDirectory != null) {
             if (masters.isPresent()) {
@@ -254,7 +266,7 @@ public final class RunCommand implements Callable<Integer> {
             if (!JobSubmission.lacksOutputPath(e) || detach || form.json() || hasOutputOption()) {
                 throw e;
             }
-            try (ReturnedOutput returned = ReturnedOutput.create(masters.isEmpty(), storage, SHOWN_RECORDS)) {
+            try (ReturnedOutput returned = ReturnedOutput.create(masters, tokens.token(), storage, SHOWN_RECORDS)) {
                 shown = returned;
                 return run(returned.redirect(job));
             }
@@ -262,13 +274,14 @@ public final class RunCommand implements Callable<Integer> {
         return masters.isPresent() ? runOnCluster(masters.get(), job, submission) : runEmbedded(submission);
     }
 
-    private int collect(Job job, Path file, boolean isEmbedded, Supplier<Warehouse> storage) throws Exception {
+    private int collect(Job job, Path file, Optional<MasterAddresses> masters, Supplier<Warehouse> storage)
+            throws Exception {
         if (hasOutputOption() || detach || stateDirectory != null) {
             throw CommandException.usage("--collect waits for the records and writes no output: remove --output,"
                     + " --detach, --overwrite, --append, --compress and --state-dir");
         }
         JobInspection.checkWritable(file);
-        try (ReturnedOutput returned = ReturnedOutput.create(isEmbedded, storage, Long.MAX_VALUE)) {
+        try (ReturnedOutput returned = ReturnedOutput.create(masters, tokens.token(), storage, Long.MAX_VALUE)) {
             shown = returned;
             return run(returned.redirect(job));
         }
@@ -305,9 +318,13 @@ public final class RunCommand implements Callable<Integer> {
     }
 
     private int runOnCluster(MasterAddresses masters, Job job, JobSubmission submission) throws Exception {
-        try (MasterClient client = new MasterClient(masters, Jangada.CALL_TIMEOUT)) {
+        try (MasterClient client = cluster.client(terminal)) {
             SharedPathCheck shared = new SharedPathCheck(client, job, terminal::printMessage);
-            String id = submit(client, shared.prepare(submission));
+            long fingerprint = JobRequests.fingerprint(jobCommandLine.stablePart(job, submission.request()));
+            String id = tokens.submit(
+                    terminal,
+                    token -> token.submit(
+                            client, fingerprint, () -> shared.prepare(submission), terminal::printMessage));
             if (detach) {
                 terminal.out().println(id);
                 return ExitCode.SUCCEEDED;
@@ -321,6 +338,8 @@ public final class RunCommand implements Callable<Integer> {
                 terminal.printMessage(id + " is still running" + wait.resumeHint(" --masters " + masters));
             })) {
                 return await(showingResult(wait, client, submission), client, id, hook::close);
+            } catch (NoLeaderException e) {
+                throw tokens.token().lost(id, e);
             }
         }
     }
@@ -328,7 +347,7 @@ public final class RunCommand implements Callable<Integer> {
     private int runEmbedded(JobSubmission submission) throws Exception {
         EmbeddedCluster embedded = startEmbedded();
         try (AutoCloseable end = terminal.ofOwnProcess() ? embedded::abandon : embedded;
-                MasterClient client = new MasterClient(embedded.masters(), Jangada.CALL_TIMEOUT)) {
+                MasterClient client = cluster.client(terminal, embedded.masters(), ClientTimeouts.DEFAULT)) {
             String id = submit(client, submission);
             announce(id);
             embedded.onExit(exit -> handleExit(embedded, id, exit));
@@ -375,7 +394,7 @@ public final class RunCommand implements Callable<Integer> {
     private EmbeddedCluster startEmbedded() {
         try {
             return EmbeddedCluster.startWithWarehouse(
-                    servesConsole ? warehouse.find(terminal, Optional.empty()).location() : "");
+                    servesConsole ? warehouse.findWithoutCluster(terminal).location() : "");
         } catch (EmbeddedStartException e) {
             ClassLoaderHandoff.clear(); // No worker will use the copies of the job's jars.
             throw e;
@@ -426,8 +445,7 @@ public final class RunCommand implements Callable<Integer> {
     private static String cancel(EmbeddedCluster embedded, String id, String reason) {
         try (MasterClient client = new MasterClient(embedded.masters(), CANCEL_WAIT)) {
             client.cancel(id, reason);
-            JobInfo end = client.watch(
-                    id, new JobWatch.Options(Optional.of(CANCEL_WAIT), CANCEL_WAIT, info -> {}, message -> {}));
+            JobInfo end = client.watch(id, new JobWatch.Options(Optional.of(CANCEL_WAIT), info -> {}, message -> {}));
             return end.getState() == JobPhase.SUCCEEDED
                     ? id + " had succeeded already"
                     : id + " is cancelled; nothing was published";
@@ -437,8 +455,7 @@ public final class RunCommand implements Callable<Integer> {
     }
 
     private Job job() {
-        Job job = jobCommandLine.job(
-                "run", terminal, name -> warehouse.schemas(terminal, cluster.masters(terminal), name));
+        Job job = jobCommandLine.job("run", terminal, name -> warehouse.schemas(terminal, cluster, name));
         job = outputOptions.apply(job);
         if (attempts != null) {
             job = job.attempts(JobCommandLine.atLeastOne("--attempts", attempts));

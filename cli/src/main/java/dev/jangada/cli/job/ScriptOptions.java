@@ -4,6 +4,7 @@ import dev.jangada.cli.terminal.CommandException;
 import dev.jangada.cli.terminal.ExitCode;
 import dev.jangada.client.Job;
 import dev.jangada.pipe.InterpreterLine;
+import dev.jangada.protocol.v1.JobRequest;
 import dev.jangada.scripts.ScriptJob;
 import dev.jangada.scripts.ScriptPlan;
 import dev.jangada.scripts.streaming.BuiltInReducers;
@@ -196,6 +197,24 @@ final class ScriptOptions {
             job = job.arg(argument.getKey(), argument.getValue());
         }
         return job;
+    }
+
+    /**
+     * Removes what differs between two submissions of one plan. The first job may create a data set, whose schemas the
+     * second then finds. An upload named PLAN.input is a temporary file, and the package puts its hash in a shipped file.
+     */
+    JobRequest stablePart(Job job, JobRequest request) {
+        if (plan == null) {
+            return request;
+        }
+        JobRequest.Builder stable = request.toBuilder().clearArguments();
+        request.getArgumentsList().stream()
+                .filter(argument -> !argument.getKey().startsWith(ScriptPlan.SCHEMAS))
+                .forEach(stable::addArguments);
+        if (job.uploadsInputs() && job.inputs().equals(List.of(plan + ".input"))) {
+            stable.clearInputs();
+        }
+        return stable.build();
     }
 
     /** Adds the shipped files to a job, and checks the commands against them. */

@@ -5,8 +5,10 @@ import dev.jangada.cli.terminal.ExitCode;
 import dev.jangada.cli.terminal.Terminal;
 import dev.jangada.client.Jangada;
 import dev.jangada.client.address.MasterAddresses;
+import dev.jangada.client.internal.rpc.ClientTimeouts;
 import dev.jangada.client.internal.rpc.MasterClient;
 import dev.jangada.security.Credentials;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -20,6 +22,13 @@ public final class ClusterOptions {
             description = "the cluster: a profile directory, PROFILE@HOST:PORT,..., or HOST:PORT,..."
                     + " for a cluster without security (default: JANGADA_MASTERS)")
     private @Nullable String masters;
+
+    @Option(
+            names = "--client-timeout",
+            paramLabel = "TIME",
+            description = "how long to wait for a leader without progress (default: JANGADA_CLIENT_TIMEOUT, or 15s if"
+                    + " the masters are down, 3m during an election, and 10m for a slow leader)")
+    private @Nullable Duration timeout;
 
     @Option(names = "--verbose", description = "print more detail, including stack traces")
     private boolean verbose;
@@ -64,7 +73,23 @@ public final class ClusterOptions {
 
     /** Returns a new client for the masters. The caller must close it. */
     public MasterClient client(Terminal terminal) {
-        return new MasterClient(required(terminal), Jangada.CALL_TIMEOUT);
+        return client(terminal, required(terminal), ClientTimeouts.DEFAULT);
+    }
+
+    /** Returns a new client that has the user's timeout, or else {@code defaults}. The caller must close it. */
+    public MasterClient client(Terminal terminal, MasterAddresses addresses, ClientTimeouts defaults) {
+        ClientTimeouts timeouts;
+        try {
+            timeouts = timeout == null ? defaults.overriddenBy(terminal.environment()) : ClientTimeouts.of(timeout);
+        } catch (IllegalArgumentException e) {
+            throw new CommandException(ExitCode.USAGE, String.valueOf(e.getMessage()), e);
+        }
+        return new MasterClient(addresses, timeouts, terminal::printMessage);
+    }
+
+    /** Returns the value of {@code --client-timeout}. */
+    public Optional<Duration> timeout() {
+        return Optional.ofNullable(timeout);
     }
 
     /** Returns the masters, or throws a usage error if none were given. */

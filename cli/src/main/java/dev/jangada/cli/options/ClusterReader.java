@@ -37,9 +37,6 @@ import java.util.stream.Collectors;
  * stderr gives the age of its state. Not thread-safe.
  */
 public final class ClusterReader implements AutoCloseable {
-    /** How long to look for a leader. This is longer than an election takes. */
-    private static final Duration LEADER_TIMEOUT = Duration.ofSeconds(4);
-
     private static final Duration DIRECT_TIMEOUT = Duration.ofMillis(1_500);
 
     private final Terminal terminal;
@@ -48,7 +45,7 @@ public final class ClusterReader implements AutoCloseable {
 
     public ClusterReader(Terminal terminal, ClusterOptions options) {
         this.terminal = terminal;
-        this.client = new MasterClient(options.required(terminal), LEADER_TIMEOUT);
+        this.client = options.client(terminal);
     }
 
     public <Q extends Message, A extends Message> A read(MethodDescriptor<Q, A> method, Q request) {

@@ -4,8 +4,6 @@ import dev.jangada.api.error.JobDefinitionException;
 import dev.jangada.cli.terminal.CommandException;
 import dev.jangada.cli.terminal.ExitCode;
 import dev.jangada.cli.terminal.Terminal;
-import dev.jangada.client.Jangada;
-import dev.jangada.client.address.MasterAddresses;
 import dev.jangada.client.internal.rpc.MasterClient;
 import dev.jangada.client.internal.shipping.WarehouseAccess;
 import dev.jangada.data.Version;
@@ -41,25 +39,25 @@ public final class WarehouseOption {
      *
      * @param dataSet the data set that will be read, or empty if the reader lists all data sets
      */
-    public void read(Terminal terminal, Optional<MasterAddresses> masters, Optional<String> dataSet, Reader reader)
+    public void read(Terminal terminal, ClusterOptions cluster, Optional<String> dataSet, Reader reader)
             throws StorageException {
-        Warehouse found = find(terminal, masters);
-        if (masters.isEmpty()) {
+        Warehouse found = find(terminal, cluster);
+        if (cluster.masters(terminal).isEmpty()) {
             reader.read(found);
             return;
         }
         boolean isExplicit =
                 isGiven() || Warehouse.fromEnvironment(terminal.environment()).isPresent();
-        try (MasterClient client = new MasterClient(masters.get(), Jangada.CALL_TIMEOUT)) {
+        try (MasterClient client = cluster.client(terminal)) {
             reader.read(WarehouseAccess.forReading(client, found, dataSet, isExplicit));
         }
     }
 
     /** Returns the key schema and the value schema of a data set as text, or empty if it does not exist. */
-    public Optional<List<String>> schemas(Terminal terminal, Optional<MasterAddresses> masters, String dataSet) {
+    public Optional<List<String>> schemas(Terminal terminal, ClusterOptions cluster, String dataSet) {
         List<String> schemas = new ArrayList<>();
         try {
-            read(terminal, masters, Optional.of(dataSet), warehouse -> {
+            read(terminal, cluster, Optional.of(dataSet), warehouse -> {
                 Version latest = warehouse.versions(dataSet).latest();
                 if (latest.exists()) {
                     schemas.add(latest.schemas().keys().toString());
@@ -72,19 +70,24 @@ public final class WarehouseOption {
         return schemas.isEmpty() ? Optional.empty() : Optional.of(schemas);
     }
 
-    public Warehouse find(Terminal terminal, Optional<MasterAddresses> masters) {
-        if (location != null) {
-            try {
-                return Warehouse.at(location);
-            } catch (IllegalArgumentException e) {
-                throw new CommandException(ExitCode.USAGE, String.valueOf(e.getMessage()), e);
-            }
-        } else if (masters.isEmpty()
+    /** Returns the warehouse that the user named, or else that of the cluster, or else the user's own. */
+    public Warehouse find(Terminal terminal, ClusterOptions cluster) {
+        if (cluster.masters(terminal).isEmpty()
+                || isGiven()
                 || Warehouse.fromEnvironment(terminal.environment()).isPresent()) {
-            return Warehouse.forUser(terminal.environment());
+            return findWithoutCluster(terminal);
         }
-        try (MasterClient client = new MasterClient(masters.get(), Jangada.CALL_TIMEOUT)) {
+        try (MasterClient client = cluster.client(terminal)) {
             return client.warehouse();
+        }
+    }
+
+    /** Returns the warehouse that the user named, or else the user's own. */
+    public Warehouse findWithoutCluster(Terminal terminal) {
+        try {
+            return location == null ? Warehouse.forUser(terminal.environment()) : Warehouse.at(location);
+        } catch (IllegalArgumentException e) {
+            throw new CommandException(ExitCode.USAGE, String.valueOf(e.getMessage()), e);
         }
     }
 }

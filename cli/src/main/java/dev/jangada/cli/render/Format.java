@@ -1,17 +1,15 @@
 package dev.jangada.cli.render;
 
+import dev.jangada.api.internal.text.Durations;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneId;
 import java.time.format.DateTimeFormatter;
 import java.util.Locale;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import picocli.CommandLine.TypeConversionException;
 
 /** Formats and parses numbers, sizes and times for the command line. */
 public final class Format {
-    private static final Pattern DURATION = Pattern.compile("(\\d{1,9})(ms|s|m|h|d)?");
     private static final String[] UNITS = {"bytes", "kB", "MB", "GB", "TB", "PB"};
 
     private Format() {}
@@ -72,24 +70,10 @@ public final class Format {
 
     /** Parses {@code 500ms}, {@code 30s}, {@code 5m}, {@code 2h}, {@code 1d} or a plain number of seconds. */
     public static Duration parseDuration(String text) {
-        Matcher matcher = DURATION.matcher(text);
-        if (!matcher.matches()) {
-            throw new TypeConversionException("'" + text + "' is not a duration: write 500ms, 30s, 5m or 2h");
-        }
         try {
-            return duration(Long.parseLong(matcher.group(1)), matcher.group(2) == null ? "s" : matcher.group(2));
-        } catch (NumberFormatException | ArithmeticException e) {
-            throw new TypeConversionException("'" + text + "' is too long a duration: use a smaller value");
+            return Durations.parse(text);
+        } catch (IllegalArgumentException e) {
+            throw new TypeConversionException(e.getMessage());
         }
-    }
-
-    private static Duration duration(long number, String unit) {
-        return switch (unit) {
-            case "ms" -> Duration.ofMillis(number);
-            case "m" -> Duration.ofMinutes(number);
-            case "d" -> Duration.ofDays(number);
-            case "h" -> Duration.ofHours(number);
-            default -> Duration.ofSeconds(number);
-        };
     }
 }

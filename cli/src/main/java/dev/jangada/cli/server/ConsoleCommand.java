@@ -2,10 +2,11 @@ package dev.jangada.cli.server;
 
 import dev.jangada.cli.config.Setting;
 import dev.jangada.cli.config.Settings;
+import dev.jangada.cli.options.ClusterOptions;
 import dev.jangada.cli.terminal.Terminal;
-import dev.jangada.client.Jangada;
 import dev.jangada.client.address.HostPort;
 import dev.jangada.client.address.MasterAddresses;
+import dev.jangada.client.internal.rpc.ClientTimeouts;
 import dev.jangada.client.internal.rpc.MasterClient;
 import dev.jangada.console.http.ApiClient;
 import dev.jangada.console.http.ConsoleServer;
@@ -88,7 +89,7 @@ public final class ConsoleCommand extends ServerCommand {
     }
 
     private void printLinks(MasterAddresses masters, String here, String login) {
-        try (MasterClient client = new MasterClient(masters, Jangada.CALL_TIMEOUT)) {
+        try (MasterClient client = new ClusterOptions().client(terminal, masters, ClientTimeouts.DEFAULT)) {
             for (MasterInfo master : client.masterList().getMastersList()) {
                 String http = master.getHttpAddress();
                 if (!http.isEmpty()) {

@@ -8,7 +8,7 @@ public final class ExitCode {
     public static final int FAILED = 1;
     /** The command line is invalid. */
     public static final int USAGE = 2;
-    /** No leader could be reached. */
+    /** No leader could be reached. The command changed nothing. */
     public static final int NO_LEADER = 3;
     /** The job was cancelled. */
     public static final int CANCELLED = 4;
@@ -16,6 +16,8 @@ public final class ExitCode {
     public static final int TIMED_OUT = 5;
     /** The job succeeded, but a loop reached its iteration limit and {@code --require-convergence} was given. */
     public static final int NOT_CONVERGED = 6;
+    /** The command lost the cluster. Its request may have taken effect, or its job may still be running. */
+    public static final int OUTCOME_UNKNOWN = 7;
     /** The command was interrupted. Shells use this code for SIGINT. */
     public static final int INTERRUPTED = 130;
 

@@ -7,24 +7,22 @@ import dev.jangada.client.Job;
 import dev.jangada.client.JobHandle;
 import dev.jangada.client.JobStatus;
 import dev.jangada.client.MastersStatus;
-import dev.jangada.client.RefusedException;
 import dev.jangada.client.WorkerStatus;
 import dev.jangada.client.internal.rpc.MasterClient;
 import dev.jangada.client.internal.rpc.StatusDecoder;
 import dev.jangada.client.internal.shipping.JobSubmission;
 import dev.jangada.client.internal.shipping.ReturnedOutput;
 import dev.jangada.client.internal.shipping.SharedPathCheck;
+import dev.jangada.client.internal.shipping.Token;
 import dev.jangada.client.spi.EmbeddedClusterProvider.RunningCluster;
 import dev.jangada.data.Warehouse;
 import dev.jangada.protocol.JobRequests;
 import dev.jangada.protocol.v1.OutputTarget;
 import dev.jangada.protocol.v1.WriteMode;
 import dev.jangada.storage.AbsolutePaths;
-import java.time.Duration;
 import java.util.List;
-import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
-import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.LoggerFactory;
@@ -33,21 +31,19 @@ import org.slf4j.LoggerFactory;
 final class ClusterClient implements Jangada {
 
     private final MasterClient masters;
-    private final Duration waitTimeout;
     private final @Nullable RunningCluster embedded;
 
     /** Prevents the classes of embedded jobs from being unloaded. The worker holds only weak references to them. */
     private final Set<Class<?>> embeddedClasses = ConcurrentHashMap.newKeySet();
 
-    ClusterClient(MasterClient masters, Duration waitTimeout, @Nullable RunningCluster embedded) {
+    ClusterClient(MasterClient masters, @Nullable RunningCluster embedded) {
         this.masters = masters;
-        this.waitTimeout = waitTimeout;
         this.embedded = embedded;
     }
 
     @Override
     public JobHandle submit(Job job) {
-        return submit(job, JobSubmission.of(job, embedded != null, this::warehouse));
+        return submit(job, Token.of(job.token(), false), JobSubmission.of(job, embedded != null, this::warehouse));
     }
 
     @Override
@@ -58,35 +54,35 @@ final class ClusterClient implements Jangada {
                     "collect returns the records and writes no files: remove the job's output path",
                     null);
         }
+        Token token = Token.of(job.token(), false);
         try (ReturnedOutput output = ReturnedOutput.create(
-                embedded != null, () -> job.warehouse().orElseGet(this::warehouse), Long.MAX_VALUE)) {
+                embedded == null ? Optional.of(masters.masters()) : Optional.empty(),
+                token,
+                () -> job.warehouse().orElseGet(this::warehouse),
+                Long.MAX_VALUE)) {
             Job redirected = output.redirect(job);
             JobSubmission submission = output.submission(redirected, this::warehouse);
             var decoder = ReturnedOutput.decoder(submission.resultTypes().orElseThrow(), result);
-            return decoder.apply(
-                    output.fetch(masters, submit(redirected, submission).await(), Long.MAX_VALUE));
+            JobStatus end = submit(redirected, token, submission).await();
+            return decoder.apply(token.awaiting(end.id(), () -> output.fetch(masters, end, Long.MAX_VALUE)));
         }
     }
 
-    private JobHandle submit(Job job, JobSubmission submission) {
+    private JobHandle submit(Job job, Token token, JobSubmission submission) {
         if (embedded != null) {
             job.type().ifPresent(embeddedClasses::add);
         }
-        SharedPathCheck paths = new SharedPathCheck(
-                masters, job, notice -> LoggerFactory.getLogger(Jangada.class).info("{}", notice));
-        JobSubmission checked = embedded == null ? paths.prepare(submission) : submission;
-        String token = job.token().orElseGet(() -> UUID.randomUUID().toString());
-        try {
-            String id = masters.submit(token, checked.request(), checked.artifacts());
-            return new ClusterJobHandle(masters, id, waitTimeout, paths::verifyOutput);
-        } catch (RefusedException e) {
-            if (e.reason() != RefusedException.Reason.TOKEN_CONFLICT) {
-                throw e;
-            }
-            String hint = ", or submit exactly the same job again: a rebuilt jar or a different argument, input or"
-                    + " option makes it a different job";
-            throw new RefusedException(e.reason(), e.getMessage() + hint, e);
-        }
+        SharedPathCheck paths = new SharedPathCheck(masters, job, ClusterClient::log);
+        String id = token.submit(
+                masters,
+                JobRequests.fingerprint(submission.request()),
+                () -> embedded == null ? paths.prepare(submission) : submission,
+                ClusterClient::log);
+        return new ClusterJobHandle(masters, id, token, paths::verifyOutput);
+    }
+
+    static void log(String notice) {
+        LoggerFactory.getLogger(Jangada.class).info("{}", notice);
     }
 
     @Override
@@ -98,20 +94,28 @@ final class ClusterClient implements Jangada {
 
     @Override
     public void remove(String output) {
+        remove(output, Token.of(Optional.empty(), false));
+    }
+
+    @Override
+    public void remove(String output, String token) {
+        remove(output, Token.of(Optional.of(token), false));
+    }
+
+    private void remove(String output, Token token) {
         OutputTarget location = output.startsWith(DataSetNames.PREFIX)
                 ? JobRequests.dataSet(
                         warehouse().location(),
                         DataSetNames.check(output.substring(DataSetNames.PREFIX.length())),
                         WriteMode.REPLACE)
                 : JobRequests.files(AbsolutePaths.of(output), false);
-        SharedPathCheck.checkRemoval(masters, location);
-        job(masters.submit(UUID.randomUUID().toString(), JobRequests.removal(location), Map.of()))
+        new ClusterJobHandle(masters, token.submitRemoval(masters, location, ClusterClient::log), token, () -> {})
                 .await();
     }
 
     @Override
     public JobHandle job(String id) {
-        return new ClusterJobHandle(masters, id, waitTimeout, () -> {});
+        return new ClusterJobHandle(masters, id, null, () -> {});
     }
 
     @Override

@@ -11,23 +11,27 @@ import dev.jangada.client.internal.rpc.JobWatch;
 import dev.jangada.client.internal.rpc.MasterClient;
 import dev.jangada.client.internal.rpc.StatusDecoder;
 import dev.jangada.client.internal.shipping.JobResumption;
+import dev.jangada.client.internal.shipping.Token;
 import java.time.Duration;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /** Implements {@link JobHandle} with calls to the leader. Thread-safe. */
 final class ClusterJobHandle implements JobHandle {
     private final MasterClient masters;
     private final String id;
-    private final Duration waitTimeout;
+
+    /** The token with which this client submitted the job, if it did. */
+    private final @Nullable Token token;
 
     /** Throws if the output of the successful job is not visible on this host. */
     private final Runnable outputCheck;
 
-    ClusterJobHandle(MasterClient masters, String id, Duration waitTimeout, Runnable outputCheck) {
+    ClusterJobHandle(MasterClient masters, String id, @Nullable Token token, Runnable outputCheck) {
         this.outputCheck = outputCheck;
         this.masters = masters;
         this.id = id;
-        this.waitTimeout = waitTimeout;
+        this.token = token;
     }
 
     @Override
@@ -53,7 +57,7 @@ final class ClusterJobHandle implements JobHandle {
     @Override
     public String resume(ResumeOptions options) {
         return JobResumption.resume(
-                masters, id, options, new JobWatch.Options(Optional.empty(), waitTimeout, info -> {}, notice -> {}));
+                masters, id, options, new JobWatch.Options(Optional.empty(), info -> {}, notice -> {}));
     }
 
     @Override
@@ -82,10 +86,10 @@ final class ClusterJobHandle implements JobHandle {
     }
 
     private JobStatus watch(JobListener listener, Optional<Duration> timeout) {
-        JobStatus end = StatusDecoder.job(masters.watch(
-                id,
-                new JobWatch.Options(
-                        timeout, waitTimeout, info -> listener.onStatus(StatusDecoder.job(info)), listener::onNotice)));
+        JobWatch.Options options =
+                new JobWatch.Options(timeout, info -> listener.onStatus(StatusDecoder.job(info)), listener::onNotice);
+        JobStatus end = StatusDecoder.job(
+                token == null ? masters.watch(id, options) : token.awaiting(id, () -> masters.watch(id, options)));
         if (end.state() == JobState.SUCCEEDED) {
             outputCheck.run();
         }

@@ -7,6 +7,7 @@ import dev.jangada.client.JobStatus;
 import dev.jangada.client.address.MasterAddresses;
 import dev.jangada.client.internal.classpath.ClassPathLibraries;
 import dev.jangada.client.internal.classpath.SourceFileCompiler;
+import dev.jangada.client.internal.rpc.ClientTimeouts;
 import dev.jangada.client.internal.rpc.MasterClient;
 import dev.jangada.client.spi.EmbeddedClusterProvider;
 import dev.jangada.client.spi.EmbeddedClusterProvider.RunningCluster;
@@ -19,15 +20,17 @@ import java.util.Optional;
 public final class DefaultProvider implements JangadaProvider {
 
     @Override
-    public Jangada connect(MasterAddresses masters, Duration callTimeout, Duration waitTimeout) {
-        return new ClusterClient(new MasterClient(masters, callTimeout), waitTimeout, null);
+    public Jangada connect(MasterAddresses masters, Optional<Duration> timeout) {
+        ClientTimeouts timeouts =
+                timeout.map(ClientTimeouts::of).orElseGet(() -> ClientTimeouts.DEFAULT.overriddenBy(System.getenv()));
+        return new ClusterClient(new MasterClient(masters, timeouts, ClusterClient::log), null);
     }
 
     @Override
     public Jangada embedded() {
         RunningCluster cluster = EmbeddedClusterProvider.find().start();
-        MasterClient masters = new MasterClient(cluster.masters(), Jangada.CALL_TIMEOUT);
-        return new ClusterClient(masters, Jangada.WAIT_TIMEOUT, cluster);
+        return new ClusterClient(
+                new MasterClient(cluster.masters(), ClientTimeouts.DEFAULT, ClusterClient::log), cluster);
     }
 
     @Override

@@ -30,17 +30,24 @@ final class MainLauncher {
     static JobStatus launch(Class<? extends JobDefinition> program, List<String> arguments) {
         MainLauncher launcher = new MainLauncher(Job.of(program), arguments);
         launcher.read();
+        if (launcher.job.token().isPresent() && launcher.isEmbedded()) {
+            throw new IllegalArgumentException(
+                    "--token requires a cluster, which remembers it: add --masters or set JANGADA_MASTERS");
+        }
         launcher.addClassPath();
         try (Jangada jangada = launcher.masters.isEmpty() ? Jangada.connect() : Jangada.connect(launcher.masters)) {
             return jangada.run(launcher.job);
         }
     }
 
+    private boolean isEmbedded() {
+        return masters.isEmpty()
+                && System.getenv().getOrDefault(Jangada.MASTERS_VARIABLE, "").isBlank();
+    }
+
     /** Adds the class path as libraries. A source file already has them, and an embedded cluster needs none. */
     private void addClassPath() {
-        boolean isEmbedded = masters.isEmpty()
-                && System.getenv().getOrDefault(Jangada.MASTERS_VARIABLE, "").isBlank();
-        if (!isEmbedded && job.type().isPresent()) {
+        if (!isEmbedded() && job.type().isPresent()) {
             for (Path library : ClassPathLibraries.ofThisProgram()) {
                 job = job.library(library);
             }
@@ -58,6 +65,7 @@ final class MainLauncher {
             String[] parts = argument.split("=", 2);
             switch (parts[0]) {
                 case "--warehouse" -> job = job.warehouse(Warehouse.at(value(parts)));
+                case "--token" -> job = job.token(value(parts));
                 case "--masters" -> masters = value(parts);
                 default -> job = apply(parts);
             }
@@ -89,6 +97,6 @@ final class MainLauncher {
         for (JobOption option : JobOption.values()) {
             usage.append((option.option() + " " + option.label()).strip()).append(", ");
         }
-        return usage + "--warehouse LOCATION and --masters HOST:PORT,...";
+        return usage + "--token TOKEN, --warehouse LOCATION and --masters HOST:PORT,...";
     }
 }

@@ -21,6 +21,7 @@ import io.grpc.StatusRuntimeException;
 import io.grpc.netty.NettyChannelBuilder;
 import io.grpc.stub.ClientCalls;
 import io.grpc.stub.MetadataUtils;
+import java.net.ConnectException;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
@@ -88,6 +89,7 @@ public final class ApiClient implements AutoCloseable {
         Set<String> candidates = new LinkedHashSet<>(learned);
         candidates.addAll(masters);
         List<String> followers = new ArrayList<>();
+        boolean mayHaveTakenEffect = false;
         StatusRuntimeException last = Status.UNAVAILABLE.asRuntimeException();
         Deque<String> unasked = new ArrayDeque<>(candidates);
         while (!unasked.isEmpty()) {
@@ -102,6 +104,8 @@ public final class ApiClient implements AutoCloseable {
                 return answer;
             } catch (StatusRuntimeException e) {
                 Optional<ErrorDetail> why = Errors.detailOf(e);
+                mayHaveTakenEffect |=
+                        why.map(ErrorDetail::getOutcomeUnknown).orElse(!(e.getCause() instanceof ConnectException));
                 if (why.isEmpty()) {
                     continue; // this master is unreachable
                 } else if (why.get().getCode() != ErrorCode.NOT_LEADER
@@ -115,6 +119,12 @@ public final class ApiClient implements AutoCloseable {
                     unasked.addFirst(hint);
                 }
             }
+        }
+        if (!onlyReads && mayHaveTakenEffect) {
+            throw Errors.exception(
+                    ErrorCode.NOT_READY,
+                    "no leader answered in time, and the request may have taken effect: look at the job or the worker,"
+                            + " or repeat the request with the same token");
         }
         if (!onlyReads || followers.isEmpty()) {
             throw last;

@@ -181,7 +181,8 @@ final class TranscriptCommands {
                         value(words, "by", ""),
                         labels,
                         value(words, "principal", ""),
-                        value(words, "role", "").equals("operate"))));
+                        value(words, "role", "").equals("operate"),
+                        Long.parseLong(value(words, "fingerprint", "0")))));
     }
 
     private static AttemptStatistics statistics(List<String> words) {

@@ -12,8 +12,11 @@ import dev.jangada.protocol.v1.JobRequest;
 import dev.jangada.protocol.v1.JobRequestOrBuilder;
 import dev.jangada.protocol.v1.Nothing;
 import dev.jangada.protocol.v1.OutputTarget;
+import dev.jangada.protocol.v1.RerunJobRequest;
 import dev.jangada.protocol.v1.WorkerOptions;
 import dev.jangada.protocol.v1.WriteMode;
+import java.nio.charset.StandardCharsets;
+import java.util.UUID;
 import java.util.function.Consumer;
 
 /** Builds and reads the parts of a {@link JobRequest}. Descriptions are for people, and no code parses them. */
@@ -58,6 +61,26 @@ public final class JobRequests {
                 .setSubmitter(System.getProperty("user.name", ""))
                 .setOutput(output)
                 .build();
+    }
+
+    /** Returns the fingerprint of a request: a hash of everything but its submitter and labels. It is never 0. */
+    public static long fingerprint(JobRequest request) {
+        return fingerprint(
+                request.toBuilder().clearSubmitter().clearLabels().build().toByteArray());
+    }
+
+    /** Returns the fingerprint of a request to run a job again. */
+    public static long fingerprint(RerunJobRequest request) {
+        return fingerprint("rerun " + request.getJob() + " " + request.getOverwrite());
+    }
+
+    /** Returns the fingerprint of a job that this text describes. */
+    public static long fingerprint(String description) {
+        return fingerprint(description.getBytes(StandardCharsets.UTF_8));
+    }
+
+    private static long fingerprint(byte[] bytes) {
+        return UUID.nameUUIDFromBytes(bytes).getLeastSignificantBits(); // Its highest bit is always set.
     }
 
     /** Decodes the options for workers. The leader has refused any request in which they are malformed. */

@@ -54,6 +54,7 @@ public final class Access {
         allow(
                 EnumSet.of(Role.SUBMIT, Role.OPERATE),
                 "Client/SubmitJob",
+                "Client/FindJob",
                 "Client/FindMissingArtifacts",
                 "Client/UploadArtifact",
                 "Client/QueryStorage",

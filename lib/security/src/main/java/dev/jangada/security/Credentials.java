@@ -1,5 +1,6 @@
 package dev.jangada.security;
 
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.security.cert.CertificateException;
@@ -8,8 +9,11 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.Arrays;
 import java.util.Collections;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
+import javax.crypto.Mac;
+import javax.crypto.spec.SecretKeySpec;
 import javax.net.ssl.SSLPeerUnverifiedException;
 import javax.net.ssl.SSLSession;
 import javax.security.auth.x500.X500Principal;
@@ -175,6 +179,17 @@ public final class Credentials {
                     .toList());
         } catch (SSLPeerUnverifiedException e) {
             return ring().verify(List.of());
+        }
+    }
+
+    /** Returns a secret that only the holder of this key can compute. It is the same for the same purpose. */
+    public String secretFor(String purpose) {
+        try {
+            Mac mac = Mac.getInstance("HmacSHA256");
+            mac.init(new SecretKeySpec(ring().key.getEncoded(), mac.getAlgorithm()));
+            return HexFormat.of().formatHex(mac.doFinal(purpose.getBytes(StandardCharsets.UTF_8)), 0, 16);
+        } catch (GeneralSecurityException e) {
+            throw unusable(directory, e);
         }
     }
 

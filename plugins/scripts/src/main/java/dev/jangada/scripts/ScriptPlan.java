@@ -23,7 +23,10 @@ public final class ScriptPlan {
     static final int PROTOCOL = 1;
 
     private static final String PIECE = "script.plan.";
-    private static final String SCHEMAS = "script.schemas.";
+
+    /** The prefix of the arguments that hold the schemas of data sets. */
+    public static final String SCHEMAS = "script.schemas.";
+
     private static final String VARIABLE = "script.env.";
 
     /** The masters limit the length of one argument. */

@@ -34,6 +34,7 @@ public final class SpecCodec {
                 .setSubmitter(spec.origin().submitter())
                 .setPrincipal(spec.origin().principal())
                 .setOperator(spec.origin().isOperator())
+                .setFingerprint(spec.origin().fingerprint())
                 .putAllLabels(spec.origin().labels());
         for (JobSpec.Argument argument : spec.arguments()) {
             request.addArguments(Argument.newBuilder().setKey(argument.key()).setValue(argument.value()));
@@ -73,7 +74,8 @@ public final class SpecCodec {
                                 request.getSubmitter(),
                                 new TreeMap<>(request.getLabelsMap()),
                                 request.getPrincipal(),
-                                request.getOperator())));
+                                request.getOperator(),
+                                request.getFingerprint())));
     }
 
     public static JobProgram encode(JobSpec.Program program) {

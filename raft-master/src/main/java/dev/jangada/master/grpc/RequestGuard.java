@@ -154,8 +154,9 @@ public final class RequestGuard {
                         : "master " + here.self() + " knows of no leader: try again in a moment");
     }
 
+    /** Returns the error for a request that this master began as the leader. The next leader may still commit it. */
     StatusRuntimeException notLeading() {
-        return Errors.exception(notLeader());
+        return Errors.exception(notLeader().toBuilder().setOutcomeUnknown(true).build());
     }
 
     /**

@@ -8,6 +8,7 @@ import dev.jangada.master.leader.RefusalDetails;
 import dev.jangada.master.replication.NotLeadingException;
 import dev.jangada.protocol.Errors;
 import dev.jangada.protocol.v1.ErrorCode;
+import dev.jangada.protocol.v1.ErrorDetail;
 import io.grpc.StatusRuntimeException;
 import io.grpc.stub.StreamObserver;
 import java.util.concurrent.CompletableFuture;
@@ -62,9 +63,11 @@ public final class Responses {
             return Errors.exception(ErrorCode.INVALID, String.valueOf(cause.getMessage()));
         }
         LOG.error("a call failed", cause);
-        return Errors.exception(
-                ErrorCode.INTERNAL,
-                "the master could not process this request (" + cause + "); see its log for details");
+        return Errors.exception(ErrorDetail.newBuilder()
+                .setCode(ErrorCode.INTERNAL)
+                .setMessage("the master could not process this request (" + cause + "); see its log for details")
+                .setOutcomeUnknown(true)
+                .build());
     }
 
     /** Returns the result if the command was accepted, and otherwise throws the refusal. */

@@ -25,7 +25,9 @@ import java.util.concurrent.atomic.AtomicLong;
  * It could then do the same to each new leader.
  */
 final class UnreadResponseLimiter extends ServerStreamTracer.Factory implements ServerInterceptor {
-    private static final long RESPONSE_TIMEOUT_SECONDS = 30;
+    /** Enough for a slow disk, or for a megabyte of logs on a link of 100 kbit/s. */
+    private static final long RESPONSE_TIMEOUT_SECONDS = 120;
+
     private static final long UNREAD_BYTES_MAX = 32 << 20;
 
     private final AtomicLong unread = new AtomicLong();

@@ -73,7 +73,8 @@ final class RecordFiller {
                     "user " + number,
                     new TreeMap<>(Map.of("key " + number, "value " + number)),
                     "principal " + number,
-                    true);
+                    true,
+                    7);
         } else if (raw == Blob.class) {
             return Blob.copyOf(new byte[] {(byte) number, (byte) (number >> 8)});
         } else if (raw.isEnum()) {

@@ -6,6 +6,7 @@ import dev.jangada.benchmarks.support.Summary;
 import dev.jangada.client.Jangada;
 import dev.jangada.client.Job;
 import dev.jangada.client.address.MasterAddresses;
+import dev.jangada.client.internal.rpc.ClientTimeouts;
 import dev.jangada.client.internal.rpc.MasterClient;
 import dev.jangada.security.CertificateAuthority;
 import java.io.IOException;
@@ -70,7 +71,7 @@ final class SecurityBenchmark {
                             .start()
                             .waitFor());
             try (MasterClient client =
-                    new MasterClient(MasterAddresses.parse(secure.masters()), Jangada.CALL_TIMEOUT)) {
+                    new MasterClient(MasterAddresses.parse(secure.masters()), ClientTimeouts.DEFAULT, notice -> {})) {
                 out.printf(
                         "%,d MB went through the encrypted data ports%n",
                         client.workers().stream()

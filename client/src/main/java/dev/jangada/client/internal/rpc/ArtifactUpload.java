@@ -1,118 +1,118 @@
 package dev.jangada.client.internal.rpc;
 
 import com.google.protobuf.UnsafeByteOperations;
-import dev.jangada.client.InterruptedCallException;
-import dev.jangada.client.address.HostPort;
 import dev.jangada.protocol.v1.ArtifactChunk;
 import dev.jangada.protocol.v1.ClientGrpc;
 import dev.jangada.protocol.v1.FindMissingArtifactsRequest;
 import dev.jangada.protocol.v1.UploadArtifactResponse;
-import io.grpc.StatusRuntimeException;
+import io.grpc.Channel;
 import io.grpc.stub.ClientCallStreamObserver;
 import io.grpc.stub.ClientResponseObserver;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ExecutionException;
-import java.util.concurrent.Semaphore;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
+import java.util.concurrent.atomic.AtomicInteger;
 
-/** Uploads one artifact to the leader, with flow control. Use an instance once, from one thread. */
+/** Uploads one artifact to the leader, with flow control. The callbacks of its gRPC call own the state. */
 final class ArtifactUpload implements ClientResponseObserver<ArtifactChunk, UploadArtifactResponse> {
     private static final int CHUNK_BYTES = 256 * 1024;
-    /** The upload fails if the leader accepts no chunk for this long. */
-    private static final long STALL_SECONDS = 10;
 
-    private final Semaphore ready = new Semaphore(0);
+    /** The client sees no progress while the last megabytes cross a slow link, or while the leader replicates them. */
+    private static final Duration MAX_SILENCE = Duration.ofMinutes(2);
+
+    /** Later tries do not count as progress. Otherwise an upload that always fails at its end would repeat forever. */
+    private static final int TRIES_WITH_PROGRESS = 10;
+
     private final CompletableFuture<String> answer = new CompletableFuture<>();
+    private final ArtifactChunk first;
+    private final byte[] bytes;
+    private final Runnable onProgress;
+    private boolean hasStarted;
+    private int sent;
 
-    private ArtifactUpload() {}
+    private ArtifactUpload(ArtifactChunk first, byte[] bytes, Runnable onProgress) {
+        this.first = first;
+        this.bytes = bytes;
+        this.onProgress = onProgress;
+    }
 
     /** Uploads the artifacts that the masters do not have yet. Continues with the next leader after a failover. */
     static void uploadMissing(
-            MasterChannels channels, ClusterView view, Map<String, byte[]> artifacts, Duration timeout) {
+            MasterChannels channels, ClusterView view, Map<String, byte[]> artifacts, LeaderSearch search) {
         if (artifacts.isEmpty()) {
             return;
         }
-        LeaderSearch search = new LeaderSearch(view, timeout);
-        while (true) {
-            HostPort master = search.target();
-            try {
-                for (String digest : missing(channels, view, master, artifacts)) {
-                    byte[] bytes = artifacts.get(digest);
-                    if (bytes != null) {
-                        new ArtifactUpload().send(channels, view, master, digest, bytes);
-                        search.restart();
-                    }
-                }
-                view.recordLeader(master);
-                return;
-            } catch (StatusRuntimeException e) {
-                search.failed(CallFailure.of(e));
-            } catch (ExecutionException e) {
-                search.failed(CallFailure.of(e.getCause() == null ? e : e.getCause()));
-            } catch (TimeoutException e) {
-                search.failed(CallFailure.silent());
-            } catch (InterruptedException e) {
-                Thread.currentThread().interrupt();
-                throw new InterruptedCallException("the upload of the job's classes");
-            }
-        }
+        AtomicInteger tries = new AtomicInteger();
+        search.run(
+                master -> {
+                    Channel channel = channels.to(master);
+                    FindMissingArtifactsRequest request = FindMissingArtifactsRequest.newBuilder()
+                            .setHeader(view.header())
+                            .addAllDigests(artifacts.keySet())
+                            .build();
+                    return MasterChannels.call(channel, ClientGrpc.getFindMissingArtifactsMethod(), request)
+                            .thenCompose(missing -> sendAll(
+                                    channel,
+                                    view,
+                                    missing.getDigestsList(),
+                                    artifacts,
+                                    tries.incrementAndGet() <= TRIES_WITH_PROGRESS ? search::progressed : () -> {}));
+                },
+                MAX_SILENCE,
+                Optional::empty);
+        view.recordLeader(search.target());
     }
 
-    private static List<String> missing(
-            MasterChannels channels, ClusterView view, HostPort master, Map<String, byte[]> artifacts) {
-        return ClientGrpc.newBlockingStub(channels.to(master))
-                .withDeadlineAfter(MasterClient.RESPONSE_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS)
-                .findMissingArtifacts(FindMissingArtifactsRequest.newBuilder()
+    /** Sends the artifacts one after the other. */
+    private static CompletableFuture<String> sendAll(
+            Channel channel, ClusterView view, List<String> digests, Map<String, byte[]> artifacts, Runnable progress) {
+        CompletableFuture<String> done = CompletableFuture.completedFuture("");
+        for (String digest : digests) {
+            byte[] bytes = artifacts.get(digest);
+            if (bytes != null) {
+                ArtifactChunk first = ArtifactChunk.newBuilder()
                         .setHeader(view.header())
-                        .addAllDigests(artifacts.keySet())
-                        .build())
-                .getDigestsList();
-    }
-
-    private void send(MasterChannels channels, ClusterView view, HostPort master, String digest, byte[] bytes)
-            throws InterruptedException, ExecutionException, TimeoutException {
-        var call = (ClientCallStreamObserver<ArtifactChunk>)
-                ClientGrpc.newStub(channels.to(master)).uploadArtifact(this);
-        try {
-            call.onNext(ArtifactChunk.newBuilder()
-                    .setHeader(view.header())
-                    .setDigest(digest)
-                    .setLength(bytes.length)
-                    .build());
-            for (int at = 0; at < bytes.length && !answer.isDone(); at += CHUNK_BYTES) {
-                awaitReady(call);
-                int length = Math.min(CHUNK_BYTES, bytes.length - at);
-                call.onNext(ArtifactChunk.newBuilder()
-                        .setBytes(UnsafeByteOperations.unsafeWrap(bytes, at, length))
-                        .build());
-            }
-            if (!answer.isDone()) {
-                call.onCompleted();
-            }
-            answer.get(STALL_SECONDS, TimeUnit.SECONDS);
-        } finally {
-            if (!answer.isDone()) {
-                call.cancel("the client abandoned the upload", null);
+                        .setDigest(digest)
+                        .setLength(bytes.length)
+                        .build();
+                ArtifactUpload upload = new ArtifactUpload(first, bytes, progress);
+                done = done.thenCompose(previous -> {
+                    ClientGrpc.newStub(channel).uploadArtifact(upload);
+                    return upload.answer;
+                });
             }
         }
-    }
-
-    private void awaitReady(ClientCallStreamObserver<ArtifactChunk> call)
-            throws InterruptedException, TimeoutException {
-        while (!call.isReady() && !answer.isDone()) {
-            if (!ready.tryAcquire(STALL_SECONDS, TimeUnit.SECONDS)) {
-                throw new TimeoutException("the master stopped accepting data");
-            }
-        }
+        return done;
     }
 
     @Override
     public void beforeStart(ClientCallStreamObserver<ArtifactChunk> call) {
-        call.setOnReadyHandler(ready::release);
+        call.setOnReadyHandler(() -> send(call));
+    }
+
+    private void send(ClientCallStreamObserver<ArtifactChunk> call) {
+        if (!hasStarted) {
+            hasStarted = true;
+            call.onNext(first);
+            endIfSent(call);
+        }
+        while (sent < bytes.length && call.isReady()) {
+            int length = Math.min(CHUNK_BYTES, bytes.length - sent);
+            call.onNext(ArtifactChunk.newBuilder()
+                    .setBytes(UnsafeByteOperations.unsafeWrap(bytes, sent, length))
+                    .build());
+            sent += length;
+            onProgress.run();
+            endIfSent(call);
+        }
+    }
+
+    private void endIfSent(ClientCallStreamObserver<ArtifactChunk> call) {
+        if (sent == bytes.length) {
+            call.onCompleted();
+        }
     }
 
     @Override
@@ -123,12 +123,10 @@ final class ArtifactUpload implements ClientResponseObserver<ArtifactChunk, Uplo
     @Override
     public void onError(Throwable error) {
         answer.completeExceptionally(error);
-        ready.release();
     }
 
     @Override
     public void onCompleted() {
         answer.completeExceptionally(new IllegalStateException("the master sent no response"));
-        ready.release();
     }
 }

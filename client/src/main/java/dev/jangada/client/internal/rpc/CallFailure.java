@@ -9,22 +9,39 @@ import dev.jangada.protocol.Transport;
 import dev.jangada.protocol.v1.ErrorCode;
 import dev.jangada.protocol.v1.ErrorDetail;
 import io.grpc.Status;
+import java.net.ConnectException;
+import java.net.NoRouteToHostException;
+import java.net.UnknownHostException;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
  * A failed call, classified for {@link LeaderSearch}.
  *
  * @param kind whether and where to retry
+ * @param contact what the call reached
  * @param text the master's response or the transport error, for the user
  * @param hint the leader that the master named, if any
  * @param refusal the exception to throw if the failure is final, or if the search ends with this failure
  */
-record CallFailure(Kind kind, String text, Optional<HostPort> hint, Optional<JangadaException> refusal) {
+record CallFailure(
+        Kind kind, Contact contact, String text, Optional<HostPort> hint, Optional<JangadaException> refusal) {
 
-    /** The text for a master that did not respond in time. */
-    static final String SILENT = "no answer in time";
+    /** The errors that have no class of their own: a missing route, or another protocol on the port. */
+    private static final Pattern NO_MASTER = Pattern.compile(
+            "Network is unreachable|Unable to resolve host|Failed ALPN negotiation|First received frame was not SETTINGS");
+
+    /** What a failed call reached. */
+    enum Contact {
+        /** No master listens at the address, so the request was not sent. */
+        NONE,
+        /** The master responded, and did not execute the request. */
+        REFUSED,
+        /** Something accepted the connection. The request may have been executed. */
+        UNKNOWN
+    }
 
     /** How the search continues. */
     enum Kind {
@@ -45,24 +62,29 @@ record CallFailure(Kind kind, String text, Optional<HostPort> hint, Optional<Jan
 
     /** Returns the failure for a master that did not respond in time. */
     static CallFailure silent() {
-        return new CallFailure(Kind.ELSEWHERE, SILENT, Optional.empty(), Optional.empty());
+        return new CallFailure(
+                Kind.ELSEWHERE, Contact.UNKNOWN, "no answer in time", Optional.empty(), Optional.empty());
     }
 
     /** Returns the failure for a stream that ended early, for example because the leader stepped down. */
     static CallFailure ended() {
-        return new CallFailure(Kind.ELSEWHERE, "it ended the stream", Optional.empty(), Optional.empty());
+        return new CallFailure(
+                Kind.ELSEWHERE, Contact.UNKNOWN, "it ended the stream", Optional.empty(), Optional.empty());
     }
 
     private static CallFailure ofDetail(ErrorDetail detail, Throwable error) {
         String text = detail.getMessage().isEmpty()
                 ? detail.getCode().name().toLowerCase(Locale.ROOT).replace('_', ' ')
                 : detail.getMessage();
+        Contact contact = detail.getOutcomeUnknown() ? Contact.UNKNOWN : Contact.REFUSED;
         return switch (detail.getCode()) {
-            case NOT_LEADER, NOT_READY -> new CallFailure(Kind.ELSEWHERE, text, hintOf(detail), Optional.empty());
+            case NOT_LEADER, NOT_READY ->
+                new CallFailure(Kind.ELSEWHERE, contact, text, hintOf(detail), Optional.empty());
             case UNAUTHENTICATED -> authenticationFailure(text);
             case OVERLOADED ->
-                new CallFailure(Kind.LATER, text, Optional.empty(), refusal(detail.getCode(), text, error));
-            default -> new CallFailure(Kind.FINAL, text, Optional.empty(), refusal(detail.getCode(), text, error));
+                new CallFailure(Kind.LATER, contact, text, Optional.empty(), refusal(detail.getCode(), text, error));
+            default ->
+                new CallFailure(Kind.FINAL, contact, text, Optional.empty(), refusal(detail.getCode(), text, error));
         };
     }
 
@@ -73,14 +95,33 @@ record CallFailure(Kind kind, String text, Optional<HostPort> hint, Optional<Jan
         }
         String text = describe(status);
         if (status.getCode() == Status.Code.UNIMPLEMENTED || status.getCode() == Status.Code.RESOURCE_EXHAUSTED) {
-            return new CallFailure(Kind.FINAL, text, Optional.empty(), refusal(ErrorCode.INTERNAL, text, null));
+            return new CallFailure(
+                    Kind.FINAL, Contact.REFUSED, text, Optional.empty(), refusal(ErrorCode.INTERNAL, text, null));
         }
-        return new CallFailure(Kind.ELSEWHERE, text, Optional.empty(), Optional.empty());
+        return new CallFailure(Kind.ELSEWHERE, contactOf(status), text, Optional.empty(), Optional.empty());
+    }
+
+    /** A connection that is closed or stuck in its handshake may mean only that one side is slow. */
+    private static Contact contactOf(Status status) {
+        for (Throwable cause = status.asException(); cause != null; cause = cause.getCause()) {
+            if (cause instanceof ConnectException
+                    || cause instanceof NoRouteToHostException
+                    || cause instanceof UnknownHostException
+                    || NO_MASTER.matcher(String.valueOf(cause.getMessage())).find()) {
+                return Contact.NONE;
+            }
+        }
+        return Contact.UNKNOWN;
     }
 
     /** One master may have the wrong certificates, so an authentication failure is not final by itself. */
     private static CallFailure authenticationFailure(String text) {
-        return new CallFailure(Kind.ELSEWHERE, text, Optional.empty(), refusal(ErrorCode.UNAUTHENTICATED, text, null));
+        return new CallFailure(
+                Kind.ELSEWHERE,
+                Contact.REFUSED,
+                text,
+                Optional.empty(),
+                refusal(ErrorCode.UNAUTHENTICATED, text, null));
     }
 
     private static Optional<HostPort> hintOf(ErrorDetail detail) {
@@ -88,9 +129,6 @@ record CallFailure(Kind kind, String text, Optional<HostPort> hint, Optional<Jan
     }
 
     private static String describe(Status status) {
-        if (status.getCode() == Status.Code.DEADLINE_EXCEEDED) {
-            return SILENT;
-        }
         if (status.getCode() == Status.Code.UNIMPLEMENTED) {
             return "this is not a Jangada master of this version: " + status.getDescription();
         }

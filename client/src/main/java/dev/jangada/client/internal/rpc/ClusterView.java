@@ -79,6 +79,11 @@ final class ClusterView {
         }
     }
 
+    /** Returns whether a leader has served this client. */
+    synchronized boolean isKnown() {
+        return !clusterId.isEmpty();
+    }
+
     synchronized Optional<HostPort> leader() {
         return leader;
     }

@@ -8,8 +8,10 @@ import io.grpc.stub.ClientResponseObserver;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -18,6 +20,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class JobStream implements AutoCloseable {
     private final BlockingQueue<Event> events = new LinkedBlockingQueue<>();
+    private final CompletableFuture<JobStream> opened = new CompletableFuture<>();
     private volatile @Nullable ClientCallStreamObserver<GetJobRequest> call;
 
     private JobStream() {}
@@ -25,16 +28,21 @@ final class JobStream implements AutoCloseable {
     /** A response or a failure. Exactly one is present. */
     record Event(Optional<JobResponse> response, Optional<CallFailure> failure) {}
 
-    static JobStream open(ClientStub stub, GetJobRequest request) {
+    /** Opens a stream. The future completes with its first response, which {@link #next} then returns. */
+    static CompletableFuture<JobStream> open(ClientStub stub, GetJobRequest request) {
         JobStream stream = new JobStream();
         stub.watchJob(request, stream.new Receiver());
-        return stream;
+        return stream.opened;
     }
 
     /** Waits for the next event. Returns empty on timeout. */
-    Optional<Event> next(Duration timeout) throws InterruptedException {
-        return Optional.ofNullable(
-                events.poll(Math.max(0, TimeUnit.NANOSECONDS.convert(timeout)), TimeUnit.NANOSECONDS));
+    Optional<Event> next(RunningClock clock, Duration timeout) throws InterruptedException {
+        AtomicReference<@Nullable Event> event = new AtomicReference<>();
+        clock.await(timeout, nanos -> {
+            event.set(events.poll(nanos, TimeUnit.NANOSECONDS));
+            return event.get() != null;
+        });
+        return Optional.ofNullable(event.get());
     }
 
     @Override
@@ -54,16 +62,19 @@ final class JobStream implements AutoCloseable {
         @Override
         public void onNext(JobResponse response) {
             events.add(new Event(Optional.of(response), Optional.empty()));
+            opened.complete(JobStream.this);
         }
 
         @Override
         public void onError(Throwable error) {
             events.add(new Event(Optional.empty(), Optional.of(CallFailure.of(error))));
+            opened.completeExceptionally(error);
         }
 
         @Override
         public void onCompleted() {
             events.add(new Event(Optional.empty(), Optional.of(CallFailure.ended())));
+            opened.completeExceptionally(new IllegalStateException("the master sent no response"));
         }
     }
 }

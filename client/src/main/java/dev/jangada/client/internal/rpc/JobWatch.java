@@ -11,6 +11,7 @@ import dev.jangada.protocol.v1.JobResponse;
 import dev.jangada.protocol.v1.StepsInfo;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 
@@ -22,49 +23,47 @@ public final class JobWatch {
     /** The leader sends only changes, so a stream that is silent for this long is reopened to check the connection. */
     private static final Duration MAX_SILENCE = Duration.ofSeconds(2);
 
-    private static final Duration FIRST_NOTICE = Duration.ofSeconds(3);
-    private static final Duration NOTICE_INTERVAL = Duration.ofSeconds(10);
-
     private final MasterChannels channels;
     private final ClusterView view;
     private final String job;
     private final Predicate<JobInfo> isAwaited;
     private final Optional<Duration> limit;
-    private final Duration leaderTimeout;
     private final Consumer<JobInfo> onChange;
     private final Consumer<String> onNotice;
-    private final long startNanos = System.nanoTime();
-    private final LeaderSearch search;
-    private boolean connected;
-    private boolean noticed;
+    private final RunningClock clock = new RunningClock(System::nanoTime);
+    private final ClientTimeouts timeouts;
+    private LeaderSearch search;
     private long lastIndex;
     private boolean hasHeard;
     private int restarts;
     private boolean isPaused;
-    private Duration nextNotice = FIRST_NOTICE;
 
-    JobWatch(MasterChannels channels, ClusterView view, String job, Options options, Predicate<JobInfo> isAwaited) {
+    JobWatch(
+            MasterChannels channels,
+            ClusterView view,
+            ClientTimeouts timeouts,
+            String job,
+            Options options,
+            Predicate<JobInfo> isAwaited) {
         this.isAwaited = isAwaited;
         this.channels = channels;
         this.view = view;
+        this.timeouts = timeouts;
         this.job = job;
         this.limit = options.limit();
-        this.leaderTimeout = options.leaderTimeout();
         this.onChange = options.onChange();
         this.onNotice = options.onNotice();
-        this.search = new LeaderSearch(view, options.leaderTimeout());
+        this.search = newSearch();
     }
 
     /**
-     * The timeouts and callbacks of a watch.
+     * The limit and callbacks of a watch.
      *
-     * @param limit the maximum time to wait for the job, if any
-     * @param leaderTimeout how long to look for a leader each time the leader is lost
+     * @param limit the maximum running time to wait for the job, if any
      * @param onChange receives the initial state and each change
      * @param onNotice receives notices for the user, such as a missing leader
      */
-    public record Options(
-            Optional<Duration> limit, Duration leaderTimeout, Consumer<JobInfo> onChange, Consumer<String> onNotice) {}
+    public record Options(Optional<Duration> limit, Consumer<JobInfo> onChange, Consumer<String> onNotice) {}
 
     /**
      * Waits until the job ends or reaches the awaited state.
@@ -75,7 +74,7 @@ public final class JobWatch {
     JobInfo follow() {
         try {
             while (true) {
-                Optional<JobInfo> end = followAt(search.target());
+                Optional<JobInfo> end = followStream();
                 if (end.isPresent()) {
                     return end.get();
                 }
@@ -87,43 +86,41 @@ public final class JobWatch {
     }
 
     /** Reads one stream. Returns the final state of the job, or empty if the stream must be reopened. */
-    private Optional<JobInfo> followAt(HostPort master) throws InterruptedException {
-        GetJobRequest request =
-                GetJobRequest.newBuilder().setHeader(view.header()).setJob(job).build();
-        boolean hasResponded = false;
-        try (JobStream stream = JobStream.open(ClientGrpc.newStub(channels.to(master)), request)) {
+    private Optional<JobInfo> followStream() throws InterruptedException {
+        try (JobStream stream = search.run(this::open, LeaderSearch.MAX_SILENCE, () -> {
+            checkLimit();
+            return Optional.empty();
+        })) {
             while (true) {
-                Optional<JobStream.Event> event =
-                        stream.next(within(hasResponded ? MAX_SILENCE : MasterClient.RESPONSE_TIMEOUT));
-                checkLimit();
-                if (event.isEmpty()) {
-                    if (!hasResponded) {
-                        failed(CallFailure.silent());
-                    }
-                    return Optional.empty();
-                }
-                if (event.get().failure().isPresent()) {
-                    failed(event.get().failure().get());
-                    return Optional.empty();
-                }
-                hasResponded = true;
-                Optional<JobInfo> end =
-                        handleResponse(master, event.get().response().orElseThrow());
+                Optional<JobStream.Event> event = stream.next(clock, within(MAX_SILENCE));
+                Optional<JobInfo> end = event.flatMap(JobStream.Event::response)
+                        .flatMap(response -> handleResponse(search.target(), response));
                 if (end.isPresent()) {
                     return end;
+                }
+                checkLimit();
+                if (event.flatMap(JobStream.Event::response).isEmpty()) {
+                    search = newSearch(); // The timeouts start when the stream ends.
+                    event.flatMap(JobStream.Event::failure).ifPresent(search::failed);
+                    return Optional.empty();
                 }
             }
         }
     }
 
+    private LeaderSearch newSearch() {
+        return new LeaderSearch(
+                view, view.isKnown() ? timeouts.forKnownCluster() : timeouts, "WatchJob", onNotice, clock);
+    }
+
+    private CompletableFuture<JobStream> open(HostPort master) {
+        return JobStream.open(
+                ClientGrpc.newStub(channels.to(master)),
+                GetJobRequest.newBuilder().setHeader(view.header()).setJob(job).build());
+    }
+
     private Optional<JobInfo> handleResponse(HostPort master, JobResponse response) {
-        if (noticed) {
-            onNotice.accept("a leader is responding again, after " + seconds(search.elapsed()));
-        }
-        connected = true;
         hasHeard = true;
-        noticed = false;
-        nextNotice = FIRST_NOTICE;
         view.recordLeader(master);
         view.learn(master, response.getHeader());
         if (response.getHeader().getIndex() < lastIndex) {
@@ -157,21 +154,6 @@ public final class JobWatch {
         }
     }
 
-    private void failed(CallFailure failure) {
-        if (connected) {
-            connected = false;
-            search.restart();
-        }
-        search.failed(failure);
-        if (search.elapsed().compareTo(nextNotice) >= 0) {
-            noticed = true;
-            nextNotice = search.elapsed().plus(NOTICE_INTERVAL);
-            onNotice.accept("no leader has responded for " + seconds(search.elapsed())
-                    + "; the job does not depend on this command, which keeps trying for "
-                    + seconds(within(leaderTimeout.minus(search.elapsed()))));
-        }
-    }
-
     private void checkLimit() {
         if (limit.isPresent() && left(limit.get()).isNegative()) {
             throw new WaitTimedOutException(job, limit.get(), hasHeard);
@@ -188,11 +170,7 @@ public final class JobWatch {
     }
 
     private Duration left(Duration total) {
-        return total.minusNanos(System.nanoTime() - startNanos);
-    }
-
-    private static String seconds(Duration time) {
-        return Math.round(time.toMillis() / 1000.0) + " s";
+        return total.minus(clock.now());
     }
 
     private static boolean isTerminal(JobPhase phase) {

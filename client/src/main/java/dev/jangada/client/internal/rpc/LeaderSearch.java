@@ -1,43 +1,145 @@
 package dev.jangada.client.internal.rpc;
 
 import dev.jangada.client.InterruptedCallException;
+import dev.jangada.client.Jangada;
 import dev.jangada.client.JangadaException;
 import dev.jangada.client.NoLeaderException;
 import dev.jangada.client.RefusedException;
 import dev.jangada.client.address.HostPort;
+import dev.jangada.client.internal.rpc.CallFailure.Contact;
 import dev.jangada.security.Credentials;
 import dev.jangada.security.CredentialsException;
 import java.time.Duration;
+import java.util.Collections;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
- * Finds the leader for one call. It follows leader hints, otherwise tries each master in turn, backs off after each
- * full pass, and gives up at the timeout. Not thread-safe.
+ * Gets one answer from the leader. It follows leader hints, otherwise tries each master in turn, backs off after each
+ * full pass, and gives up at the {@link ClientTimeouts}. A slow master's call stays open while the others are asked.
+ * One thread owns the search; only {@link #progressed} may be called from others.
  */
 final class LeaderSearch {
+    /** How long to wait for one master before also asking another. A paused process still accepts connections. */
+    static final Duration RESPONSE_TIMEOUT = Duration.ofSeconds(4);
+
+    /** A call that is silent for this long is repeated, because its connection may be dead. The time then doubles. */
+    static final Duration MAX_SILENCE = Duration.ofSeconds(30);
+
+    private static final Duration FIRST_NOTICE = Duration.ofSeconds(5);
+    private static final Duration NOTICE_INTERVAL = Duration.ofSeconds(15);
     private static final long FIRST_PAUSE_MILLIS = 25;
     private static final long MAX_PAUSE_MILLIS = 200;
 
     private final ClusterView view;
-    private final Map<HostPort, String> responses = new LinkedHashMap<>();
+    private final ClientTimeouts timeouts;
+    private final String call;
+    private final Consumer<String> notices;
+    private final RunningClock clock;
+    private final Map<HostPort, CallFailure> responses = new LinkedHashMap<>();
     private final Set<HostPort> askedThisRound = new HashSet<>();
     private final Set<HostPort> authenticationFailures = new HashSet<>();
-    private final Duration timeout;
-    private long startedNanos;
+    private final Set<HostPort> seenRunning = new HashSet<>();
+    private final AtomicBoolean hasProgressed = new AtomicBoolean();
+    private Duration startedAt = Duration.ZERO;
+    private Duration runningAt = Duration.ZERO;
+    private Duration leaderAt = Duration.ZERO;
+    private Duration nextNotice = FIRST_NOTICE;
     private long pauseMillis = FIRST_PAUSE_MILLIS;
+    private boolean mayHaveTakenEffect;
     private HostPort target;
 
-    LeaderSearch(ClusterView view, Duration timeout) {
+    /**
+     * Starts a search.
+     *
+     * @param call the name of the request, for messages
+     * @param notices receives messages for the user when the search takes long
+     */
+    LeaderSearch(ClusterView view, ClientTimeouts timeouts, String call, Consumer<String> notices, RunningClock clock) {
         this.view = view;
-        this.timeout = timeout;
-        this.startedNanos = System.nanoTime();
+        this.timeouts = timeouts;
+        this.call = call;
+        this.notices = notices;
+        this.clock = clock;
         this.target = view.leader().orElseGet(() -> view.masters().get(0));
+        restart();
+    }
+
+    private record OpenCall<T>(PendingCall<T> call, Duration startedAt) {}
+
+    /**
+     * Calls masters until one of them succeeds. That call is left open, and all others are cancelled.
+     *
+     * @param maxSilence the running time without progress after which a call is repeated
+     * @param fallback called after each failure; it may end the search with an answer or an exception
+     * @throws JangadaException if a failure is final or a timeout has expired
+     */
+    <T> T run(Function<HostPort, CompletableFuture<T>> start, Duration maxSilence, Supplier<Optional<T>> fallback) {
+        Map<HostPort, OpenCall<T>> open = new HashMap<>();
+        Duration silence = maxSilence;
+        try {
+            while (true) {
+                OpenCall<T> current = open.computeIfAbsent(
+                        target, master -> new OpenCall<>(new PendingCall<>(() -> start.apply(master)), clock.now()));
+                // A short timeout must leave time for the other masters.
+                Duration turn = Collections.min(
+                        List.of(RESPONSE_TIMEOUT, timeouts.total().dividedBy(4)));
+                clock.await(
+                        turn,
+                        nanos -> current.call.awaitEnd(nanos) || answered(open).isPresent());
+                Optional<HostPort> winner = answered(open);
+                if (winner.isPresent()) {
+                    target = winner.get();
+                    restart();
+                    return open.remove(target).call.answer().orElseThrow();
+                }
+                Optional<Throwable> error = current.call.error();
+                if (hasProgressed.getAndSet(false)) {
+                    restart();
+                    continue;
+                }
+                Duration silentSince = Collections.max(List.of(startedAt, current.startedAt));
+                if (error.isPresent() || since(silentSince).compareTo(silence) >= 0) {
+                    open.remove(target);
+                    current.call.close();
+                    silence = error.isPresent() ? silence : silence.multipliedBy(2);
+                }
+                failed(error.map(CallFailure::of).orElseGet(CallFailure::silent));
+                Optional<T> instead = fallback.get();
+                if (instead.isPresent()) {
+                    return instead.get();
+                }
+            }
+        } catch (InterruptedException e) {
+            throw interrupted();
+        } finally {
+            open.values().forEach(other -> other.call.close());
+        }
+    }
+
+    private static <T> Optional<HostPort> answered(Map<HostPort, OpenCall<T>> open) {
+        return open.entrySet().stream()
+                .filter(entry -> entry.getValue().call.answer().isPresent())
+                .map(Map.Entry::getKey)
+                .findFirst();
+    }
+
+    /** Reports that the leader has accepted more of the request, which restarts the timeouts. */
+    void progressed() {
+        hasProgressed.set(true);
     }
 
     /** Returns the master to try next. */
@@ -45,20 +147,59 @@ final class LeaderSearch {
         return target;
     }
 
-    /** Returns the time until the timeout, but at least one millisecond. */
-    Duration remaining() {
-        return Duration.ofNanos(Math.max(
-                1_000_000, TimeUnit.NANOSECONDS.convert(timeout) - elapsed().toNanos()));
-    }
-
-    /** Returns the time since the search started. */
+    /** Returns the running time since the leader last responded, or else since the search started. */
     Duration elapsed() {
-        return Duration.ofNanos(System.nanoTime() - startedNanos);
+        return since(startedAt);
     }
 
-    /** Restarts the search and its timeout, after a leader has responded. */
-    void restart() {
-        startedNanos = System.nanoTime();
+    private Duration since(Duration time) {
+        return clock.now().minus(time);
+    }
+
+    /** Returns whether a leader may have executed one of the failed calls. */
+    boolean mayHaveTakenEffect() {
+        return mayHaveTakenEffect;
+    }
+
+    /** Returns the masters that refused their last call, and are therefore responsive. */
+    List<HostPort> responsive() {
+        return responses.keySet().stream()
+                .filter(master -> has(master, Contact.REFUSED))
+                .toList();
+    }
+
+    /** Returns whether a master names a leader to which this client cannot connect. */
+    boolean isLeaderUnreachable() {
+        return hints().anyMatch(master -> has(master, Contact.NONE));
+    }
+
+    private Stream<HostPort> hints() {
+        return responses.values().stream().flatMap(response -> response.hint().stream());
+    }
+
+    private boolean has(HostPort master, Contact contact) {
+        CallFailure last = responses.get(master);
+        return last != null && last.contact() == contact;
+    }
+
+    /** Returns the leader, if it is overloaded, or if a master names it and it accepts connections. */
+    private Optional<HostPort> slowLeader() {
+        return responses.entrySet().stream()
+                .filter(response -> response.getValue().kind() == CallFailure.Kind.LATER)
+                .map(Map.Entry::getKey)
+                .findFirst()
+                .or(() -> hints().filter(master -> !has(master, Contact.NONE)).findFirst());
+    }
+
+    /** Restarts the search and its timeouts, after a leader has responded. */
+    private void restart() {
+        if (!nextNotice.equals(FIRST_NOTICE)) {
+            notices.accept("a leader is responding again, after " + seconds(elapsed()));
+        }
+        nextNotice = FIRST_NOTICE;
+        startedAt = clock.now();
+        runningAt = startedAt;
+        leaderAt = startedAt;
         pauseMillis = FIRST_PAUSE_MILLIS;
         askedThisRound.clear();
         responses.clear();
@@ -68,15 +209,21 @@ final class LeaderSearch {
     /**
      * Records a failure of the current target and selects the next one, pausing if necessary.
      *
-     * @throws JangadaException if the failure is final or the timeout has expired
+     * @throws JangadaException if the failure is final or a timeout has expired
      */
     void failed(CallFailure failure) {
+        mayHaveTakenEffect |= failure.contact() == Contact.UNKNOWN;
         if (failure.kind() == CallFailure.Kind.FINAL) {
             throw failure.refusal().orElseThrow();
         }
-        responses.put(target, failure.text());
-        if (elapsed().compareTo(timeout) >= 0) {
+        responses.put(target, failure);
+        if (hasExpired()) {
             throw failure.refusal().orElseGet(this::giveUp);
+        }
+        if (elapsed().compareTo(nextNotice) >= 0) {
+            checkCredentials();
+            nextNotice = elapsed().plus(NOTICE_INTERVAL);
+            notices.accept(describe("no leader has responded for ") + ". Still trying");
         }
         if (failure.kind() == CallFailure.Kind.LATER) {
             pause();
@@ -92,13 +239,27 @@ final class LeaderSearch {
         target = choose(failure.hint());
     }
 
-    /**
-     * A master that did not answer in time is asked again if another master still follows it. The delay was then
-     * probably in this process, and connecting to the remaining masters could use up the timeout.
-     */
+    private boolean hasExpired() {
+        boolean hasLeader = slowLeader().isPresent();
+        boolean hasComeUp = !has(target, Contact.NONE) && seenRunning.add(target);
+        long running = responses.keySet().stream()
+                .filter(master -> !has(master, Contact.NONE))
+                .count();
+        if (hasLeader) {
+            leaderAt = clock.now();
+        }
+        if (hasLeader || hasComeUp || 2 * running > view.masters().size()) {
+            runningAt = clock.now();
+        }
+        return since(runningAt).compareTo(timeouts.down()) >= 0
+                || since(leaderAt).compareTo(timeouts.leaderless()) >= 0
+                || elapsed().compareTo(timeouts.total()) >= 0;
+    }
+
+    /** A master that did not answer in time gets its next turn at once if another master still follows it. */
     private HostPort choose(Optional<HostPort> hint) {
         if (hint.isPresent()
-                && (!askedThisRound.contains(hint.get()) || CallFailure.SILENT.equals(responses.get(hint.get())))) {
+                && (!askedThisRound.contains(hint.get()) || CallFailure.silent().equals(responses.get(hint.get())))) {
             return hint.get();
         }
         Optional<HostPort> unasked = firstUnasked();
@@ -123,29 +284,57 @@ final class LeaderSearch {
 
     private void pause() {
         try {
-            TimeUnit.MILLISECONDS.sleep(Math.min(pauseMillis, remaining().toMillis()));
+            clock.await(Duration.ofMillis(pauseMillis), nanos -> {
+                TimeUnit.NANOSECONDS.sleep(nanos);
+                return false;
+            });
         } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            throw new InterruptedCallException("a leader");
+            throw interrupted();
         }
         pauseMillis = Math.min(MAX_PAUSE_MILLIS, pauseMillis * 2);
     }
 
-    private JangadaException giveUp() {
+    private static InterruptedCallException interrupted() {
+        Thread.currentThread().interrupt();
+        return new InterruptedCallException("a leader");
+    }
+
+    /** Validates the credentials only when a call is in trouble, because it adds a tenth of a second to a command. */
+    private void checkCredentials() {
         try {
-            // Validate the credentials only now, because it adds a tenth of a second to a command.
             view.security().credentials().ifPresent(Credentials::checked);
         } catch (CredentialsException e) {
-            return new RefusedException(
+            throw new RefusedException(
                     RefusedException.Reason.NOT_ALLOWED, e.getMessage() + ": copy the whole profile again", e);
         }
-        StringBuilder text = new StringBuilder("no leader could be reached within ")
-                .append(Math.max(1, timeout.toMillis()) / 1000.0)
-                .append(" s:");
-        responses.forEach((master, what) ->
-                text.append(' ').append(master).append(": ").append(what).append(';'));
-        text.setLength(text.length() - 1);
-        return new NoLeaderException(text.append(". Check the addresses, and that a majority of the masters is running")
-                .toString());
+    }
+
+    private JangadaException giveUp() {
+        checkCredentials();
+        return new NoLeaderException(describe("no leader could be reached within ")
+                + (slowLeader().isPresent()
+                        ? ". Check the load and the disks of the masters"
+                        : ". Check the addresses, and that a majority of the masters is running")
+                + ", or wait longer with --client-timeout or " + Jangada.TIMEOUT_VARIABLE);
+    }
+
+    /** Says what is slow: the leader, the election or this process. */
+    private String describe(String withoutLeader) {
+        Duration skipped = clock.skipped();
+        return slowLeader()
+                        .map(leader -> "the leader " + leader + " is slow, and has not served " + call + " for ")
+                        .orElse(withoutLeader)
+                + seconds(elapsed())
+                + (skipped.toSeconds() > 0
+                        ? ", not counting " + seconds(skipped) + " in which this process was paused or short of CPU"
+                        : "")
+                + responses.entrySet().stream()
+                        .map(response ->
+                                response.getKey() + ": " + response.getValue().text())
+                        .collect(Collectors.joining("; ", ": ", ""));
+    }
+
+    private static String seconds(Duration time) {
+        return Math.max(1, Math.round(time.toMillis() / 1000.0)) + " s";
     }
 }

@@ -3,8 +3,13 @@ package dev.jangada.client.internal.rpc;
 import dev.jangada.client.address.HostPort;
 import dev.jangada.protocol.Transport;
 import dev.jangada.security.Security;
+import io.grpc.CallOptions;
+import io.grpc.Channel;
 import io.grpc.ManagedChannel;
+import io.grpc.MethodDescriptor;
 import io.grpc.netty.NettyChannelBuilder;
+import io.grpc.stub.ClientCalls;
+import io.grpc.stub.StreamObserver;
 import io.netty.channel.EventLoopGroup;
 import io.netty.channel.MultiThreadIoEventLoopGroup;
 import io.netty.channel.nio.NioIoHandler;
@@ -15,6 +20,7 @@ import java.net.InetSocketAddress;
 import java.net.UnknownHostException;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.regex.Pattern;
 
@@ -47,6 +53,28 @@ final class MasterChannels implements AutoCloseable {
         ManagedChannel channel = channels.computeIfAbsent(master, this::open);
         channel.resetConnectBackoff();
         return channel;
+    }
+
+    /** Starts a unary call in the current gRPC context. */
+    static <Q, A> CompletableFuture<A> call(Channel channel, MethodDescriptor<Q, A> method, Q request) {
+        CompletableFuture<A> answer = new CompletableFuture<>();
+        ClientCalls.asyncUnaryCall(channel.newCall(method, CallOptions.DEFAULT), request, new StreamObserver<A>() {
+            @Override
+            public void onNext(A response) {
+                answer.complete(response);
+            }
+
+            @Override
+            public void onError(Throwable error) {
+                answer.completeExceptionally(error);
+            }
+
+            @Override
+            public void onCompleted() {
+                answer.completeExceptionally(new IllegalStateException("the master sent no response"));
+            }
+        });
+        return answer;
     }
 
     private ManagedChannel open(HostPort master) {

@@ -1,6 +1,7 @@
 package dev.jangada.client.internal.rpc;
 
 import com.google.protobuf.Message;
+import dev.jangada.client.InterruptedCallException;
 import dev.jangada.client.InvalidJobException;
 import dev.jangada.client.NoLeaderException;
 import dev.jangada.client.RefusedException;
@@ -12,9 +13,10 @@ import dev.jangada.protocol.v1.CancelJobRequest;
 import dev.jangada.protocol.v1.ChangeMastersRequest;
 import dev.jangada.protocol.v1.ChangeMastersResponse;
 import dev.jangada.protocol.v1.ClientGrpc;
-import dev.jangada.protocol.v1.ClientGrpc.ClientBlockingStub;
 import dev.jangada.protocol.v1.DrainWorkerRequest;
 import dev.jangada.protocol.v1.ExplainJobResponse;
+import dev.jangada.protocol.v1.FindJobRequest;
+import dev.jangada.protocol.v1.FindJobResponse;
 import dev.jangada.protocol.v1.GetJobRequest;
 import dev.jangada.protocol.v1.JobInfo;
 import dev.jangada.protocol.v1.JobPhase;
@@ -26,17 +28,15 @@ import dev.jangada.protocol.v1.ListWorkersRequest;
 import dev.jangada.protocol.v1.MasterInfo;
 import dev.jangada.protocol.v1.NewMaster;
 import dev.jangada.protocol.v1.PauseJobRequest;
-import dev.jangada.protocol.v1.RequestHeader;
-import dev.jangada.protocol.v1.ResponseHeader;
+import dev.jangada.protocol.v1.RerunJobRequest;
 import dev.jangada.protocol.v1.ResumeChanges;
 import dev.jangada.protocol.v1.ResumeJobRequest;
 import dev.jangada.protocol.v1.SubmitJobRequest;
 import dev.jangada.protocol.v1.TransferLeadershipRequest;
 import dev.jangada.protocol.v1.WorkerInfo;
-import io.grpc.CallOptions;
 import io.grpc.MethodDescriptor;
+import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
-import io.grpc.stub.ClientCalls;
 import java.time.Duration;
 import java.time.ZoneId;
 import java.util.ArrayList;
@@ -45,38 +45,49 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
-import java.util.concurrent.TimeUnit;
-import java.util.function.Function;
+import java.util.function.Consumer;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Makes the calls of the client gRPC service and routes each to the leader. Thread-safe.
  *
- * <p>A call looks for the leader until the timeout and then throws {@link NoLeaderException}. A refusal is thrown
- * immediately as {@link RefusedException}.
+ * <p>A call looks for the leader until one of its {@link ClientTimeouts} expires, and then throws
+ * {@link NoLeaderException}. A refusal is thrown immediately as {@link RefusedException}.
  */
 public final class MasterClient implements AutoCloseable {
-    /** How long to wait for one master before trying another. A paused process still accepts connections. */
-    static final Duration RESPONSE_TIMEOUT = Duration.ofSeconds(4);
-
     private static final int UPLOAD_ROUNDS = 3;
+
+    /** A query accepts a stale answer after this time without a leader. It is longer than an election takes. */
+    private static final Duration STALE_WITHOUT_LEADER = Duration.ofSeconds(4);
+
+    /** A query accepts a stale answer after it has waited this long for a slow leader. */
+    private static final Duration STALE_WITH_LEADER = Duration.ofMinutes(1);
 
     private final MasterChannels channels;
     private final ClusterView view;
     private final MasterAddresses masters;
-    private final Duration timeout;
+    private final ClientTimeouts timeouts;
+    private final Consumer<String> notices;
 
     /**
      * Creates a client without connecting.
      *
      * @param masters the masters to try first
-     * @param timeout how long each call looks for a leader
+     * @param notices receives messages for the user while a call is slow
      */
-    public MasterClient(MasterAddresses masters, Duration timeout) {
+    public MasterClient(MasterAddresses masters, ClientTimeouts timeouts, Consumer<String> notices) {
         this.masters = masters;
         this.channels = new MasterChannels(masters.security());
-        this.timeout = timeout;
+        this.timeouts = timeouts;
+        this.notices = notices;
         this.view = new ClusterView(masters, UUID.randomUUID().toString());
+    }
+
+    /** Creates a client that has one timeout for all cases, and reports no delays. */
+    public MasterClient(MasterAddresses masters, Duration timeout) {
+        this(masters, ClientTimeouts.of(timeout), notice -> {});
     }
 
     /** Returns the addresses that this client was created with. */
@@ -84,38 +95,68 @@ public final class MasterClient implements AutoCloseable {
         return masters;
     }
 
+    /** Submits the first job of a token. */
+    public String submit(String token, JobRequest job, Map<String, byte[]> artifacts) {
+        return submit(token, 0, job, artifacts);
+    }
+
     /**
-     * Uploads any missing artifacts and submits a job. Repeating the call with the same token does not create a second
-     * job.
+     * Uploads any missing artifacts and submits a job. Repeating the call with the same token and retry does not create a
+     * second job.
      *
+     * @param retry the number of earlier jobs of the token that this job replaces
      * @param artifacts the content of the request's artifacts, by digest
      * @return the job's id
      */
-    public String submit(String token, JobRequest job, Map<String, byte[]> artifacts) {
+    public String submit(String token, int retry, JobRequest job, Map<String, byte[]> artifacts) {
+        SubmitJobRequest request = SubmitJobRequest.newBuilder()
+                .setToken(token)
+                .setRetry(retry)
+                .setJob(job)
+                .build();
         for (int round = 1; ; round++) {
-            ArtifactUpload.uploadMissing(channels, view, artifacts, timeout);
             try {
-                return call(
-                                (stub, header) -> stub.submitJob(SubmitJobRequest.newBuilder()
-                                        .setHeader(header)
-                                        .setToken(token)
-                                        .setJob(job)
-                                        .build()),
-                                response -> response.getHeader())
+                upload(artifacts);
+                return change(ClientGrpc.getSubmitJobMethod(), request, mayBeAccepted(token), token)
                         .getJob();
             } catch (RefusedException e) {
                 // The masters may have garbage-collected an artifact between the upload and the submission.
                 if (e.reason() != RefusedException.Reason.MISSING_ARTIFACT || round == UPLOAD_ROUNDS) {
                     throw e;
                 }
+            } catch (NoLeaderException e) {
+                // An earlier round may have had a try whose answer was lost.
+                throw round == 1 || e.isOutcomeUnknown() ? e : new NoLeaderException(e, mayBeAccepted(token), token);
             }
         }
     }
 
+    /** Submits a job again, with the guarantees of {@link #submit}. Returns the id of the new job. */
+    public String rerun(RerunJobRequest request) {
+        return change(ClientGrpc.getRerunJobMethod(), request, mayBeAccepted(request.getToken()), request.getToken())
+                .getJob();
+    }
+
+    /** Tells the user how to find out whether a submission has created a job. */
+    public static String mayBeAccepted(String token) {
+        return "The job may have been accepted, and may still run. To find out, submit it again with --token " + token
+                + " (or that token in a program), which attaches to the job if it exists";
+    }
+
+    /** Returns the latest job that the caller has submitted with a token. The id is empty if there is none. */
+    public FindJobResponse find(String token) {
+        return ask(
+                ClientGrpc.getFindJobMethod(),
+                FindJobRequest.newBuilder().setToken(token).build());
+    }
+
+    private void upload(Map<String, byte[]> artifacts) {
+        ArtifactUpload.uploadMissing(channels, view, artifacts, search(ClientGrpc.getUploadArtifactMethod()));
+    }
+
     /** Returns the current state of a job. */
     public JobInfo job(String job) {
-        return call((stub, header) -> stub.getJob(getJob(header, job)), response -> response.getHeader())
-                .getJob();
+        return ask(ClientGrpc.getGetJobMethod(), getJob(job)).getJob();
     }
 
     /** Lists jobs, newest first. A limit of 0 means all jobs. */
@@ -123,14 +164,11 @@ public final class MasterClient implements AutoCloseable {
         List<JobInfo> jobs = new ArrayList<>();
         String before = "";
         while (limit == 0 || jobs.size() < limit) {
-            ListJobsRequest.Builder next = ListJobsRequest.newBuilder()
+            ListJobsRequest next = ListJobsRequest.newBuilder()
                     .setLimit(limit == 0 ? 0 : limit - jobs.size())
-                    .setBefore(before);
-            List<JobInfo> page = call(
-                            (stub, header) ->
-                                    stub.listJobs(next.clone().setHeader(header).build()),
-                            response -> response.getHeader())
-                    .getJobsList();
+                    .setBefore(before)
+                    .build();
+            List<JobInfo> page = ask(ClientGrpc.getListJobsMethod(), next).getJobsList();
             if (page.isEmpty()) {
                 return jobs;
             }
@@ -140,9 +178,44 @@ public final class MasterClient implements AutoCloseable {
         return jobs;
     }
 
-    /** Makes a unary call to the leader, filling in the header of {@code request}. */
+    /** Makes a read-only call to the leader, filling in the header of {@code request}. */
     public <Q extends Message, A extends Message> A ask(MethodDescriptor<Q, A> method, Q request) {
-        return call(unary(method, request), MessageHeaders::of);
+        return call(search(method), method, request, Optional::empty);
+    }
+
+    /**
+     * Makes an idempotent call that changes the cluster.
+     *
+     * @param check the command that shows whether the change has happened
+     */
+    public <Q extends Message, A extends Message> A change(MethodDescriptor<Q, A> method, Q request, String check) {
+        return change(
+                method,
+                request,
+                "The request may have taken effect, or may still do so. To find out, run jangada " + check,
+                null);
+    }
+
+    /**
+     * A failure is reported as an unknown outcome if any try may have reached a leader. Otherwise:
+     *
+     * <ol>
+     *   <li>The leader appends a submission to its log, and its disk hangs.
+     *   <li>The client gives up, and its scheduler concludes that there is no job.
+     *   <li>The disk recovers, and the job runs beside the scheduler's second submission.
+     * </ol>
+     */
+    private <Q extends Message, A extends Message> A change(
+            MethodDescriptor<Q, A> method, Q request, String advice, @Nullable String token) {
+        LeaderSearch search = search(method);
+        try {
+            return call(search, method, request, Optional::empty);
+        } catch (NoLeaderException | RefusedException e) {
+            boolean isDecided = e instanceof RefusedException refusal
+                    && refusal.reason() != RefusedException.Reason.OVERLOADED
+                    && refusal.reason() != RefusedException.Reason.INTERNAL;
+            throw search.mayHaveTakenEffect() && !isDecided ? new NoLeaderException(e, advice, token) : e;
+        }
     }
 
     /**
@@ -152,68 +225,62 @@ public final class MasterClient implements AutoCloseable {
      * @throws NoLeaderException if no master responds
      */
     public <Q extends Message, A extends Message> A query(MethodDescriptor<Q, A> method, Q request) {
+        // A monitor must report a stopped cluster soon, even if that cluster has served it before.
+        LeaderSearch search = search(method, timeouts);
         try {
-            return ask(method, request);
+            return call(
+                    search,
+                    method,
+                    request,
+                    () -> Optional.of(search.elapsed())
+                            .filter(elapsed -> elapsed.compareTo(STALE_WITHOUT_LEADER) >= 0)
+                            .flatMap(elapsed -> lastKnown(search, method, request))
+                            .filter(answer ->
+                                    MessageHeaders.of(answer).getLeaderId().isEmpty()
+                                            || search.isLeaderUnreachable()
+                                            || search.elapsed().compareTo(STALE_WITH_LEADER) >= 0));
         } catch (NoLeaderException e) {
-            LastKnown<A> known = lastKnown(unary(method, request), MessageHeaders::of);
-            // A slow start can look like a missing leader, and only the leader's refusal is final.
-            boolean mayHaveLeader = known.answer()
-                    .map(answer -> !MessageHeaders.of(answer).getLeaderId().isEmpty())
-                    .orElse(known.isRefused());
-            try {
-                return mayHaveLeader ? ask(method, request) : known.answer().orElseThrow(() -> e);
-            } catch (NoLeaderException again) {
-                return known.answer().orElseThrow(() -> again);
-            }
+            return lastKnown(search, method, request).orElseThrow(() -> e);
         }
     }
 
     /**
      * Makes one call to one master, whether it leads or not, and does not retry.
      *
+     * @param timeout the limit in running time
      * @throws StatusRuntimeException if the call fails, is refused or times out
      */
     public <Q extends Message, A> A askOnce(
             HostPort master, MethodDescriptor<Q, A> method, Q request, Duration timeout) {
-        return ClientCalls.blockingUnaryCall(
-                channels.to(master),
-                method,
-                CallOptions.DEFAULT.withDeadlineAfter(timeout.toMillis(), TimeUnit.MILLISECONDS),
-                MessageHeaders.with(
-                        request, view.header().toBuilder().setAnyMaster(true).build()));
+        Q toAny = MessageHeaders.with(
+                request, view.header().toBuilder().setAnyMaster(true).build());
+        try (PendingCall<A> call = new PendingCall<>(() -> MasterChannels.call(channels.to(master), method, toAny))) {
+            new RunningClock(System::nanoTime).await(timeout, call::awaitEnd);
+            return call.answer()
+                    .orElseThrow(() -> call.error()
+                            .map(error ->
+                                    Status.fromThrowable(error).asRuntimeException(Status.trailersFromThrowable(error)))
+                            .orElseGet(Status.DEADLINE_EXCEEDED::asRuntimeException));
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw new InterruptedCallException("the master " + master);
+        }
     }
 
-    private static <Q extends Message, A> Call<A> unary(MethodDescriptor<Q, A> method, Q request) {
-        return (stub, header) -> ClientCalls.blockingUnaryCall(
-                stub.getChannel(), method, stub.getCallOptions(), MessageHeaders.with(request, header));
-    }
-
-    /** The most recent response of any master, and whether any master refused the call. */
-    private record LastKnown<T>(Optional<T> answer, boolean isRefused) {}
-
-    private <T> LastKnown<T> lastKnown(Call<T> call, Function<T, ResponseHeader> headerOf) {
-        RequestHeader header = view.header().toBuilder().setAnyMaster(true).build();
-        List<T> answers = new ArrayList<>();
-        boolean isRefused = false;
-        for (HostPort master : view.masters()) {
+    /** Returns the most recent answer of the masters that respond. */
+    private <Q extends Message, A extends Message> Optional<A> lastKnown(
+            LeaderSearch search, MethodDescriptor<Q, A> method, Q request) {
+        List<A> answers = new ArrayList<>();
+        for (HostPort master : search.responsive()) {
             try {
-                answers.add(call.on(
-                        ClientGrpc.newBlockingStub(channels.to(master))
-                                .withDeadlineAfter(RESPONSE_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS),
-                        header));
-                if (!headerOf.apply(answers.get(answers.size() - 1))
-                        .getLeaderId()
-                        .isEmpty()) {
-                    view.recordLeader(master); // Start the next search at this master instead of an unresponsive one.
-                }
+                answers.add(askOnce(master, method, request, LeaderSearch.RESPONSE_TIMEOUT));
             } catch (StatusRuntimeException e) {
-                // This master is down or does not know the job yet. Another one may.
-                isRefused |= CallFailure.of(e).refusal().isPresent();
+                // This master is down or does not know the job yet. Only the leader's refusal is final.
             }
         }
-        Comparator<T> byAge =
-                Comparator.comparingLong(answer -> headerOf.apply(answer).getAsOfMillis());
-        return new LastKnown<>(answers.stream().max(byAge), isRefused);
+        return answers.stream()
+                .max(Comparator.comparingLong(
+                        answer -> MessageHeaders.of(answer).getAsOfMillis()));
     }
 
     /** Requests the cancellation of a job and returns its new state. */
@@ -223,73 +290,51 @@ public final class MasterClient implements AutoCloseable {
 
     /** Requests a cancellation. With {@code force}, which is for operators only, the job ends without cleanup. */
     public JobInfo cancel(String job, String reason, boolean force) {
-        return call(
-                        (stub, header) -> stub.cancelJob(CancelJobRequest.newBuilder()
-                                .setHeader(header)
-                                .setJob(job)
-                                .setReason(reason)
-                                .setForce(force)
-                                .build()),
-                        response -> response.getHeader())
+        CancelJobRequest request = CancelJobRequest.newBuilder()
+                .setJob(job)
+                .setReason(reason)
+                .setForce(force)
+                .build();
+        return change(ClientGrpc.getCancelJobMethod(), request, "jobs status " + job)
                 .getJob();
     }
 
     /** Returns the history and analysis of a job. */
     public ExplainJobResponse explain(String job) {
-        return call((stub, header) -> stub.explainJob(getJob(header, job)), response -> response.getHeader());
+        return ask(ClientGrpc.getExplainJobMethod(), getJob(job));
     }
 
     /** Lists all workers. */
     public List<WorkerInfo> workers() {
-        return call(
-                        (stub, header) -> stub.listWorkers(ListWorkersRequest.newBuilder()
-                                .setHeader(header)
-                                .build()),
-                        response -> response.getHeader())
+        return ask(ClientGrpc.getListWorkersMethod(), ListWorkersRequest.getDefaultInstance())
                 .getWorkersList();
     }
 
     /** Stops assigning tasks to a worker, which leaves once it is no longer needed. */
     public List<WorkerInfo> drain(String worker) {
-        return call(
-                        (stub, header) -> stub.drainWorker(DrainWorkerRequest.newBuilder()
-                                .setHeader(header)
-                                .setWorker(worker)
-                                .build()),
-                        response -> response.getHeader())
+        DrainWorkerRequest request =
+                DrainWorkerRequest.newBuilder().setWorker(worker).build();
+        return change(ClientGrpc.getDrainWorkerMethod(), request, "workers list")
                 .getWorkersList();
     }
 
     /** Lists the masters, as reported by the first one that responds. Works without a leader. */
     public ListMastersResponse masterList() {
-        LeaderSearch search = new LeaderSearch(view, timeout);
-        while (true) {
-            try {
-                return stub(search.target(), search)
-                        .listMasters(ListMastersRequest.newBuilder()
-                                .setHeader(view.header())
-                                .build());
-            } catch (StatusRuntimeException e) {
-                search.failed(CallFailure.of(e));
-            }
-        }
+        ListMastersRequest request =
+                ListMastersRequest.newBuilder().setHeader(view.header()).build();
+        return search(ClientGrpc.getListMastersMethod())
+                .run(
+                        master -> MasterChannels.call(channels.to(master), ClientGrpc.getListMastersMethod(), request),
+                        LeaderSearch.MAX_SILENCE,
+                        Optional::empty);
     }
 
     /** Transfers leadership to {@code to}, or to any other master if it is empty. Returns the new leader's id. */
     public String transferLeadership(String to) {
-        LeaderSearch search = new LeaderSearch(view, timeout);
-        while (true) {
-            try {
-                return stub(search.target(), search)
-                        .transferLeadership(TransferLeadershipRequest.newBuilder()
-                                .setHeader(view.header())
-                                .setTo(to)
-                                .build())
-                        .getLeaderId();
-            } catch (StatusRuntimeException e) {
-                search.failed(CallFailure.of(e));
-            }
-        }
+        TransferLeadershipRequest request =
+                TransferLeadershipRequest.newBuilder().setTo(to).build();
+        return change(ClientGrpc.getTransferLeadershipMethod(), request, "masters list")
+                .getLeaderId();
     }
 
     /** Starts adding a master, or reports the progress. Repeat the call until the response says that it is done. */
@@ -303,10 +348,7 @@ public final class MasterClient implements AutoCloseable {
     }
 
     private ChangeMastersResponse change(ChangeMastersRequest.Builder change) {
-        return call(
-                (stub, header) ->
-                        stub.changeMasters(change.clone().setHeader(header).build()),
-                response -> response.getHeader());
+        return change(ClientGrpc.getChangeMastersMethod(), change.build(), "masters list");
     }
 
     /** Follows a job until it ends or is held, and returns that state. */
@@ -316,48 +358,51 @@ public final class MasterClient implements AutoCloseable {
 
     /** Follows a job until it ends or a condition holds, and returns that state. */
     public JobInfo watch(String job, JobWatch.Options options, Predicate<JobInfo> isAwaited) {
-        return new JobWatch(channels, view, job, options, isAwaited).follow();
+        return new JobWatch(channels, view, timeouts, job, options, isAwaited).follow();
     }
 
     /** Pauses a job and returns its new state. */
     public JobInfo pause(String job) {
-        return ask(
+        return change(
                         ClientGrpc.getPauseJobMethod(),
-                        PauseJobRequest.newBuilder().setJob(job).build())
+                        PauseJobRequest.newBuilder().setJob(job).build(),
+                        "jobs status " + job)
                 .getJob();
     }
 
     /** Uploads any missing artifacts and requests that a job resume. The answer appears in the job's state. */
     public void resume(String job, ResumeChanges changes, Map<String, byte[]> artifacts) {
-        ArtifactUpload.uploadMissing(channels, view, artifacts, timeout);
-        ask(
+        upload(artifacts);
+        change(
                 ClientGrpc.getResumeJobMethod(),
-                ResumeJobRequest.newBuilder().setJob(job).setChanges(changes).build());
+                ResumeJobRequest.newBuilder().setJob(job).setChanges(changes).build(),
+                "jobs status " + job);
     }
 
-    private <T> T call(Call<T> call, Function<T, ResponseHeader> headerOf) {
-        LeaderSearch search = new LeaderSearch(view, timeout);
-        while (true) {
-            HostPort master = search.target();
-            try {
-                T answer = call.on(stub(master, search), view.header());
-                view.recordLeader(master);
-                view.learn(master, headerOf.apply(answer));
-                return answer;
-            } catch (StatusRuntimeException e) {
-                search.failed(CallFailure.of(e));
-            }
-        }
+    private LeaderSearch search(MethodDescriptor<?, ?> method) {
+        return search(method, view.isKnown() ? timeouts.forKnownCluster() : timeouts);
     }
 
-    private ClientBlockingStub stub(HostPort master, LeaderSearch search) {
-        long millis = Math.min(RESPONSE_TIMEOUT.toMillis(), search.remaining().toMillis());
-        return ClientGrpc.newBlockingStub(channels.to(master)).withDeadlineAfter(millis, TimeUnit.MILLISECONDS);
+    private LeaderSearch search(MethodDescriptor<?, ?> method, ClientTimeouts limits) {
+        return new LeaderSearch(
+                view, limits, String.valueOf(method.getBareMethodName()), notices, new RunningClock(System::nanoTime));
     }
 
-    private static GetJobRequest getJob(RequestHeader header, String job) {
+    private <Q extends Message, A extends Message> A call(
+            LeaderSearch search, MethodDescriptor<Q, A> method, Q request, Supplier<Optional<A>> fallback) {
+        return search.run(
+                master -> MasterChannels.call(channels.to(master), method, MessageHeaders.with(request, view.header()))
+                        .thenApply(answer -> {
+                            view.recordLeader(master);
+                            view.learn(master, MessageHeaders.of(answer));
+                            return answer;
+                        }),
+                LeaderSearch.MAX_SILENCE,
+                fallback);
+    }
+
+    private static GetJobRequest getJob(String job) {
         return GetJobRequest.newBuilder()
-                .setHeader(header)
                 .setJob(job)
                 .setZone(ZoneId.systemDefault().getId())
                 .build();
@@ -367,12 +412,6 @@ public final class MasterClient implements AutoCloseable {
     @Override
     public void close() {
         channels.close();
-    }
-
-    /** One attempt of a call. */
-    @FunctionalInterface
-    private interface Call<T> {
-        T on(ClientBlockingStub stub, RequestHeader header);
     }
 
     /**

@@ -29,7 +29,10 @@ final class ClusterStorage implements Storage, MetadataStore {
     private static final int CHUNK_BYTES = 256 << 10;
 
     private static final int MAX_VERSION_BYTES = 256 << 20;
-    private static final int MAX_TRIES = 12;
+
+    /** Waits 12 s for workers that are looking for a new leader, and about two minutes for slow ones. */
+    static final int MAX_TRIES = 60;
+
     private static final int MAX_OPEN_QUERIES = 4;
 
     private final Function<QueryStorageRequest, QueryStorageResponse> leader;

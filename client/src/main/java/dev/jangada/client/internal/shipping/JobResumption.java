@@ -2,6 +2,7 @@ package dev.jangada.client.internal.shipping;
 
 import dev.jangada.client.InvalidJobException;
 import dev.jangada.client.JobHandle.ResumeOptions;
+import dev.jangada.client.NoLeaderException;
 import dev.jangada.client.RefusedException;
 import dev.jangada.client.internal.rpc.JobWatch;
 import dev.jangada.client.internal.rpc.MasterClient;
@@ -41,11 +42,17 @@ public final class JobResumption {
             changes.addAllArtifacts(artifacts(masters.job(job), jar.keySet(), libraries.keySet()));
         }
         masters.resume(job, changes.build(), uploads);
-        JobInfo info = masters.watch(
-                job,
-                wait,
-                now -> now.getState() != JobPhase.RESUMING
-                        || now.getLastResume().getToken().equals(token));
+        JobInfo info;
+        try {
+            info = masters.watch(
+                    job,
+                    wait,
+                    now -> now.getState() != JobPhase.RESUMING
+                            || now.getLastResume().getToken().equals(token));
+        } catch (NoLeaderException e) {
+            throw new NoLeaderException(
+                    e, job + " may have been resumed. To find out, run jangada jobs status " + job, null);
+        }
         ResumeOutcome outcome = info.getLastResume();
         if (!outcome.getToken().equals(token)) {
             throw new RefusedException(

@@ -54,6 +54,7 @@ final class PathSurvey {
     private List<String> responsive = List.of();
 
     private boolean isUnanswered;
+    private int maxSilentTries = MAX_SILENT_TRIES;
 
     @FunctionalInterface
     private interface Sampler<V> {
@@ -70,6 +71,13 @@ final class PathSurvey {
 
     PathSurvey(Function<QueryStorageRequest, QueryStorageResponse> leader) {
         this.leader = leader;
+    }
+
+    /** Returns a survey for a caller that fails if no worker answers. It waits longer for workers that are slow. */
+    static PathSurvey waitingForWorkers(Function<QueryStorageRequest, QueryStorageResponse> leader) {
+        PathSurvey survey = new PathSurvey(leader);
+        survey.maxSilentTries = ClusterStorage.MAX_TRIES;
+        return survey;
     }
 
     /** Returns a function that sends a storage query to the leader. */
@@ -155,7 +163,7 @@ final class PathSurvey {
                 responsive = answers.stream().map(StorageAnswer::getWorker).toList();
                 return answers;
             }
-            if (response.getSilent() == 0 || tries == MAX_SILENT_TRIES) {
+            if (response.getSilent() == 0 || tries == maxSilentTries) {
                 isUnanswered = true;
             } else {
                 pause(); // Workers may be reconnecting to a new leader.

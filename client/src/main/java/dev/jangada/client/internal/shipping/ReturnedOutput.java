@@ -13,6 +13,7 @@ import dev.jangada.client.Job;
 import dev.jangada.client.JobStatus;
 import dev.jangada.client.OutputPart;
 import dev.jangada.client.ResultUnavailableException;
+import dev.jangada.client.address.MasterAddresses;
 import dev.jangada.client.internal.rpc.MasterClient;
 import dev.jangada.data.Warehouse;
 import dev.jangada.planner.graph.ResultFormat;
@@ -32,6 +33,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.UUID;
 import java.util.function.Function;
@@ -42,35 +44,46 @@ import org.slf4j.LoggerFactory;
 /**
  * Brings the output of a job back to the client. The job writes an ordinary output in {@link ResultFormat}, so it survives
  * the same failures as any other. That output is in a temporary directory for an embedded cluster, and otherwise in the
- * warehouse, from where workers serve it. Closing this object deletes it. Not thread-safe.
+ * warehouse, from where workers serve it. It is deleted after use, unless the user gave a token. Not thread-safe.
  */
 public final class ReturnedOutput implements AutoCloseable {
 
     private final String location;
     private final boolean isEmbedded;
     private final long limit;
-    private final String secret = ResultPaths.newSecret();
+    private final String secret;
+    private final boolean isKept;
 
-    private ReturnedOutput(String location, boolean isEmbedded, long limit) {
+    private ReturnedOutput(String location, boolean isEmbedded, long limit, String secret, boolean isKept) {
         this.location = location;
         this.limit = limit;
         this.isEmbedded = isEmbedded;
+        this.secret = secret;
+        this.isKept = isKept;
     }
 
     /**
-     * Chooses the place of the output.
+     * Chooses the place of the output. On a cluster it follows from the token, so that a repeated call finds the records.
+     * It also depends on the user's key, because others can guess a token.
      *
+     * @param cluster empty for an embedded cluster
      * @param warehouse called only for a remote cluster
      * @param limit each task returns at most this many records, and counts the others
      */
-    public static ReturnedOutput create(boolean isEmbedded, Supplier<Warehouse> warehouse, long limit) {
+    public static ReturnedOutput create(
+            Optional<MasterAddresses> cluster, Token token, Supplier<Warehouse> warehouse, long limit) {
+        if (cluster.isPresent()) {
+            String purpose = "result " + token.text();
+            String secret = cluster.get()
+                    .security()
+                    .credentials()
+                    .map(own -> own.secretFor(purpose))
+                    .orElse(purpose);
+            return new ReturnedOutput(warehouse.get().location(), false, limit, secret, token.isGiven());
+        }
         try {
-            return new ReturnedOutput(
-                    isEmbedded
-                            ? Files.createTempDirectory("jangada-result-").toString()
-                            : warehouse.get().location(),
-                    isEmbedded,
-                    limit);
+            String directory = Files.createTempDirectory("jangada-result-").toString();
+            return new ReturnedOutput(directory, true, limit, ResultPaths.newSecret(), false);
         } catch (IOException e) {
             throw new ResultUnavailableException(
                     "cannot create a temporary directory for the result: " + e.getMessage(), false, e);
@@ -89,11 +102,12 @@ public final class ReturnedOutput implements AutoCloseable {
 
     /**
      * Reads the parts of a successful job until it has enough encodings: one for each record, or two for each pair. It then
-     * starts the removal of a remote output.
+     * starts the removal of a remote output. If the leader is lost, the output stays for a retry with the token.
      */
     public List<Utf8> fetch(MasterClient masters, JobStatus end, long enough) {
         try {
             if (end.outputBytes() > ResultFormat.MAX_BYTES && enough == Long.MAX_VALUE) {
+                removeRemote(masters);
                 throw new ResultUnavailableException(ResultFormat.TOO_LARGE, false, null);
             }
             Storage storage = isEmbedded ? Storages.byPath() : throughCluster(masters);
@@ -104,20 +118,18 @@ public final class ReturnedOutput implements AutoCloseable {
                     encodings.addAll(ResultFormat.encodings(bytes, 0, bytes.length));
                 }
             }
+            removeRemote(masters);
             return encodings;
         } catch (StorageException e) {
+            removeRemote(masters);
             throw new ResultUnavailableException(
                     end.id() + " has succeeded, but its result cannot be read: " + e.getMessage(), e.retryable(), e);
-        } finally {
-            if (!isEmbedded) {
-                removeRemote(masters);
-            }
         }
     }
 
     private Storage throughCluster(MasterClient masters) throws StorageException {
         var leader = PathSurvey.leaderOf(masters);
-        PathSurvey survey = new PathSurvey(leader);
+        PathSurvey survey = PathSurvey.waitingForWorkers(leader);
         if (survey.directory("/").workers().isEmpty()) {
             throw StorageException.temporary("No worker answers: see jangada status, and run the job again.", null);
         }
@@ -143,6 +155,9 @@ public final class ReturnedOutput implements AutoCloseable {
 
     /** Submits the removal without waiting for it. A failure leaves a directory behind, and does not affect the result. */
     private void removeRemote(MasterClient masters) {
+        if (isEmbedded || isKept) {
+            return;
+        }
         String output = ResultPaths.output(location, secret);
         try {
             masters.submit(

@@ -17,13 +17,13 @@ import java.util.function.Function;
  */
 public final class WarehouseAccess {
     private final Function<QueryStorageRequest, QueryStorageResponse> leader;
-    private final PathSurvey survey;
+    private PathSurvey survey;
     private final Warehouse warehouse;
     private final Optional<String> dataSet;
 
     private WarehouseAccess(MasterClient masters, Warehouse warehouse, Optional<String> dataSet) {
         this.leader = PathSurvey.leaderOf(masters);
-        this.survey = new PathSurvey(leader);
+        this.survey = PathSurvey.waitingForWorkers(leader);
         this.warehouse = warehouse;
         this.dataSet = dataSet;
     }
@@ -52,6 +52,9 @@ public final class WarehouseAccess {
         boolean existsLocally = DirectoryFingerprint.of(warehouse.location()).exists();
         HostViews<DirectoryFingerprint> views;
         try {
+            if (existsLocally) {
+                survey = new PathSurvey(leader); // This host can read without the workers.
+            }
             views = survey.directory(directory);
         } catch (NoLeaderException e) {
             if (existsLocally) {

@@ -6,15 +6,17 @@ import java.util.StringJoiner;
 import java.util.TreeMap;
 
 /**
- * Identifies who submitted a job, for listings, quotas and usage reports. It is ignored when two submissions are
- * compared.
+ * Identifies who submitted a job, for listings, quotas and usage reports. Only its fingerprint matters when two
+ * submissions are compared.
  *
  * @param submitter the user name; empty if unknown
  * @param labels the job's labels, sorted by key
  * @param principal the authenticated submitter as {@code USER@CA}, who owns the output; empty without certificates
  * @param isOperator whether the principal was an operator when the job was submitted
+ * @param fingerprint the client's hash of what the user asked for; 0 if it sent none
  */
-public record JobOrigin(String submitter, SortedMap<String, String> labels, String principal, boolean isOperator) {
+public record JobOrigin(
+        String submitter, SortedMap<String, String> labels, String principal, boolean isOperator, long fingerprint) {
 
     /** The origin of a job without a submitter or labels. */
     public static final JobOrigin NONE = new JobOrigin("", new TreeMap<>());
@@ -25,7 +27,7 @@ public record JobOrigin(String submitter, SortedMap<String, String> labels, Stri
 
     /** The origin of a job whose submitter was not authenticated. */
     public JobOrigin(String submitter, SortedMap<String, String> labels) {
-        this(submitter, labels, "", false);
+        this(submitter, labels, "", false, 0);
     }
 
     /** Returns the labels as {@code key=value,key=value}. */

@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * A job as its client submitted it. Two submissions with the same token must have equal specs.
+ * A job as its client submitted it. Two submissions with the same token must have the same {@link #hash}.
  *
  * @param name the display name
  * @param program what the job runs
@@ -58,9 +58,12 @@ public record JobSpec(
         return program instanceof Program.Plugin;
     }
 
-    /** Returns a hash of everything but the origin. It tells a retried submission from a conflicting one. */
+    /**
+     * Returns the client's fingerprint, or else a hash of everything but the origin. It tells a retried submission from a
+     * conflicting one.
+     */
     public long hash() {
-        return StableHash.of(with(JobOrigin.NONE));
+        return origin.fingerprint() != 0 ? origin.fingerprint() : StableHash.of(with(JobOrigin.NONE));
     }
 
     /** Returns the name and submitter for journal messages, such as {@code wordcount, of ana}. */

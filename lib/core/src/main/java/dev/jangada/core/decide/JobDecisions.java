@@ -39,9 +39,10 @@ final class JobDecisions {
         Optional<Job> known = state.jobByToken(command.token());
         if (known.isPresent()) {
             Job job = known.get();
-            boolean isSame = job.resume().revision().isPresent()
-                    ? job.submittedHash() == spec.hash()
-                    : job.spec().with(spec.origin()).equals(spec);
+            boolean isSame =
+                    job.resume().revision().isPresent() || spec.origin().fingerprint() != 0
+                            ? job.submittedHash() == spec.hash()
+                            : job.spec().with(spec.origin()).equals(spec);
             return isSame ? new Reply.JobAccepted(job.id()) : conflict(job.id().value());
         }
         Optional<ForgottenJob> forgotten = state.forgotten(command.token());

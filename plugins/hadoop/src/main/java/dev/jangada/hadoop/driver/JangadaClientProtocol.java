@@ -51,12 +51,14 @@ final class JangadaClientProtocol implements ClientProtocol {
     private final String identifier = String.valueOf(
             System.currentTimeMillis() * 1_000_000 + ThreadLocalRandom.current().nextInt(1_000_000));
 
+    private final DriverTokens tokens;
     private final AtomicInteger lastJob = new AtomicInteger();
     private final Map<String, TrackedJob> jobs = new ConcurrentHashMap<>();
 
     JangadaClientProtocol(GatewayProcess gateway, boolean isEmbedded) throws IOException {
         this.gateway = gateway;
         this.isEmbedded = isEmbedded;
+        this.tokens = new DriverTokens(gateway, isEmbedded);
         this.staging = Files.createTempDirectory("jangada-hadoop-").toRealPath().toFile();
         Runtime.getRuntime().addShutdownHook(new Thread(() -> {
             gateway.close();
@@ -78,8 +80,12 @@ final class JangadaClientProtocol implements ClientProtocol {
         job.addResource(new Path(file.toURI()));
         SettingRules.check(job, credentials);
         job.set(MRJobConfig.ID, id.toString());
+        DriverTokens.Claim claim = tokens.claim(job, new File(directory, "job.jar"));
         OutputPlan output;
         try {
+            if (claim.existing().isEmpty()) {
+                DeferredOutputCheck.run(job, id);
+            }
             output = OutputPlan.of(job, id);
         } catch (ClassNotFoundException e) {
             throw new IOException("the job's OutputFormat is not on the driver's class path: " + e.getMessage(), e);
@@ -88,7 +94,9 @@ final class JangadaClientProtocol implements ClientProtocol {
         if (!isEmbedded) {
             SettingRules.removeSecrets(shipped);
         }
-        Message first = gateway.call(new JobPacker(shipped, id, directory, output).pack());
+        Message first = claim.existing().isPresent()
+                ? claim.existing().get()
+                : gateway.call(claim.addTo(new JobPacker(shipped, id, directory, output).pack()));
         // Hadoop's client reads the configuration again to find a job by its id.
         for (File other : FileUtil.listFiles(directory)) {
             if (!other.equals(file)) {
@@ -96,7 +104,7 @@ final class JangadaClientProtocol implements ClientProtocol {
             }
         }
         TrackedJob tracked = new TrackedJob(gateway, id, file.getPath(), first);
-        tracked.submitted(job, output);
+        tracked.submitted(job, output, claim.token());
         jobs.put(id.toString(), tracked);
         if (isEmbedded) {
             keepAliveFor(tracked);

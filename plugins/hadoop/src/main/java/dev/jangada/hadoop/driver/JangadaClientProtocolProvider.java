@@ -24,6 +24,9 @@ public final class JangadaClientProtocolProvider extends ClientProtocolProvider 
             return null;
         }
         SettingRules.beforeSubmission(configuration);
+        if (DriverTokens.given(configuration).isPresent()) {
+            DeferredOutputCheck.install(configuration);
+        }
         String masters =
                 configuration.getTrimmed(Settings.MASTERS, System.getenv().getOrDefault("JANGADA_MASTERS", ""));
         synchronized (BY_CLUSTER) {

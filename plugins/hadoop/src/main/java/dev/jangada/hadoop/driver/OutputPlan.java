@@ -92,7 +92,8 @@ record OutputPlan(Optional<Path> published, boolean hasOwnCommitter) {
         FileSystem files = output.getFileSystem(job);
         Path success = new Path(output, FileOutputCommitter.SUCCEEDED_FILE_NAME);
         Path manifest = new Path(output, "_manifest.json");
-        if (!files.exists(manifest)) {
+        // Another run of a driver with the same token may have removed the manifest.
+        if (!files.exists(DriverTokens.given(job).isPresent() ? output : manifest)) {
             return Optional.of("the workers have published " + output
                     + ", but this host does not see it: check that they use" + " the same file system or S3 endpoint");
         } else if (job.getBoolean(Settings.MANIFEST, false)) {

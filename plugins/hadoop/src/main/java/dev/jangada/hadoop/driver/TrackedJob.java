@@ -23,6 +23,7 @@ final class TrackedJob {
     private @Nullable JobConf unfinished;
 
     private OutputPlan output = new OutputPlan(Optional.empty(), false);
+    private List<String> token = List.of();
     private Optional<String> problem = Optional.empty();
 
     /**
@@ -38,7 +39,8 @@ final class TrackedJob {
     }
 
     /** Makes this driver responsible for reporting the end of the job, and for finishing its output. */
-    synchronized void submitted(JobConf job, OutputPlan plan) {
+    synchronized void submitted(JobConf job, OutputPlan plan, String driverToken) {
+        token = List.of(driverToken);
         unfinished = job;
         output = plan;
         System.err.println(
@@ -73,7 +75,7 @@ final class TrackedJob {
     }
 
     private Message request(Message.Kind kind) {
-        return new Message(kind).add(Field.JOB_ID, latest.text(Field.JOB_ID));
+        return new Message(kind).add(Field.JOB_ID, latest.text(Field.JOB_ID)).addAll(Field.TOKEN, token);
     }
 
     synchronized JobStatus status() throws IOException {

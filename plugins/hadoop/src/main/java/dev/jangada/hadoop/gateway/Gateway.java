@@ -1,19 +1,18 @@
 package dev.jangada.hadoop.gateway;
 
 import dev.jangada.api.internal.DaemonThreads;
-import dev.jangada.client.Jangada;
 import dev.jangada.client.JangadaException;
 import dev.jangada.client.JobStatus;
 import dev.jangada.client.NoLeaderException;
 import dev.jangada.client.Stage;
 import dev.jangada.client.StageProgress;
 import dev.jangada.client.WorkerStatus;
-import dev.jangada.client.address.MasterAddresses;
 import dev.jangada.client.internal.rpc.JobWatch;
 import dev.jangada.client.internal.rpc.MasterClient;
 import dev.jangada.client.internal.rpc.StatusDecoder;
 import dev.jangada.hadoop.protocol.Field;
 import dev.jangada.hadoop.protocol.Message;
+import dev.jangada.protocol.v1.FindJobResponse;
 import java.io.DataInputStream;
 import java.io.DataOutputStream;
 import java.io.EOFException;
@@ -37,17 +36,15 @@ public final class Gateway implements AutoCloseable {
     /** The latest status of each watched job, by Jangada's id. */
     private final Map<String, JobStatus> watched = new ConcurrentHashMap<>();
 
-    private boolean isKnownToExist;
-
     /**
      * Creates a gateway without contacting the cluster.
      *
+     * @param masters the client, which this gateway closes
      * @param isEmbedded whether the cluster runs in this process, and therefore ends with it
      */
-    public Gateway(MasterAddresses addresses, boolean isEmbedded) {
-        this.masters = new MasterClient(addresses, Jangada.CALL_TIMEOUT);
+    public Gateway(MasterClient masters, boolean isEmbedded) {
+        this.masters = masters;
         this.isEmbedded = isEmbedded;
-        this.isKnownToExist = isEmbedded;
     }
 
     /** Answers requests until the driver closes its pipe. */
@@ -61,28 +58,23 @@ public final class Gateway implements AutoCloseable {
             }
             Message answer;
             try {
-                answer = answerWithRetries(request);
+                answer = answer(request);
             } catch (JangadaException | IOException e) {
-                answer = new Message(Message.Kind.FAILED).add(Field.MESSAGE, String.valueOf(e.getMessage()));
+                answer = new Message(Message.Kind.FAILED).add(Field.MESSAGE, explain(e, request));
             }
             answer.writeTo(answers);
         }
     }
 
-    /** A wrong address fails quickly, but a driver with several jobs outlasts an election. Every request can be repeated. */
-    private Message answerWithRetries(Message request) throws IOException {
-        long start = System.nanoTime();
-        while (true) {
-            try {
-                Message answer = answer(request);
-                isKnownToExist = true;
-                return answer;
-            } catch (NoLeaderException e) {
-                if (!isKnownToExist || System.nanoTime() - start > Jangada.WAIT_TIMEOUT.toNanos()) {
-                    throw e;
-                }
-            }
+    /** The user repeats a driver with the driver's token, and not with the token of one of its jobs. */
+    private String explain(Exception failure, Message request) {
+        Optional<String> token = request.find(Field.TOKEN).filter(unused -> !isEmbedded);
+        if (token.isEmpty() || !(failure instanceof NoLeaderException lost)) {
+            return String.valueOf(failure.getMessage());
         }
+        return (lost.getCause() == null ? lost : lost.getCause()).getMessage()
+                + ". Jobs of this driver may have been accepted, and may still run. To attach to them, run the driver"
+                + " again with jangada hadoop --token " + token.get();
     }
 
     private Message answer(Message request) throws IOException {
@@ -90,6 +82,7 @@ public final class Gateway implements AutoCloseable {
         return switch (request.kind()) {
             case CLUSTER -> cluster();
             case SUBMIT -> describe(watch(Submission.submit(request, masters, isEmbedded)));
+            case FIND -> findByToken(request);
             case STATUS -> find(request).map(Gateway::describe).orElse(done);
             case LIST ->
                 done.addAll(
@@ -102,6 +95,13 @@ public final class Gateway implements AutoCloseable {
             }
             default -> throw new IOException("unexpected request " + request.kind());
         };
+    }
+
+    private Message findByToken(Message request) {
+        FindJobResponse found = masters.find(Submission.token(request));
+        return (found.getJob().isEmpty() ? new Message(Message.Kind.DONE) : describe(watch(found.getJob())))
+                .add(Field.RETRY, found.getNextRetry())
+                .add(Field.IS_SAME, found.getFingerprint() == Submission.fingerprint(request));
     }
 
     private Message cluster() {
@@ -157,7 +157,6 @@ public final class Gateway implements AutoCloseable {
                 id,
                 new JobWatch.Options(
                         timeout,
-                        Jangada.WAIT_TIMEOUT,
                         info -> watched.replace(id, StatusDecoder.job(info)),
                         notice -> System.err.println("jangada: " + notice)));
     }

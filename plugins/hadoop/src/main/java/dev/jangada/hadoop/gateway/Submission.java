@@ -14,7 +14,9 @@ import dev.jangada.protocol.v1.InputPath;
 import dev.jangada.protocol.v1.JobOptions;
 import dev.jangada.protocol.v1.JobProgram;
 import dev.jangada.protocol.v1.JobRequest;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.util.UUID;
 
 /** Turns the request of a driver into a Jangada job. */
 final class Submission {
@@ -37,6 +39,7 @@ final class Submission {
                 .setProgram(JobProgram.newBuilder().setRuntime(HadoopRuntime.NAME))
                 .setSubmitter(System.getProperty("user.name", ""))
                 .addArguments(Argument.newBuilder().setKey(HADOOP_ID).setValue(asked.text(Field.HADOOP_ID)))
+                .setFingerprint(fingerprint(asked))
                 .setOptions(options);
         asked.all(Field.INPUT)
                 .forEach(path ->
@@ -56,7 +59,18 @@ final class Submission {
         if (!isEmbedded) {
             new SharedPathCheck(masters, files, notice -> {}).requireShared(submission);
         }
-        return masters.submit(asked.text(Field.HADOOP_ID), submission.request(), submission.artifacts());
+        return masters.submit(token(asked), asked.number(Field.RETRY), submission.request(), submission.artifacts());
+    }
+
+    /** Returns the token of one job, which combines the driver's token with the job's key. */
+    static String token(Message asked) {
+        return "hadoop-"
+                + UUID.nameUUIDFromBytes(
+                        String.join("\n", asked.all(Field.TOKEN)).getBytes(StandardCharsets.UTF_8));
+    }
+
+    static long fingerprint(Message asked) {
+        return JobRequests.fingerprint(String.join("\n", asked.all(Field.FINGERPRINT)));
     }
 
     static boolean isHadoopJob(JobStatus job) {

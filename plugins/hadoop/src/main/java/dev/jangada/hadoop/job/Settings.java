@@ -4,6 +4,10 @@ package dev.jangada.hadoop.job;
 public final class Settings {
     /** The cluster, in the form of {@code --masters}. */
     public static final String MASTERS = "jangada.masters";
+    /** Identifies a run of the driver. A second run with the same token attaches to the jobs of the first. */
+    public static final String TOKEN = "jangada.token";
+    /** Whether a failed job of the token runs again. */
+    public static final String RETRY_FAILED = "jangada.retry-failed";
     /** Whether map tasks always give the same output, so that a lost one restarts no reduce task. */
     public static final String DETERMINISTIC = "jangada.job.deterministic";
     /** Whether a JVM may run several attempts, one after the other. */

@@ -42,6 +42,14 @@ public enum Field {
     SPECULATES,
     /** How long an attempt may make no progress, in milliseconds. */
     TIMEOUT_MILLIS,
+    /** The token of a driver, and the key of one of its jobs. */
+    TOKEN,
+    /** The number of earlier jobs that have the same token and key. */
+    RETRY,
+    /** A description of a job that is the same in each run of its driver. */
+    FINGERPRINT,
+    /** Whether the job of a token has the fingerprint of the request. */
+    IS_SAME,
     /** The number of slots of the cluster. */
     SLOTS,
     /** The names of the workers. */

@@ -26,6 +26,8 @@ public final class Message {
         CLUSTER,
         /** From the driver to the gateway: submit a job. */
         SUBMIT,
+        /** From the driver to the gateway: describe the latest job of a token. */
+        FIND,
         /** From the driver to the gateway: describe a job. */
         STATUS,
         /** From the driver to the gateway: list the ids of the Hadoop jobs. */

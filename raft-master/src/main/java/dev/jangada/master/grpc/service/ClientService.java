@@ -10,6 +10,7 @@ import dev.jangada.core.command.JobSpec;
 import dev.jangada.core.command.Reply;
 import dev.jangada.core.command.ResumeRequest;
 import dev.jangada.core.lifecycle.WorkerState;
+import dev.jangada.core.state.ClusterState;
 import dev.jangada.master.codec.IdCodec;
 import dev.jangada.master.codec.MalformedMessageException;
 import dev.jangada.master.codec.ResumeCodec;
@@ -24,6 +25,7 @@ import dev.jangada.master.leader.LeaderContext;
 import dev.jangada.master.leader.LeaderSession;
 import dev.jangada.master.view.WorkerView;
 import dev.jangada.protocol.Errors;
+import dev.jangada.protocol.JobRequests;
 import dev.jangada.protocol.v1.ArtifactChunk;
 import dev.jangada.protocol.v1.CancelJobRequest;
 import dev.jangada.protocol.v1.ChangeMastersRequest;
@@ -32,6 +34,8 @@ import dev.jangada.protocol.v1.ClientGrpc;
 import dev.jangada.protocol.v1.DrainWorkerRequest;
 import dev.jangada.protocol.v1.ErrorCode;
 import dev.jangada.protocol.v1.ErrorDetail;
+import dev.jangada.protocol.v1.FindJobRequest;
+import dev.jangada.protocol.v1.FindJobResponse;
 import dev.jangada.protocol.v1.FindMissingArtifactsRequest;
 import dev.jangada.protocol.v1.FindMissingArtifactsResponse;
 import dev.jangada.protocol.v1.GetJobRequest;
@@ -103,13 +107,52 @@ public final class ClientService extends ClientGrpc.ClientImplBase {
     public void submitJob(SubmitJobRequest request, StreamObserver<SubmitJobResponse> call) {
         Responses.answer(guard, call, () -> {
             LeaderSession leader = guard.leader(request.getHeader());
-            String token = request.getToken();
-            if (token.isEmpty() || token.length() > TOKEN_LENGTH) {
-                throw new MalformedMessageException(
-                        "a submission needs an idempotency token of 1 to " + TOKEN_LENGTH + " characters");
-            }
-            return submit(leader, token, asCaller(request.getJob()));
+            return submit(leader, storedToken(request.getToken(), request.getRetry()), asCaller(request.getJob()));
         });
+    }
+
+    /**
+     * Returns the token under which the core knows one job of a client's token. It is scoped to the user, so that a
+     * guessed token cannot return another user's job.
+     */
+    private static String storedToken(String token, int retry) throws MalformedMessageException {
+        if (token.isEmpty() || token.length() > TOKEN_LENGTH) {
+            throw new MalformedMessageException(
+                    "a submission needs an idempotency token of 1 to " + TOKEN_LENGTH + " characters");
+        }
+        return storedToken(Authorization.caller(), token, retry);
+    }
+
+    private static String storedToken(Optional<Identity> caller, String token, int retry) {
+        String hash = UUID.nameUUIDFromBytes((retry + " " + token).getBytes(StandardCharsets.UTF_8))
+                .toString();
+        return caller.map(user -> user.name() + "/" + hash).orElse(retry == 0 ? token : hash);
+    }
+
+    @Override
+    public void findJob(FindJobRequest request, StreamObserver<FindJobResponse> call) {
+        Responses.answer(guard, call, () -> {
+            String first = storedToken(request.getToken(), 0);
+            Optional<Identity> caller = Authorization.caller();
+            return queries.read(request.getHeader(), at -> {
+                FindJobResponse.Builder latest = FindJobResponse.newBuilder();
+                Optional<FindJobResponse> next = jobOf(at.state(), first);
+                for (int retry = 1; next.isPresent(); retry++) {
+                    latest = next.get().toBuilder().setNextRetry(retry);
+                    next = jobOf(at.state(), storedToken(caller, request.getToken(), retry));
+                }
+                return latest.setHeader(at.header()).build();
+            });
+        });
+    }
+
+    private static Optional<FindJobResponse> jobOf(ClusterState state, String storedToken) {
+        FindJobResponse.Builder found = FindJobResponse.newBuilder();
+        return state.jobByToken(storedToken)
+                .map(job -> found.setJob(job.id().value()).setFingerprint(job.submittedHash()))
+                .or(() -> state.forgotten(storedToken)
+                        .map(job -> found.setJob(job.job().value()).setFingerprint(job.specHash())))
+                .map(FindJobResponse.Builder::build);
     }
 
     /** Sets the job's owner from the caller's certificate. */
@@ -127,12 +170,11 @@ public final class ClientService extends ClientGrpc.ClientImplBase {
             throws MalformedMessageException {
         WorkerOptionLimits.check(job);
         JobSpec spec = SpecCodec.decode(job);
-        // Tokens are scoped to the user, so that a guessed token cannot return another user's job.
-        String own = Authorization.caller()
-                .map(user -> user.name() + "/" + UUID.nameUUIDFromBytes(token.getBytes(StandardCharsets.UTF_8)))
-                .orElse(token);
-        return requireArtifacts(spec.artifacts())
-                .thenCompose(stored -> leader.submit(new Command.SubmitJob(own, spec)))
+        // A known token creates no job, so it does not matter that the artifacts of its job may have been deleted.
+        boolean isKnown =
+                queries.readApplied(leader, at -> jobOf(at.state(), token).isPresent());
+        return requireArtifacts(isKnown ? List.of() : spec.artifacts())
+                .thenCompose(stored -> leader.submit(new Command.SubmitJob(token, spec)))
                 .thenApply(this::submitted);
     }
 
@@ -142,9 +184,6 @@ public final class ClientService extends ClientGrpc.ClientImplBase {
         Responses.answer(guard, call, () -> {
             LeaderSession leader = guard.leader(request.getHeader());
             JobId id = ownedJob(leader, request.getJob());
-            if (request.getToken().length() > TOKEN_LENGTH) {
-                throw new MalformedMessageException("a token may have at most " + TOKEN_LENGTH + " characters");
-            }
             JobRequest.Builder job = queries.readApplied(
                     leader, at -> SpecCodec.encode(at.job(id).spec()).toBuilder());
             checkRerun(id, job.build(), request.getOverwrite());
@@ -160,7 +199,10 @@ public final class ClientService extends ClientGrpc.ClientImplBase {
             boolean isOwn = Authorization.caller()
                     .map(user -> user.name().equals(job.getSubmitter()))
                     .orElse(true);
-            String token = request.getToken().isEmpty() ? UUID.randomUUID().toString() : request.getToken();
+            String token = storedToken(
+                    request.getToken().isEmpty() ? UUID.randomUUID().toString() : request.getToken(),
+                    request.getRetry());
+            job.setFingerprint(JobRequests.fingerprint(request));
             return submit(
                             leader,
                             token,

@@ -142,7 +142,7 @@ class ClientFaultIT {
         MasterAddresses pinned = MasterAddresses.parse(cluster.cluster().masterAddress(old));
         Job job = RUNS.job("pinned").named("pinned").token("pinned");
         cluster.cutOff(old, cluster.followers());
-        try (Jangada client = Jangada.connect(pinned, SHORT, SHORT)) {
+        try (Jangada client = Jangada.connect(pinned, SHORT)) {
             // If the old leader names the other masters, the new leader answers. The old leader itself never answers.
             Optional<String> acknowledged = answerIfLed(() -> client.submit(job).id());
             acknowledged.ifPresent(id -> assertThat(named("pinned")).hasSize(1));

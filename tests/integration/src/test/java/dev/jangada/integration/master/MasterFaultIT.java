@@ -188,7 +188,7 @@ class MasterFaultIT {
                 .toList();
         lost.forEach(cluster::kill);
         try (Jangada client =
-                Jangada.connect(MasterAddresses.parse(cluster.cluster().masterAddress(left)), SHORT, SHORT)) {
+                Jangada.connect(MasterAddresses.parse(cluster.cluster().masterAddress(left)), SHORT)) {
             assertThatExceptionOfType(JangadaException.class)
                     .isThrownBy(() -> client.submit(Job.builtIn("noop")))
                     .matches(JangadaException::retryable);

@@ -102,7 +102,7 @@ class ClusterIT {
     }
 
     private static Jangada connect() {
-        return Jangada.connect(MasterAddresses.parse(masters), Timeouts.MEDIUM, Jangada.WAIT_TIMEOUT);
+        return Jangada.connect(masters);
     }
 
     private static LocalCluster processes() {

@@ -208,16 +208,9 @@ class EverydayJobsIT {
         assertThat(lines(output)).containsExactly("b a!", "a!");
     }
 
-    /**
-     * Runs a program that must succeed. While other tests load the machine, a new JVM can spend the client's whole timeout
-     * on loading the classes for its first call. The program is then started again.
-     */
     private static void succeed(ProcessBuilder java, Path log) throws IOException, InterruptedException {
         java.redirectErrorStream(true).redirectOutput(log.toFile());
         int code = java.start().waitFor();
-        for (int retry = 0; retry < 2 && Files.readString(log).startsWith("no leader could be reached"); retry++) {
-            code = java.start().waitFor();
-        }
         assertThat(code).as(Files.readString(log)).isZero();
     }
 

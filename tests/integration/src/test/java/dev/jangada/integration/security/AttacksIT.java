@@ -6,7 +6,6 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.jangada.chaos.junit.JangadaCluster;
 import dev.jangada.cli.cluster.ClusterLayout.MasterNode;
-import dev.jangada.cli.terminal.ExitCode;
 import dev.jangada.client.Jangada;
 import dev.jangada.client.Job;
 import dev.jangada.client.JobHandle;
@@ -95,13 +94,8 @@ class AttacksIT {
         return Jangada.connect(profile + "@" + leader().api());
     }
 
-    /** Retries the command. On an overloaded machine it may time out before its first handshake. */
-    private static ExternalCommand answered(String... words) {
-        return OperatorSession.soon().until(() -> OPERATOR.jangada(words), ended -> ended.code() != ExitCode.NO_LEADER);
-    }
-
     private static String listJobs(String profile) {
-        ExternalCommand ran = answered("jobs", "list", "--masters", profile + leader().api());
+        ExternalCommand ran = OPERATOR.jangada("jobs", "list", "--masters", profile + leader().api());
         assertThat(ran.code()).as(ran.out()).isEqualTo(1);
         assertThat(ran.out().lines()).hasSize(1);
         return ran.out();
@@ -190,14 +184,15 @@ class AttacksIT {
                         () -> NetworkAttacker.call(leader().api(), ana, "jangada.v1.Client/Revoke", pretence)),
                 ATTACKS.of("another's job", "forbidden", "is not a job of ana", () -> {
                     String masters = "--masters=" + ana + "@" + leader().api();
-                    assertThat(answered("jobs", "list", "-o", "json", masters).out())
+                    assertThat(OPERATOR.jangada("jobs", "list", "-o", "json", masters)
+                                    .out())
                             .contains(job)
                             .doesNotContain("beside.gate");
-                    assertThat(answered("logs", job, masters).out()).contains("is not a job of ana");
-                    assertThat(answered("jobs", "cancel", job, "--force", masters)
+                    assertThat(OPERATOR.jangada("logs", job, masters).out()).contains("is not a job of ana");
+                    assertThat(OPERATOR.jangada("jobs", "cancel", job, "--force", masters)
                                     .out())
                             .contains("only an operator may");
-                    return answered("jobs", "cancel", job, masters).out();
+                    return OPERATOR.jangada("jobs", "cancel", job, masters).out();
                 }));
     }
 

@@ -7,6 +7,8 @@ import dev.jangada.protocol.v1.CancelJobRequest;
 import dev.jangada.protocol.v1.ClientGrpc.ClientImplBase;
 import dev.jangada.protocol.v1.ErrorCode;
 import dev.jangada.protocol.v1.ErrorDetail;
+import dev.jangada.protocol.v1.FindJobRequest;
+import dev.jangada.protocol.v1.FindJobResponse;
 import dev.jangada.protocol.v1.FindMissingArtifactsRequest;
 import dev.jangada.protocol.v1.FindMissingArtifactsResponse;
 import dev.jangada.protocol.v1.GetJobRequest;
@@ -97,6 +99,14 @@ final class FakeMaster extends ClientImplBase {
                         .setHeader(all.header())
                         .setJob(job)
                         .build());
+    }
+
+    /** Finds nothing, like a lookup that has overtaken the first submission. */
+    @Override
+    public void findJob(FindJobRequest request, StreamObserver<FindJobResponse> out) {
+        if (!refuses("FindJob", out)) {
+            answer(out, FindJobResponse.newBuilder().setHeader(all.header()).build());
+        }
     }
 
     @Override

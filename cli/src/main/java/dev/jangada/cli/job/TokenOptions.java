@@ -1,0 +1,64 @@
+package dev.jangada.cli.job;
+
+import dev.jangada.cli.terminal.CommandException;
+import dev.jangada.cli.terminal.InterruptHook;
+import dev.jangada.cli.terminal.Terminal;
+import dev.jangada.client.internal.rpc.MasterClient;
+import dev.jangada.client.internal.shipping.Token;
+import java.util.Optional;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Option;
+
+/** The options that make it safe to repeat a command that submits a job. */
+final class TokenOptions {
+    private static final int MAX_LENGTH = 200;
+
+    @Option(
+            names = "--token",
+            paramLabel = "TOKEN",
+            description = "identifies this submission; repeating the command attaches to the first job and exits with"
+                    + " its result")
+    private @Nullable String given;
+
+    @Option(
+            names = "--retry-failed",
+            description = "with --token: if that job has failed, resume it if it is held, or else run it again")
+    private boolean retriesFailed;
+
+    private @Nullable Token token;
+
+    /**
+     * Checks the options.
+     *
+     * @param hasCluster whether the command uses a cluster that outlives it
+     */
+    void check(boolean hasCluster) {
+        if (given == null && retriesFailed) {
+            throw CommandException.usage("--retry-failed needs --token, which identifies the job to retry");
+        } else if (given != null && (given.isBlank() || given.length() > MAX_LENGTH)) {
+            throw CommandException.usage("--token takes 1 to " + MAX_LENGTH + " characters, and must not be blank");
+        } else if (given != null && !hasCluster) {
+            throw CommandException.usage(
+                    "--token requires a cluster, which remembers it: add --masters or set JANGADA_MASTERS");
+        }
+    }
+
+    /** Returns the given token, or the random one of this command. */
+    Token token() {
+        if (token == null) {
+            token = Token.of(Optional.ofNullable(given), retriesFailed);
+        }
+        return token;
+    }
+
+    /** Submits a job to a cluster and returns its id. If a signal ends the command first, it prints the token. */
+    String submit(Terminal terminal, Function<Token, String> submit) {
+        check(true);
+        Token own = token();
+        try (InterruptHook unused = new InterruptHook(
+                () -> terminal.printMessage("interrupted. " + MasterClient.mayBeAccepted(own.text())))) {
+            return submit.apply(own);
+        }
+    }
+}

@@ -1,0 +1,123 @@
+package dev.jangada.client.internal.shipping;
+
+import dev.jangada.client.JobHandle.ResumeOptions;
+import dev.jangada.client.NoLeaderException;
+import dev.jangada.client.RefusedException;
+import dev.jangada.client.internal.rpc.JobWatch;
+import dev.jangada.client.internal.rpc.MasterClient;
+import dev.jangada.protocol.JobRequests;
+import dev.jangada.protocol.v1.FindJobResponse;
+import dev.jangada.protocol.v1.JobPhase;
+import dev.jangada.protocol.v1.OutputTarget;
+import java.util.Map;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.function.Consumer;
+import java.util.function.IntFunction;
+import java.util.function.Supplier;
+
+/**
+ * The idempotency token of a submission. A submission with a token that already has a job attaches to that job.
+ *
+ * @param text the user's token, or a random one
+ * @param isGiven whether the user chose the token, so that it may have been used before and may be used again
+ * @param retriesFailed whether a failed job of the token is run again, and a held one is resumed
+ */
+public record Token(String text, boolean isGiven, boolean retriesFailed) {
+
+    /** Returns the user's token, or else a random one. */
+    public static Token of(Optional<String> given, boolean retriesFailed) {
+        return new Token(given.orElseGet(() -> UUID.randomUUID().toString()), given.isPresent(), retriesFailed);
+    }
+
+    /**
+     * Submits a job, or attaches to the job of this token.
+     *
+     * @param fingerprint identifies what the user asked for, and is the same in each retry
+     * @param prepare checks the job's paths and adds its uploads; it is not called for a job that exists
+     * @return the job's id
+     */
+    public String submit(
+            MasterClient masters, long fingerprint, Supplier<JobSubmission> prepare, Consumer<String> notices) {
+        return attachOr(masters, fingerprint, notices, retry -> {
+            JobSubmission ready = prepare.get();
+            return masters.submit(
+                    text,
+                    retry,
+                    ready.request().toBuilder().setFingerprint(fingerprint).build(),
+                    ready.artifacts());
+        });
+    }
+
+    /** Submits the job that removes an output or a data set, or attaches to it. Returns its id. */
+    public String submitRemoval(MasterClient masters, OutputTarget location, Consumer<String> notices) {
+        JobSubmission removal = new JobSubmission(JobRequests.removal(location), Map.of(), Optional.empty());
+        Supplier<JobSubmission> checked = () -> {
+            SharedPathCheck.checkRemoval(masters, location);
+            return removal;
+        };
+        return submit(masters, JobRequests.fingerprint(removal.request()), checked, notices);
+    }
+
+    /**
+     * Returns the job of this token, or else the result of {@code submit}, which receives the number of the retry. The
+     * lookup comes before the checks of paths, because the first job may have changed those paths. It is not needed for
+     * safety: if two calls both find nothing, they submit the same token and retry, and the masters create one job.
+     *
+     * @throws RefusedException if the token belongs to a different job
+     */
+    public String attachOr(
+            MasterClient masters, long fingerprint, Consumer<String> notices, IntFunction<String> submit) {
+        FindJobResponse found = isGiven ? masters.find(text) : FindJobResponse.getDefaultInstance();
+        String id = found.getJob();
+        if (id.isEmpty()) {
+            return submit.apply(0);
+        }
+        JobPhase state = retriesFailed ? masters.job(id).getState() : JobPhase.SUBMITTED;
+        if (state == JobPhase.FAILED) {
+            notices.accept(id + " has this token and has failed, so a new job is submitted");
+            return submit.apply(found.getNextRetry());
+        }
+        requireSame(found, fingerprint);
+        notices.accept("attaching to " + id + ", which was submitted with the same token");
+        if (state == JobPhase.HELD) {
+            JobWatch.Options wait = new JobWatch.Options(Optional.empty(), info -> {}, notices);
+            notices.accept(id + " is resumed and keeps " + JobResumption.resume(masters, id, ResumeOptions.NONE, wait));
+        }
+        return id;
+    }
+
+    /**
+     * Refuses to attach to a different job, whose result the caller would take for its own.
+     *
+     * @throws RefusedException if the job has another fingerprint
+     */
+    public static void requireSame(FindJobResponse found, long fingerprint) {
+        if (found.getFingerprint() != fingerprint) {
+            throw new RefusedException(
+                    RefusedException.Reason.TOKEN_CONFLICT,
+                    "this token was used to submit " + found.getJob() + ", which is a different job: use a new token,"
+                            + " or submit exactly the same job again. Changed code, or a different argument, path or"
+                            + " option, makes it a different job",
+                    null);
+        }
+    }
+
+    /** Waits for a job that this token has submitted. If the wait loses the cluster, the outcome is unknown. */
+    public <T> T awaiting(String job, Supplier<T> wait) {
+        try {
+            return wait.get();
+        } catch (NoLeaderException e) {
+            throw lost(job, e);
+        }
+    }
+
+    /** Returns the exception for a client that has lost the cluster after this token's job was accepted. */
+    public NoLeaderException lost(String job, NoLeaderException cause) {
+        return new NoLeaderException(
+                cause,
+                job + " was accepted, and does not depend on this client. To get its result, run jangada jobs watch "
+                        + job + ", or submit it again with --token " + text,
+                text);
+    }
+}

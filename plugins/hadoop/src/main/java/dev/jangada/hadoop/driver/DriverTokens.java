@@ -1,0 +1,116 @@
+package dev.jangada.hadoop.driver;
+
+import dev.jangada.hadoop.job.Settings;
+import dev.jangada.hadoop.protocol.Field;
+import dev.jangada.hadoop.protocol.Message;
+import java.io.File;
+import java.io.FileInputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.concurrent.ConcurrentHashMap;
+import org.apache.hadoop.conf.Configuration;
+import org.apache.hadoop.fs.Path;
+import org.apache.hadoop.io.MD5Hash;
+import org.apache.hadoop.mapred.FileOutputFormat;
+import org.apache.hadoop.mapred.JobConf;
+
+/**
+ * Matches the jobs of a driver with those of an earlier run that had the same token. Thread-safe.
+ *
+ * <p>A job's key is its output directory, or its name and count if it has none. The order of submission would not do:
+ * many drivers write to a temporary directory with a new name in each run, and would attach to a job that wrote elsewhere.
+ */
+final class DriverTokens {
+    private final GatewayProcess gateway;
+    private final boolean isEmbedded;
+    private final String generated = UUID.randomUUID().toString();
+    /** How many jobs this driver has had for each output or name. */
+    private final Map<String, Integer> counts = new ConcurrentHashMap<>();
+
+    /**
+     * The identity of a job.
+     *
+     * @param existing the gateway's description of the job to attach to, if there is one
+     */
+    record Claim(String token, String key, List<String> fingerprint, int retry, Optional<Message> existing) {
+        Message addTo(Message request) {
+            return request.add(Field.TOKEN, token)
+                    .add(Field.TOKEN, key)
+                    .addAll(Field.FINGERPRINT, fingerprint)
+                    .add(Field.RETRY, retry);
+        }
+    }
+
+    DriverTokens(GatewayProcess gateway, boolean isEmbedded) {
+        this.gateway = gateway;
+        this.isEmbedded = isEmbedded;
+    }
+
+    /** Returns the user's token, from the job's settings or from {@code jangada hadoop --token}. */
+    static Optional<String> given(Configuration job) {
+        return Optional.ofNullable(job.get(Settings.TOKEN, System.getProperty(Settings.TOKEN)));
+    }
+
+    /**
+     * Decides whether a job attaches to an earlier one. A job that has succeeded runs again if its output is gone,
+     * because many drivers delete their output before they submit.
+     *
+     * @throws IOException if the token belongs to a different job
+     */
+    Claim claim(JobConf job, File jar) throws IOException {
+        Optional<String> given = given(job);
+        if (given.isPresent() && (isEmbedded || given.get().isBlank())) {
+            throw new IOException(Settings.TOKEN + " must not be blank, and requires a cluster: set JANGADA_MASTERS");
+        }
+        Path output = FileOutputFormat.getOutputPath(job);
+        String place = output == null
+                ? job.getJobName()
+                : output.getFileSystem(job).makeQualified(output).toString();
+        int count = counts.merge(place, 1, Integer::sum);
+        String key = output == null ? place + " " + count : place;
+        List<String> fingerprint = List.of(job.getJobName(), String.valueOf(count), digest(jar), commandLine());
+        Claim first =
+                new Claim(given.orElse(generated), key, fingerprint, output == null ? 0 : count - 1, Optional.empty());
+        if (given.isEmpty()) {
+            return first;
+        }
+        Message found = gateway.call(first.addTo(new Message(Message.Kind.FIND)));
+        boolean retriesFailed = job.getBoolean(Settings.RETRY_FAILED, Boolean.getBoolean(Settings.RETRY_FAILED));
+        boolean isOwn = output != null && count > 1; // The latest job with this key is from this run of the driver.
+        boolean isNew = isOwn
+                || switch (found.find(Field.STATE).orElse("")) {
+                    case "" -> true;
+                    case "FAILED" -> retriesFailed;
+                    case "SUCCEEDED" -> output != null && !DeferredOutputCheck.outputExists(job);
+                    default -> false;
+                };
+        if (!isNew && !found.is(Field.IS_SAME)) {
+            throw new IOException("this token was used to submit " + found.text(Field.JOB_ID) + ", which is a different"
+                    + " job: use a new token, or run the same jar with the same arguments");
+        }
+        return new Claim(
+                first.token,
+                key,
+                fingerprint,
+                found.number(Field.RETRY),
+                isNew ? Optional.empty() : Optional.of(found));
+    }
+
+    /** The driver's arguments stand for its inputs and settings, which may contain names that differ in each run. */
+    private static String commandLine() {
+        return System.getProperty("sun.java.command", "");
+    }
+
+    private static String digest(File jar) throws IOException {
+        if (!jar.exists()) {
+            return "";
+        }
+        try (InputStream in = new FileInputStream(jar)) {
+            return MD5Hash.digest(in).toString();
+        }
+    }
+}

@@ -1,0 +1,156 @@
+package dev.jangada.integration.client;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.jangada.cli.TestTerminal;
+import dev.jangada.cli.terminal.ExitCode;
+import dev.jangada.integration.support.ExternalCommand;
+import dev.jangada.integration.support.SharedCluster;
+import dev.jangada.integration.support.UserShell;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Map;
+import java.util.UUID;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Repeats each way to submit a job with its token, as a scheduler does. */
+@ExtendWith(SharedCluster.class)
+class TokensIT {
+    private final String token = UUID.randomUUID().toString();
+
+    @TempDir
+    private Path directory;
+
+    private record Ended(int code, String out, String err) {
+        String job() {
+            return out.lines().findFirst().orElseThrow();
+        }
+    }
+
+    @BeforeEach
+    void writeInput() throws IOException {
+        Files.writeString(directory.resolve("in"), "a\tb\n");
+    }
+
+    /** Runs a command line, in which {@code @} stands for the test's directory, and {@code TOKEN} for its token. */
+    private Ended jangada(int expectedCode, String line) {
+        TestTerminal terminal = new TestTerminal(
+                Map.of("JANGADA_MASTERS", SharedCluster.masters(), "JANGADA_WAREHOUSE", directory + "/warehouse"),
+                false);
+        int code = terminal.run(
+                line.replace("@", directory + "/").replace("TOKEN", token).split(" ", -1));
+        assertThat(code).as(terminal.err()).isEqualTo(expectedCode);
+        return new Ended(code, terminal.out(), terminal.err());
+    }
+
+    @Test
+    void repeatedRunAttachesAlthoughItsOutputExistsAndItsUploadIsGone() throws IOException {
+        String run = "run wordcount @in --upload --output @out --token TOKEN";
+        Ended first = jangada(0, run);
+        Files.delete(directory.resolve("in"));
+
+        Ended second = jangada(0, run + " --retry-failed --timeout 1h");
+        assertThat(second.out()).isEqualTo(first.out());
+        assertThat(second.err()).contains("attaching to " + first.job());
+        assertThat(jangada(ExitCode.FAILED, run + " --reducers 3").err()).contains(first.job(), "a different job");
+    }
+
+    @Test
+    void failedJobRunsAgainOnlyOnRequest() throws IOException {
+        String run = "run wordcount @late --output @out --token TOKEN";
+        String failed = jangada(ExitCode.FAILED, run).job();
+        jangada(ExitCode.FAILED, "jobs rerun " + failed);
+        Files.writeString(directory.resolve("late"), "a\n");
+        assertThat(jangada(ExitCode.FAILED, run).job()).isEqualTo(failed);
+
+        String retried = jangada(0, run + " --retry-failed").job();
+        assertThat(retried).isNotEqualTo(failed);
+        assertThat(jangada(0, run).job()).isEqualTo(retried);
+
+        String rerun = "jobs rerun " + retried + " --overwrite --token TOKEN-again";
+        assertThat(jangada(0, rerun).job())
+                .isNotEqualTo(retried)
+                .isEqualTo(jangada(0, rerun).job());
+    }
+
+    @Test
+    void heldJobIsResumedOnRequest() throws IOException {
+        Files.writeString(directory.resolve("map.sh"), "cat && test -e " + directory + "/repaired\n");
+        String run =
+                "run @in --file @map.sh --mapper=sh\tmap.sh --attempts 1 --hold-after 0s --output @out --token TOKEN";
+        String held = jangada(ExitCode.FAILED, run).job();
+        Ended again = jangada(ExitCode.FAILED, run + " --retry-failed");
+        assertThat(again.err()).contains(held + " is resumed");
+        jangada(0, "jobs cancel " + held);
+    }
+
+    @Test
+    void repeatedRunGetsTheReturnedRecords() {
+        String run = "run wordcount @in --token TOKEN";
+        assertThat(jangada(0, run).out())
+                .contains("b")
+                .isEqualTo(jangada(0, run).out());
+    }
+
+    @Test
+    void repeatedRemovalLeavesTheNextDataSetAlone() {
+        String put = "data put pairs @in --key 1 --token TOKEN";
+        assertThat(jangada(0, put).job()).isEqualTo(jangada(0, put).job());
+        jangada(0, "data rm pairs --token TOKEN-rm");
+        jangada(0, put + "-next");
+        jangada(0, "data rm pairs --token TOKEN-rm");
+        assertThat(jangada(0, "data get pairs a").out()).contains("b");
+    }
+
+    @Test
+    void unusableTokenIsRefused() {
+        jangada(ExitCode.USAGE, "run noop --token=");
+        jangada(ExitCode.USAGE, "run noop --retry-failed");
+        assertThat(new TestTerminal().run("run", "noop", "--token", "t")).isEqualTo(ExitCode.USAGE);
+    }
+
+    @Test
+    void unreachableClusterHasChangedNothing() {
+        jangada(ExitCode.NO_LEADER, "run noop --token TOKEN --masters 127.0.0.1:1 --client-timeout 1s");
+    }
+
+    @Test
+    void pythonAttachesAfterItsJobHasCreatedTheDataSet() throws IOException {
+        ExternalCommand.require("python3");
+        UserShell shell = new UserShell(directory);
+        shell.write("job.py", """
+                import sys
+                from jangada import submit
+
+                def pair(line):
+                    return line, 1
+
+                def define(job):
+                    job.read_text().map(pair).as_pairs().append("lines")
+
+                if __name__ == "__main__":
+                    ids = {submit(define, "in", token=sys.argv[1], client_timeout=600).id for _ in range(2)}
+                    print("jobs:", len(ids))
+                """);
+        assertThat(shell.succeed("JANGADA_MASTERS=" + SharedCluster.masters() + " python3 job.py " + token))
+                .contains("jobs: 1");
+    }
+
+    @Test
+    void nodeAttachesAndRefusesOtherRows() throws IOException {
+        ExternalCommand.require("node");
+        UserShell shell = new UserShell(directory);
+        shell.write("job.js", """
+                const {store} = require('jangada-mr').group('rows', {token: process.argv[2], clientTimeout: 600000});
+                store.put(1, 'a').then(() => store.put(1, 'a')).then(() => store.put(2, 'a'))
+                    .catch((error) => console.log('refused:', error.message));
+                """);
+        assertThat(shell.succeed("JANGADA_MASTERS=" + SharedCluster.masters() + " node job.js " + token))
+                .contains("attaching to job-")
+                .containsPattern("refused: .*a different job");
+    }
+}
