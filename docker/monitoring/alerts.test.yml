@@ -126,6 +126,15 @@ tests:
     promql_expr_test:
       - {eval_time: 10m, expr: &CallsRefused 'count(ALERTS{alertname="JangadaCallsRefused",alertstate="firing"})', exp_samples: []}
       - {eval_time: 20m, expr: *CallsRefused, exp_samples: [{labels: '{}', value: 1}]}
+  - name: JangadaClockWrong
+    interval: 1m
+    input_series:
+      - {series: 'jangada_clock_offset_seconds{job="jangada",instance="m1",of="master/m1"}', values: 1+0x21}
+      - {series: 'jangada_clock_offset_seconds{job="jangada",instance="m1",of="master/m2"}', values: 0+0x10 172800+0x10}
+      - {series: 'jangada_clock_offset_seconds{job="jangada",instance="m1",of="worker/w1"}', values: 0+0x10 -60+0x10}
+    promql_expr_test:
+      - {eval_time: 10m, expr: &ClockWrong 'count by (of) (ALERTS{alertname="JangadaClockWrong",alertstate="firing"})', exp_samples: []}
+      - {eval_time: 20m, expr: *ClockWrong, exp_samples: [{labels: '{of="master/m2"}', value: 1}, {labels: '{of="worker/w1"}', value: 1}]}
   - name: JangadaCertificateExpiring
     interval: 1m
     input_series:

@@ -88,6 +88,11 @@ groups:
         for: 1m
         labels: {severity: info}
         annotations: {summary: "More than 20 calls were refused in 5 minutes: {{ $labels.reason }}."}
+      - alert: JangadaClockWrong
+        expr: max by (of) (abs(jangada_clock_offset_seconds)) > 5
+        for: 5m
+        labels: {severity: warning}
+        annotations: {summary: "The clock of {{ $labels.of }} disagrees with the majority of the nodes."}
       - alert: JangadaCertificateExpiring
         expr: max(jangada_problems{kind="certificate_expiring"}) > 0
         for: 5m

@@ -37,6 +37,7 @@ const Definition = ({ job }) => html`
       ['read', job.inputFiles && `${bytes(job.inputBytes)} in ${count(job.inputFiles, 'file')}`],
       ['output', outputText(job.output)],
       ['written', job.parts.length && `${bytes(job.parts.reduce((sum, part) => sum + part.bytes, 0))} in ${count(job.parts.length, 'part')}`],
+      ['details', job.summarized && 'Only the summary of this job is kept. Its tasks, attempts and list of parts were dropped.'],
       ['submitter', job.submitter],
       ['labels', Object.keys(job.labels).length && html`<${Labels} of=${job.labels} />`],
       ['submitted', time(job.submittedAtMillis)],

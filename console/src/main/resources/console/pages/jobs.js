@@ -6,7 +6,7 @@ import { count, duration, time } from '../format.js';
 import { Card, Choice, Field, Linked, Pending, State, Table, Summary } from '../parts.js';
 
 export const Progress = ({ of }) => html`<progress value=${of} aria-label="progress" />${Math.floor(of * 100)} %`;
-export const took = (job) => duration((job.finishedAtMillis || now()) - job.submittedAtMillis);
+export const took = (job) => duration(job.finishedAtMillis ? job.durationMillis : now() - job.submittedAtMillis);
 
 /** Returns where a job with several steps is, such as "iteration 12 of at most 50". */
 export function position({ steps, mayEndEarly }) {

@@ -20,9 +20,9 @@ import java.util.TreeMap;
  * @param progress the progress of the whole job from 0 to 1; an estimate if it has several steps
  * @param remaining the estimated time until the job ends; empty if there is no basis for an estimate
  * @param steps the position among the job's steps; empty unless the job is known to have several
- * @param stages the stages of the current or last step
+ * @param stages the stages of the current or last step; empty once the job is summarized
  * @param counters the counters, summed over one committed attempt per task
- * @param parts the published files; empty until the job has succeeded
+ * @param parts the published files; empty until the job has succeeded, and once it is summarized
  * @param output the output location, if the job writes one
  * @param inputs the inputs as the user gave them
  * @param arguments the job's arguments
@@ -33,6 +33,7 @@ import java.util.TreeMap;
  * @param inputBytes the size of the input; 0 until the job is planned
  * @param failureLogTail the last log lines of the attempt that failed the job; otherwise empty
  * @param suspension the finished work of a job that is paused, held or resuming; otherwise empty
+ * @param summarized the totals of the output, once the masters keep only the summary of the job; otherwise empty
  */
 public record JobStatus(
         String id,
@@ -55,7 +56,8 @@ public record JobStatus(
         int inputFiles,
         long inputBytes,
         String failureLogTail,
-        Optional<Suspension> suspension) {
+        Optional<Suspension> suspension,
+        Optional<OutputTotals> summarized) {
 
     /** Copies the collections. */
     public JobStatus {
@@ -87,13 +89,25 @@ public record JobStatus(
     }
 
     /**
-     * The milestones of a job, each by the clock of the leader at that time.
+     * The milestones of a job, by the clocks of a majority of the masters.
      *
      * @param submitted when the job was accepted
      * @param started when its first attempt was assigned, if that has happened
      * @param finished when it ended, if it has
+     * @param duration the time from its submission to its end, if it has ended. Outages of the whole cluster and changes
+     *     of clocks do not count
      */
-    public record Times(Instant submitted, Optional<Instant> started, Optional<Instant> finished) {}
+    public record Times(
+            Instant submitted, Optional<Instant> started, Optional<Instant> finished, Optional<Duration> duration) {}
+
+    /**
+     * The sums over the published parts of a job.
+     *
+     * @param parts the number of parts
+     * @param records the number of records
+     * @param bytes the size in bytes
+     */
+    public record OutputTotals(int parts, long records, long bytes) {}
 
     /**
      * The estimated time until a job ends.
@@ -185,7 +199,7 @@ public record JobStatus(
      * @return the duration, or empty if the job has not ended
      */
     public Optional<Duration> duration() {
-        return times.finished().map(end -> Duration.between(times.submitted(), end));
+        return times.duration();
     }
 
     /**
@@ -194,7 +208,9 @@ public record JobStatus(
      * @return the total over all published parts
      */
     public long outputRecords() {
-        return parts.stream().mapToLong(OutputPart::records).sum();
+        return summarized
+                .map(OutputTotals::records)
+                .orElseGet(() -> parts.stream().mapToLong(OutputPart::records).sum());
     }
 
     /**
@@ -203,7 +219,9 @@ public record JobStatus(
      * @return the total number of bytes in all published parts
      */
     public long outputBytes() {
-        return parts.stream().mapToLong(OutputPart::bytes).sum();
+        return summarized
+                .map(OutputTotals::bytes)
+                .orElseGet(() -> parts.stream().mapToLong(OutputPart::bytes).sum());
     }
 
     /**

@@ -12,6 +12,7 @@ import dev.jangada.master.replication.AppliedCore;
 import dev.jangada.master.replication.Leadership;
 import dev.jangada.master.replication.Leadership.MasterAddress;
 import dev.jangada.master.replication.LeadershipListener;
+import dev.jangada.master.replication.NodeClocks;
 import dev.jangada.master.replication.NotLeadingException;
 import dev.jangada.master.replication.ReplicatedCore;
 import java.util.ArrayDeque;
@@ -33,6 +34,10 @@ public final class FakeReplicatedCore implements ReplicatedCore {
     private List<MasterAddress> masters = List.of(SELF);
     private Optional<MasterAddress> leader = Optional.of(SELF);
     private Optional<LeadershipListener> listener = Optional.empty();
+    /** Its wall clock is the time that this core puts on entries, so the dates need no correction. */
+    private final NodeClocks clocks =
+            new NodeClocks(SELF.id(), System::currentTimeMillis, () -> System.nanoTime() / 1_000_000);
+
     private boolean isHolding;
     private boolean isReady = true;
     private long term = 1;
@@ -194,6 +199,11 @@ public final class FakeReplicatedCore implements ReplicatedCore {
     @Override
     public synchronized FormatUpgrade.SupportedFormats knownFormats() {
         return new FormatUpgrade.SupportedFormats(format, List.of());
+    }
+
+    @Override
+    public NodeClocks clocks() {
+        return clocks;
     }
 
     @Override

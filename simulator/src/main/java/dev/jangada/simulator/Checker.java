@@ -9,6 +9,7 @@ import dev.jangada.core.WorkerId;
 import dev.jangada.core.WorkerRef;
 import dev.jangada.core.command.Command;
 import dev.jangada.core.decide.Decision;
+import dev.jangada.core.event.Event;
 import dev.jangada.core.lifecycle.JobState;
 import dev.jangada.core.lifecycle.StepState;
 import dev.jangada.core.state.ClusterState;
@@ -40,6 +41,9 @@ import java.util.Optional;
 final class Checker {
     private static final int STRIDE = 4;
 
+    /** More than an entry can take to commit, and less than the large jumps of a clock. */
+    private static final long DATE_ERROR_MILLIS = 600_000;
+
     private final Simulation sim;
     private final ShadowState shadow;
     private final JournalAndUsageChecker operators;
@@ -48,6 +52,7 @@ final class Checker {
     private final Map<Long, Integer> leaders = new HashMap<>();
     private final Map<String, Published> seen = new HashMap<>();
     private boolean wasRestored;
+    private long firstMillis;
 
     Checker(Simulation sim) {
         this.sim = sim;
@@ -113,6 +118,7 @@ final class Checker {
             enter(entry, outcome, master.core().read(ClusterState::timeMillis));
             master.core().read(state -> {
                 operators.record(outcome.decisions(), state);
+                checkTime(state, outcome.decisions());
                 return state;
             });
         }
@@ -122,6 +128,25 @@ final class Checker {
                     broken.isEmpty(), SimCheck.INVARIANTS, master.id() + " at " + entry.index() + ": " + broken);
         }
         compare(master, entry.index(), isFirst);
+    }
+
+    /** Deadlines, holds and retention use only the log time, so none of them ends early if these checks pass. */
+    private void checkTime(ClusterState state, List<Decision> decisions) {
+        firstMillis = firstMillis == 0 ? state.timeMillis() : firstMillis;
+        long elapsed = sim.events().millis();
+        ShadowState.require(
+                state.timeMillis() - firstMillis <= elapsed,
+                SimCheck.LOG_TIME_IS_ELAPSED,
+                "the log time has advanced by " + (state.timeMillis() - firstMillis) + " ms in " + elapsed + " ms");
+        boolean isCorrected = decisions.stream()
+                .flatMap(decision -> decision.events().stream())
+                .anyMatch(Event.TimeRecorded.class::isInstance);
+        long error = state.dates().date(state.timeMillis()) - Simulation.EPOCH_MILLIS - elapsed;
+        long jumped = sim.masters().stream().filter(SimMaster::hasClockJumped).count();
+        ShadowState.require(
+                !isCorrected || 2 * jumped >= sim.masters().size() || Math.abs(error) < DATE_ERROR_MILLIS,
+                SimCheck.DATES_FOLLOW_MAJORITY,
+                "the date is wrong by " + error + " ms, although most clocks are right");
     }
 
     private void enter(RaftEntry entry, AppliedCore.Outcome outcome, long millis) {

@@ -114,6 +114,7 @@ final class RaftNode {
 
     private void tick() {
         events.schedule(TICK, self, "raft tick", this::tick);
+        self.advanceClock();
         if (role == Role.LEADER) {
             if (sim.masters().size() > 1
                     && !isConfirmedSince(events.now() - LEADER_TIMEOUT)

@@ -120,8 +120,7 @@ final class SimClient {
     private void resume(JobId known, View view) {
         boolean isHeld = view.resume.heldFailure().isPresent();
         if (isHeld && resumes >= MAX_RESUMES) {
-            if (!view.hold.equals(ALWAYS_HOLD)
-                    || sim.schedule().faults().stream().anyMatch(fault -> fault.kind() == SimFault.Kind.JUMP_CLOCK)) {
+            if (!view.hold.equals(ALWAYS_HOLD)) {
                 cancel();
             }
             return;

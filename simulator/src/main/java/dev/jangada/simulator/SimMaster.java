@@ -18,6 +18,7 @@ import dev.jangada.master.leader.LeaderTerm;
 import dev.jangada.master.replication.AppliedBatch;
 import dev.jangada.master.replication.AppliedCore;
 import dev.jangada.master.replication.LogClock;
+import dev.jangada.master.replication.NodeClocks;
 import dev.jangada.master.replication.NotLeadingException;
 import dev.jangada.protocol.v1.SavedState;
 import dev.jangada.simulator.check.Coverage;
@@ -62,6 +63,8 @@ final class SimMaster extends SimProcess {
     private final LeaderMeters meters = new LeaderMeters();
     private AppliedCore core;
     private LogClock clock;
+    private final NodeClocks clocks;
+    private boolean hasClockJumped;
     private @Nullable RaftNode raft;
     private @Nullable LeaderTerm leading;
     private long leadingTerm;
@@ -83,11 +86,37 @@ final class SimMaster extends SimProcess {
         this.knownFormat = sim.schedule().isUpgraded(node) ? LogFormat.latest() : finalFormat(sim.schedule());
         this.core = new AppliedCore(Simulation.CLUSTER, knownFormat);
         this.clock = newClock();
+        this.clocks = new NodeClocks(id, this::wallMillis, sim.events()::millis);
     }
 
     private LogClock newClock() {
-        return new LogClock(
-                () -> Simulation.EPOCH_MILLIS + skewMillis + sim.events().millis(), sim.events()::millis);
+        return new LogClock(wallMillis(), sim.events()::millis);
+    }
+
+    private long wallMillis() {
+        return Simulation.EPOCH_MILLIS + skewMillis + sim.events().millis();
+    }
+
+    /** Returns the clocks of the masters. Those that run are heard whatever the network does. */
+    NodeClocks clocks() {
+        for (SimMaster other : sim.masters()) {
+            if (other.isAlive()) {
+                clocks.heard("master/" + other.id, other.wallMillis());
+            }
+        }
+        return clocks;
+    }
+
+    /** Models the tick of the replica's watchdog. */
+    void advanceClock() {
+        if (readyTerm == 0) {
+            clock.follow(core.timeMillis());
+        }
+    }
+
+    /** Returns whether this master's wall clock has ever jumped. */
+    boolean hasClockJumped() {
+        return hasClockJumped;
     }
 
     String id() {
@@ -179,6 +208,7 @@ final class SimMaster extends SimProcess {
 
     void jumpClock(long micros) {
         skewMillis += micros / EventQueue.MILLI;
+        hasClockJumped = true;
     }
 
     /** Returns the Raft log and snapshot. */
@@ -300,9 +330,9 @@ final class SimMaster extends SimProcess {
         }
     }
 
-    /** Returns the log time, which the real log clock derives from a wall clock that may jump. */
+    /** Returns the time of the real log clock. */
     private long logMillis() {
-        return clock.millis(core.read(ClusterState::timeMillis));
+        return clock.millis(core.timeMillis());
     }
 
     /**

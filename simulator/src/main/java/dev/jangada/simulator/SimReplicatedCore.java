@@ -8,6 +8,7 @@ import dev.jangada.master.replication.AppliedCore;
 import dev.jangada.master.replication.Leadership;
 import dev.jangada.master.replication.Leadership.MasterAddress;
 import dev.jangada.master.replication.LeadershipListener;
+import dev.jangada.master.replication.NodeClocks;
 import dev.jangada.master.replication.NotLeadingException;
 import dev.jangada.master.replication.ReplicatedCore;
 import dev.jangada.simulator.check.Coverage;
@@ -88,6 +89,11 @@ final class SimReplicatedCore implements ReplicatedCore {
                 .map(master -> master.isAlive() || isFounding ? master.knownFormat() : FormatUpgrade.UNHEARD)
                 .toList();
         return new FormatUpgrade.SupportedFormats(self.knownFormat(), others);
+    }
+
+    @Override
+    public NodeClocks clocks() {
+        return self.clocks();
     }
 
     @Override

@@ -37,6 +37,7 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
+import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
@@ -50,7 +51,8 @@ import org.slf4j.LoggerFactory;
 final class LocalWorkerEnvironment implements WorkerEnvironment, Closeable {
 
     private static final Logger LOG = LoggerFactory.getLogger(LocalWorkerEnvironment.class);
-    private static final Duration TIDY_INTERVAL = Duration.ofMinutes(10);
+    private static final Duration TIDY_INTERVAL = Duration.ofMinutes(1);
+    private static final Duration ARTIFACTS_KEPT = Duration.ofMinutes(10);
     private static final Duration LOG_INTERVAL = Duration.ofSeconds(1);
 
     private final WorkerConfiguration configuration;
@@ -66,6 +68,7 @@ final class LocalWorkerEnvironment implements WorkerEnvironment, Closeable {
     private volatile @Nullable InProcessExecutor inProcess;
     private volatile @Nullable LogTailWatcher logWatcher;
     private volatile Set<String> neededArtifacts = Set.of();
+    private volatile Set<String> openJobs = Set.of();
 
     LocalWorkerEnvironment(
             WorkerConfiguration configuration, WorkerDirectory directory, ArtifactCache artifacts, String hostId) {
@@ -89,9 +92,9 @@ final class LocalWorkerEnvironment implements WorkerEnvironment, Closeable {
     }
 
     private void tidy() {
-        clean("old logs", () -> directory.logs().prune(Instant.now()));
+        clean("old logs", () -> directory.logs().prune(openJobs));
         clean("the memory files of dead workers", directory::deleteLeftMemory);
-        clean("old artifacts", () -> artifacts.deleteUnused(neededArtifacts, TIDY_INTERVAL));
+        clean("old artifacts", () -> artifacts.deleteUnused(neededArtifacts, ARTIFACTS_KEPT));
     }
 
     /** Returns the current metrics of the data port and the executors. */
@@ -114,7 +117,10 @@ final class LocalWorkerEnvironment implements WorkerEnvironment, Closeable {
     @Override
     public Executor begin(WorkerToken self, String clusterId, AttemptListener listener) throws IOException {
         directory.join(clusterId);
-        LogTailWatcher watch = new LogTailWatcher(listener, directory.logs());
+        LogTailWatcher watch = new LogTailWatcher(
+                listener,
+                directory.logs(),
+                step -> markLogs(() -> directory.logs().markFailed(step)));
         logWatcher = watch;
         AttemptListener events = inspections.storingProfiles(watch);
         identity = new ShuffleService.Identity(clusterId, self);
@@ -192,14 +198,38 @@ final class LocalWorkerEnvironment implements WorkerEnvironment, Closeable {
         jobs.forEach(job -> needed.addAll(job.getRequest().getArtifactsList()));
         neededArtifacts = Set.copyOf(needed);
         inspections.profiles().accept(jobs);
+
+        Set<String> open = new HashSet<>();
+        for (JobDescription step : jobs) {
+            String job = JobRuntime.owner(step);
+            if (open.add(job) && !openJobs.contains(job)) {
+                Instant began = Instant.now();
+                markLogs(() -> directory.logs().begin(job, step.getClusterIncarnation(), began));
+            }
+        }
+        openJobs = Set.copyOf(open);
     }
 
-    /** A deletion that may fail. */
-    private interface Deletion {
+    private void markLogs(FileChange marking) {
+        try {
+            cleaning.execute(() -> {
+                try {
+                    marking.run();
+                } catch (IOException | RuntimeException e) {
+                    LOG.warn("could not mark the logs of a job, so they may be deleted early: {}", e.toString());
+                }
+            });
+        } catch (RejectedExecutionException e) {
+            // The worker is stopping, and prunes no more logs.
+        }
+    }
+
+    /** A change of files that may fail. */
+    private interface FileChange {
         void run() throws IOException;
     }
 
-    private static void clean(String what, Deletion deletion) {
+    private static void clean(String what, FileChange deletion) {
         try {
             deletion.run();
         } catch (IOException | RuntimeException e) {

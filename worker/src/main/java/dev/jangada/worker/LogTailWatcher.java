@@ -11,6 +11,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Consumer;
 
 /**
  * Polls the logs of running attempts and reports their tails, so that the leader still has them if the worker dies.
@@ -23,13 +24,16 @@ final class LogTailWatcher extends ForwardingListener {
 
     private final AttemptListener listener;
     private final LogDirectory logs;
+    private final Consumer<String> onFailure;
     /** The length of the log of each running attempt when it was last read. */
     private final Map<AttemptRef, Long> running = new ConcurrentHashMap<>();
 
-    LogTailWatcher(AttemptListener listener, LogDirectory logs) {
+    /** {@code onFailure} receives the step of each attempt that fails, and must not block. */
+    LogTailWatcher(AttemptListener listener, LogDirectory logs, Consumer<String> onFailure) {
         super(listener);
         this.listener = listener;
         this.logs = logs;
+        this.onFailure = onFailure;
     }
 
     @Override
@@ -41,6 +45,9 @@ final class LogTailWatcher extends ForwardingListener {
     @Override
     public void finished(Outcome outcome) {
         running.remove(outcome.getAttempt());
+        if (outcome.hasFailed()) {
+            onFailure.accept(outcome.getAttempt().getJob());
+        }
         super.finished(outcome);
     }
 

@@ -45,14 +45,14 @@ public final class JobLedger {
 
     /** The parts of a finished job's status that must never change. */
     private record FinalStatus(
-            String state, String reason, SortedMap<String, Long> counters, List<OutputPart> parts, String finished) {
+            String state, String reason, SortedMap<String, Long> counters, List<OutputPart> parts, String duration) {
         static FinalStatus of(JobStatus job) {
             return new FinalStatus(
                     job.state().name(),
                     job.reason(),
                     job.counters(),
                     job.parts(),
-                    job.times().finished().toString());
+                    job.duration().toString());
         }
 
         /** Job listings omit the output parts, so parts are compared only if both observations have them. */
@@ -61,7 +61,7 @@ public final class JobLedger {
             return !state.equals(other.state)
                     || !reason.equals(other.reason)
                     || !counters.equals(other.counters)
-                    || !finished.equals(other.finished)
+                    || !duration.equals(other.duration)
                     || (isAboutParts && !parts.equals(other.parts));
         }
 

@@ -26,7 +26,7 @@ public enum FaultKind {
     FSYNC_ERROR("a sync to disk fails"),
     /** The system calls that write or sync a master's log fail. */
     IO_ERROR("write or sync system calls fail"),
-    /** A node's wall clock is off by an hour. */
+    /** A node's wall clock is off by two days. */
     CLOCK("a clock is wrong"),
     /** A flipped bit in a map output or in the log of a stopped master. */
     CORRUPT("a bit is flipped on a disk"),

@@ -125,6 +125,7 @@ public final class JobMix {
         Path output = outputs().resolve(name);
         Job complete = job.named(name)
                 .token(name)
+                .deadline(Duration.ofHours(12)) // Only a wrong clock can make it pass.
                 .holdFor(Duration.ZERO) // Nobody resumes a failed job of the mix, so it must end.
                 .input(input.toString())
                 .output(output.toString());

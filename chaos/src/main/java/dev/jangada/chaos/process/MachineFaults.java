@@ -1,10 +1,8 @@
 package dev.jangada.chaos.process;
 
-import static dev.jangada.chaos.fault.FaultKind.CLOCK;
 import static dev.jangada.chaos.fault.FaultKind.CORRUPT;
 import static dev.jangada.chaos.fault.FaultKind.POWER_CUT;
 
-import dev.jangada.chaos.cluster.FakeClock;
 import dev.jangada.chaos.cluster.ProcessCluster;
 import dev.jangada.chaos.fault.Healing;
 import dev.jangada.chaos.fault.Impact;
@@ -13,15 +11,12 @@ import dev.jangada.chaos.fault.Roles;
 import dev.jangada.chaos.fault.Variant;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.Random;
 
-/** The faults of a node's clock, power and disk. */
+/** The faults of a node's power and disk. */
 final class MachineFaults {
-    private static final Duration HOUR = Duration.ofHours(1);
-
     private final ProcessCluster cluster;
     private final NodeDisks disks;
 
@@ -32,8 +27,6 @@ final class MachineFaults {
 
     List<Variant> variants() {
         return List.of(
-                new Variant(CLOCK, "ahead", (random, roles) -> shiftClock(roles.node(random), HOUR)),
-                new Variant(CLOCK, "behind", (random, roles) -> shiftClock(roles.node(random), HOUR.negated())),
                 new Variant(CORRUPT, "map-output", this::corruptMapOutput),
                 new Variant(POWER_CUT, "all-masters", (random, roles) -> cutPower(cluster.masters())),
                 new Variant(
@@ -41,25 +34,6 @@ final class MachineFaults {
                         "one-node",
                         (random, roles) -> cutPower(
                                 Roles.pick(disks.nodes(), random).stream().toList())));
-    }
-
-    /** Restarts a node with a wrong wall clock. Healing restarts it with the correct time, so its clock jumps twice. */
-    private Optional<Injection> shiftClock(String node, Duration offset) {
-        return FakeClock.in(cluster.directory().resolve(node + ".clock")).map(clock -> {
-            clock.set(offset);
-            cluster.overrideOptions(node, clock::on);
-            restart(node);
-            String description = node + " is restarted with a clock offset of " + offset.toSeconds() + " s";
-            return new Injection(description, Impact.on(node), () -> {
-                cluster.resetOptions(node);
-                restart(node);
-            });
-        });
-    }
-
-    private void restart(String node) {
-        cluster.kill(node);
-        cluster.launch(node);
     }
 
     /** Flips a bit in a map output, which must then be recomputed. */

@@ -77,6 +77,7 @@ public final class ProcessTarget extends ChaosTarget {
         return Stream.of(
                         super.variants(),
                         new LogFaults(cluster).variants(),
+                        new ClockFaults(cluster, data).variants(),
                         new MachineFaults(cluster, disks).variants())
                 .flatMap(List::stream)
                 .toList();

@@ -35,12 +35,13 @@ class JobLedgerTest {
                 Optional.of("/out"),
                 List.of(),
                 Map.of(),
-                new JobStatus.Times(Instant.EPOCH, Optional.empty(), Optional.empty()),
+                new JobStatus.Times(Instant.EPOCH, Optional.empty(), Optional.empty(), Optional.empty()),
                 new AttemptCounts(1, 0, 0, 0),
                 0,
                 1,
                 1,
                 "",
+                Optional.empty(),
                 Optional.empty());
     }
 
@@ -111,6 +112,7 @@ class JobLedgerTest {
                 job.inputFiles(),
                 job.inputBytes(),
                 job.failureLogTail(),
+                Optional.empty(),
                 Optional.empty());
     }
 

@@ -205,7 +205,8 @@ public final class Doctor {
                 .toList();
         for (Problem problem : problems) {
             boolean isReported = switch (problem.getKind()) {
-                case "DISK_FULL", "CERTIFICATE_EXPIRING" -> !status.getHeader().getStale();
+                case "DISK_FULL", "CERTIFICATE_EXPIRING", "CLOCK_WRONG" ->
+                    !status.getHeader().getStale();
                 case "MASTER_DOWN", "MASTERS_PARTITIONED" -> connections.hasFailureBetweenMasters();
                 default -> false;
             };

@@ -121,6 +121,9 @@ public final class JobsCommand {
     private void printStatus(JobStatus job) {
         terminal.out().println(JobReport.headline(job));
         JobReport.suspension(job, terminal.out());
+        if (job.summarized().isPresent()) {
+            terminal.out().println("  note    only its summary is kept: its tasks and attempts were dropped");
+        }
         if (job.isTerminal()) {
             if (job.state() == dev.jangada.client.JobState.SUCCEEDED) {
                 JobReport.success(job, terminal.out());

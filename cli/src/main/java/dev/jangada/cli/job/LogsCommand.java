@@ -26,8 +26,9 @@ import picocli.CommandLine.Parameters;
 /** Implements {@code jangada logs}, which prints or follows the logs of a job's attempts. */
 @Command(
         name = "logs",
-        description = "Show the logs of a job's attempts. Workers keep logs for 7 days. The masters"
-                + " keep the last lines of the 20 most recent failed or lost attempts.")
+        description =
+                "Show the logs of a job's attempts. Workers keep the logs of their last 1,000 jobs, and of the last 1,000 with a failure. The masters"
+                        + " keep the last lines of the 20 most recent failed or lost attempts.")
 public final class LogsCommand implements Callable<Integer> {
     @Parameters(index = "0", paramLabel = "JOB", description = "the job's id, such as job-17")
     private String job = "";

@@ -75,8 +75,8 @@ public final class JobReport {
     /** Prints the summary of a successful job. */
     public static void success(JobStatus job, PrintStream to) {
         to.println(PrintableText.ofLine(job.name()) + " succeeded in "
-                + job.duration().map(Format::duration).orElse("an unknown time") + ": " + tasks(job) + ", "
-                + attempts(job));
+                + job.duration().map(Format::duration).orElse("an unknown time") + ": "
+                + (job.summarized().isPresent() ? "" : tasks(job) + ", ") + attempts(job));
         List<String> read = new ArrayList<>();
         if (job.inputFiles() > 0) {
             read.add(Format.count(job.inputFiles(), "file"));
@@ -91,8 +91,13 @@ public final class JobReport {
         notes(job, to);
         counters(job, to);
         if (job.output().isPresent()) {
-            to.println("  wrote   " + Format.count(job.parts().size(), "part") + ", " + Format.bytes(job.outputBytes())
-                    + ", " + Format.count(job.outputRecords(), "record"));
+            to.println("  wrote   "
+                    + Format.count(
+                            job.summarized()
+                                    .map(JobStatus.OutputTotals::parts)
+                                    .orElse(job.parts().size()),
+                            "part")
+                    + ", " + Format.bytes(job.outputBytes()) + ", " + Format.count(job.outputRecords(), "record"));
             to.println("  output  " + job.output().get());
         }
         to.flush();

@@ -3,6 +3,7 @@ package dev.jangada.cli.server;
 import dev.jangada.cli.cluster.ClusterLayout.MasterNode;
 import dev.jangada.cli.config.Setting;
 import dev.jangada.cli.config.Settings;
+import dev.jangada.cli.render.Format;
 import dev.jangada.cli.terminal.CommandException;
 import dev.jangada.cli.terminal.Terminal;
 import dev.jangada.console.ConsoleExtension;
@@ -17,10 +18,12 @@ import dev.jangada.master.replication.FatalErrorHandler;
 import dev.jangada.master.replication.HeapCheck;
 import dev.jangada.master.replication.Leadership.MasterAddress;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.TypeConversionException;
 
 /** Implements {@code jangada master}, which reads the master's settings and runs it in the foreground. */
 @Command(
@@ -59,6 +62,11 @@ public final class MasterCommand extends ServerCommand {
                     "TEXT",
                     "",
                     "command that the console suggests for restarting a process; {} stands for its id"),
+            Setting.of(
+                    "job-retention",
+                    "DURATION",
+                    "30d",
+                    "how long the summaries, failure logs and tokens of ended jobs are kept, up to 3,000 jobs and 16 MiB"),
             Setting.of("snapshot-entries", "N", "", "advanced: number of log entries between snapshots"),
             Setting.of(
                     "retained-entries",
@@ -75,6 +83,7 @@ public final class MasterCommand extends ServerCommand {
             Setting.flag("join", "start without state and wait to be added to a cluster; requires an empty directory"),
             SecuritySetting.SETTING);
 
+    private static final int MAX_RETENTION_DAYS = 3_650;
     private static final MasterAddress UNKNOWN_ADDRESS = new MasterAddress("", "", "", "");
 
     public MasterCommand(Terminal terminal) {
@@ -119,7 +128,8 @@ public final class MasterCommand extends ServerCommand {
                 mode,
                 bindHost.orElse(null),
                 SecuritySetting.of(settings),
-                LeaderSettings.DEFAULT,
+                LeaderSettings.DEFAULT.keepingJobsFor(settings.parsed("job-retention", MasterCommand::retention)
+                        .orElse(Duration.ZERO)),
                 snapshots(settings),
                 logFormat(settings),
                 FatalErrorHandler.haltProcess(),
@@ -128,6 +138,18 @@ public final class MasterCommand extends ServerCommand {
                         .orElse(""),
                 settings.find("otlp-endpoint").orElse(""),
                 settings.find("restart-command").orElse(""));
+    }
+
+    private static Duration retention(String text) {
+        try {
+            Duration time = Format.parseDuration(text);
+            if (time.compareTo(Duration.ofMinutes(1)) >= 0 && time.toDays() <= MAX_RETENTION_DAYS) {
+                return time;
+            }
+        } catch (TypeConversionException e) {
+            throw new IllegalArgumentException(e.getMessage(), e);
+        }
+        throw new IllegalArgumentException("must be from 1m to " + MAX_RETENTION_DAYS + "d");
     }
 
     private static int logFormat(Settings settings) {

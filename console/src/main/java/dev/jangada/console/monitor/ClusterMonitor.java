@@ -114,7 +114,7 @@ public final class ClusterMonitor implements AutoCloseable {
             refusedByWorkers.merge(refused.calls().getReason(), refused.calls().getCount(), Long::sum);
         });
         problems = core.read(state -> ClusterDiagnosis.problems(
-                state, leader.soft(), masters, Math.max(state.timeMillis(), System.currentTimeMillis())));
+                state, leader.soft(), masters, leader.soft().nowMillis(state)));
         // Missing masters and workers are expected while a new cluster starts, so no events are recorded.
         List<ClusterEvent> events = core.read(
                 state -> problemEvents.update(state.workers().isEmpty() ? List.of() : problems, state.journal()));

@@ -7,6 +7,7 @@ import dev.jangada.core.decide.Decision;
 import dev.jangada.core.event.Event;
 import dev.jangada.core.lifecycle.JobState;
 import dev.jangada.core.state.Job;
+import dev.jangada.core.value.DateOffsets;
 import dev.jangada.core.value.FailureCause;
 import dev.jangada.master.replication.AppliedBatch;
 import dev.jangada.master.replication.ReplicatedCore;
@@ -58,8 +59,9 @@ public final class JobTelemetry implements Consumer<AppliedBatch>, AutoCloseable
         for (Decision decision : batch.decisions()) {
             for (Event fact : decision.events()) {
                 if (fact instanceof Event.JobStateChanged moved) {
-                    String trace = core.read(state ->
-                            state.job(moved.job()).map(job -> moved(job, moved)).orElse(""));
+                    String trace = core.read(state -> state.job(moved.job())
+                            .map(job -> moved(job, moved, state.dates()))
+                            .orElse(""));
                     LOG.atInfo()
                             .addKeyValue(TraceIds.LOG_KEY, trace)
                             .log(
@@ -75,8 +77,8 @@ public final class JobTelemetry implements Consumer<AppliedBatch>, AutoCloseable
                     endedAttempt(fact)
                             .ifPresent(id -> core.read(state -> {
                                 state.job(id.task().job())
-                                        .ifPresent(job ->
-                                                job.attempt(id).ifPresent(attempt -> exporter.export(job, attempt)));
+                                        .ifPresent(job -> job.attempt(id)
+                                                .ifPresent(attempt -> exporter.export(job, attempt, state.dates())));
                                 return id;
                             }));
                 }
@@ -85,7 +87,7 @@ public final class JobTelemetry implements Consumer<AppliedBatch>, AutoCloseable
     }
 
     /** Returns the job's trace id. */
-    private String moved(Job job, Event.JobStateChanged moved) {
+    private String moved(Job job, Event.JobStateChanged moved, DateOffsets dates) {
         if (moved.to() == JobState.PLANNING) {
             long waited = Math.max(0, job.startedMillis() - job.submittedMillis());
             firstTask.update(Duration.ofMillis(waited));
@@ -93,7 +95,7 @@ public final class JobTelemetry implements Consumer<AppliedBatch>, AutoCloseable
         } else if (moved.to().isEnded()) {
             ended.merge(moved.to().name().toLowerCase(Locale.ROOT), 1L, Long::sum);
             if (traces != null) {
-                traces.export(job);
+                traces.export(job, dates);
             }
         }
         return TraceIds.trace(job.incarnation(), job.id().value());

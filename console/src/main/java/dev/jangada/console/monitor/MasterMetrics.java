@@ -80,6 +80,11 @@ public final class MasterMetrics implements MonitoringEndpoints {
                 "of",
                 this::certificateExpiry);
         text.add(
+                "jangada_clock_offset_seconds",
+                "How far the clock of a master or worker is ahead of the median of all nodes. Leader only.",
+                "of",
+                () -> clockOffsets(monitor.masters()));
+        text.add(
                 "jangada_problems",
                 "Current problems that 'jangada status' reports. Leader only.",
                 "kind",
@@ -283,6 +288,16 @@ public final class MasterMetrics implements MonitoringEndpoints {
         return ends;
     }
 
+    private Map<String, Double> clockOffsets(List<MasterInfo> masters) {
+        Map<String, Double> seconds = new TreeMap<>();
+        currentLeadership
+                .session()
+                .ifPresent(leader -> leader.soft()
+                        .clockErrors(masters)
+                        .forEach((node, millis) -> seconds.put(node, millis / 1000.0)));
+        return seconds;
+    }
+
     private long inState(String state) {
         return workers.stream()
                 .filter(worker -> worker.getState().equals(state))
@@ -313,7 +328,7 @@ public final class MasterMetrics implements MonitoringEndpoints {
         self = describe.get();
         SoftState soft = currentLeadership.session().map(LeaderSession::soft).orElse(SoftState.none());
         workers = replica.read(
-                state -> WorkerView.all(state, soft, LeaderContext.monotonicMillis(), System.currentTimeMillis()));
+                state -> WorkerView.all(state, soft, LeaderContext.monotonicMillis(), soft.nowMillis(state)));
         return text.render();
     }
 

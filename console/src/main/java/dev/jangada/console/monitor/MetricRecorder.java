@@ -26,7 +26,7 @@ import org.slf4j.LoggerFactory;
 /**
  * Keeps this master's {@link MetricHistory} current. The leader takes a sample every two seconds, and each follower fetches
  * the new samples from it. A new leader first fetches what each follower has, because it may have just restarted. Samples do
- * not pass through the Raft log, so an idle cluster writes nothing. The recorder's own thread owns its state.
+ * not pass through the Raft log, so they cause no writes. The recorder's own thread owns its state.
  */
 public final class MetricRecorder implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(MetricRecorder.class);
@@ -99,11 +99,11 @@ public final class MetricRecorder implements AutoCloseable {
     }
 
     private void sample(SoftState soft) {
-        long now = System.currentTimeMillis();
+        long now = core.dateMillis();
         long period = MetricHistory.PERIOD_MILLIS;
         history.record(sampler.sample(
                 (now + period / 2) / period * period,
-                core.read(state -> WorkerView.all(state, soft, LeaderContext.monotonicMillis(), now)),
+                core.read(state -> WorkerView.all(state, soft, LeaderContext.monotonicMillis(), soft.nowMillis(state))),
                 core.read(ClusterDiagnosis::runnableTasks),
                 masters.get(),
                 commits.getSnapshot()));

@@ -47,6 +47,7 @@ final class ProblemEvents {
             "The certificate of %s is no longer reported as expiring."));
 
     static {
+        ENDS.put(EventKind.CLOCK_WRONG, "The clock of %s is no longer reported as wrong.");
         ENDS.put(EventKind.LINK_DOWN, "The links of %s are no longer reported as down.");
         ENDS.put(EventKind.JOB_STALLED, "%s is no longer reported as stalled.");
     }

@@ -3,6 +3,7 @@ package dev.jangada.console.monitor;
 import dev.jangada.core.lifecycle.AttemptState;
 import dev.jangada.core.state.Attempt;
 import dev.jangada.core.state.Job;
+import dev.jangada.core.value.DateOffsets;
 import dev.jangada.core.value.FailureCause;
 import dev.jangada.protocol.TraceIds;
 import io.opentelemetry.api.trace.Span;
@@ -68,7 +69,7 @@ final class TraceExporter implements AutoCloseable {
         tracer = provider.get("dev.jangada");
     }
 
-    void export(Job job) {
+    void export(Job job, DateOffsets dates) {
         SpanBuilder span = span(job, job.id().value(), job.spec().name())
                 .setNoParent()
                 .setAttribute("jangada.submitter", job.spec().origin().submitter())
@@ -77,12 +78,12 @@ final class TraceExporter implements AutoCloseable {
         job.spec().origin().labels().forEach((key, value) -> span.setAttribute("jangada.label." + key, value));
         end(
                 span,
-                job.submittedMillis(),
-                job.endedMillis(),
+                dates.date(job.submittedMillis()),
+                dates.date(job.endedMillis()),
                 job.failureCause().map(FailureCause::describe).orElse(""));
     }
 
-    void export(Job job, Attempt attempt) {
+    void export(Job job, Attempt attempt, DateOffsets dates) {
         SpanBuilder span =
                 span(job, attempt.toString(), attempt.id().task().kind().name().toLowerCase(Locale.ROOT));
         SpanContext parent = SpanContext.create(
@@ -93,8 +94,8 @@ final class TraceExporter implements AutoCloseable {
                 .setAttribute("jangada.state", attempt.state().name());
         end(
                 span,
-                Math.max(attempt.assignedMillis(), attempt.slotSinceMillis()),
-                attempt.endedMillis(),
+                dates.date(Math.max(attempt.assignedMillis(), attempt.slotSinceMillis())),
+                dates.date(attempt.endedMillis()),
                 attempt.state() == AttemptState.STOPPED ? "" : attempt.endReason());
     }
 

@@ -105,9 +105,14 @@ final class Queries {
         long from = Long.parseLong("0" + request.getPage());
         return reads.read(
                 request.getHeader(),
-                at -> AttemptsView.page(at.job(id), at.state(), from, request.getSinceMillis())
+                at -> AttemptsView.page(at.job(id), at.state(), from, logTime(request.getSinceMillis(), at))
                         .setHeader(at.header())
                         .build());
+    }
+
+    /** Returns the log time of a recent date, or 0 for the date 0. */
+    private static long logTime(long dateMillis, ReadContext at) {
+        return dateMillis == 0 ? 0 : dateMillis - at.state().dates().latest();
     }
 
     CompletableFuture<JobGraphResponse> graph(GetJobRequest request) throws MalformedMessageException {
@@ -153,7 +158,7 @@ final class Queries {
             throw new MalformedMessageException(
                     "the subject must be empty, worker, master, or a name such as worker/w1");
         }
-        long now = System.currentTimeMillis();
+        long now = guard.core().dateMillis();
         long to = request.getToMillis() == 0 ? now : Math.max(0, Math.min(now, request.getToMillis()));
         long from = request.getFromMillis() == 0
                 ? Math.max(0, to - DEFAULT_HISTORY_MILLIS)
@@ -185,7 +190,7 @@ final class Queries {
         return response.build();
     }
 
-    private record LogSearch(Set<String> holders, long jobAgeMillis, SoftState soft, ResponseHeader header) {}
+    private record LogSearch(Set<String> holders, String incarnation, SoftState soft, ResponseHeader header) {}
 
     CompletableFuture<GetJobLogsResponse> logs(GetJobLogsRequest request) throws MalformedMessageException {
         JobId id = IdCodec.step(request.getJob()).job();
@@ -198,7 +203,7 @@ final class Queries {
                         request.getHeader(),
                         at -> new LogSearch(
                                 LogView.holders(at.ownJob(id, caller), at.state(), at.soft(), prefix),
-                                at.nowMillis() - at.job(id).submittedMillis(),
+                                at.job(id).incarnation(),
                                 at.soft(),
                                 at.header()))
                 .thenCompose(search -> logs.ask(
@@ -206,7 +211,7 @@ final class Queries {
                                 LogQuery.newBuilder()
                                         .setJob(id.value())
                                         .setPrefix(prefix)
-                                        .setJobAgeMillis(search.jobAgeMillis))
+                                        .setClusterIncarnation(search.incarnation))
                         .thenApply(answers -> found(id, prefix, search, answers)));
     }
 
@@ -242,7 +247,10 @@ final class Queries {
                         .toList())
                 .thenCompose(masters -> reads.read(
                         request.getHeader(),
-                        at -> ClusterDiagnosis.of(at.header(), at.state(), at.soft(), masters, at.nowMillis())));
+                        at -> ClusterDiagnosis.of(at.header(), at.state(), at.soft(), masters, at.nowMillis())))
+                .thenApply(status -> status.toBuilder()
+                        .setNowMillis(guard.core().dateMillis())
+                        .build());
     }
 
     CompletableFuture<ListEventsResponse> events(ListEventsRequest request) throws MalformedMessageException {

@@ -34,8 +34,8 @@ public final class EventsView {
         Map<EventKind, Integer> counts = new EnumMap<>(EventKind.class);
         for (Journal.Entry entry :
                 (request.hasAfter() ? journal.entries() : journal.entries().descendingMap()).values()) {
-            if (entry.timeMillis() < request.getFromMillis()
-                    || (request.getToMillis() > 0 && entry.timeMillis() > request.getToMillis())) {
+            long date = state.dates().date(entry.timeMillis());
+            if (date < request.getFromMillis() || (request.getToMillis() > 0 && date > request.getToMillis())) {
                 continue;
             }
             if (!entry.event().isResolved() && !isFounding(entry)) {
@@ -57,8 +57,9 @@ public final class EventsView {
         Journal journal = state.journal();
         List<Journal.Entry> entries = Stream.of(EventKind.ELECTION, EventKind.WORKER_LOST)
                 .flatMap(kind -> journal.entries(kind).values().stream())
-                .filter(entry ->
-                        entry.timeMillis() >= fromMillis && entry.timeMillis() <= toMillis && !isFounding(entry))
+                .filter(entry -> state.dates().date(entry.timeMillis()) >= fromMillis
+                        && state.dates().date(entry.timeMillis()) <= toMillis
+                        && !isFounding(entry))
                 .sorted(Comparator.comparingLong(Journal.Entry::sequence))
                 .toList();
         return entries.stream()
@@ -138,13 +139,14 @@ public final class EventsView {
 
     private static List<String> gaps(ClusterState state, ListEventsRequest request, long nowMillis) {
         List<String> gaps = new ArrayList<>();
-        if (request.getFromMillis() > 0 && nowMillis - request.getFromMillis() > Limits.JOURNAL_RETENTION_MILLIS) {
+        if (request.getFromMillis() > 0
+                && request.getFromMillis() < state.dates().date(nowMillis - Limits.JOURNAL_RETENTION_MILLIS)) {
             gaps.add("Events are kept for 35 days.");
         }
         for (EventKind kind : EventKind.values()) {
             var kept = state.journal().entries(kind);
             if (kept.size() == Limits.EVENTS_PER_KIND
-                    && kept.firstEntry().getValue().timeMillis() > request.getFromMillis()) {
+                    && state.dates().date(kept.firstEntry().getValue().timeMillis()) > request.getFromMillis()) {
                 gaps.add("Only the last " + Phrases.number(kept.size()) + " '" + words(kind)
                         + "' events are kept and counted here.");
             }

@@ -1,6 +1,7 @@
 package dev.jangada.console.view;
 
 import dev.jangada.core.AttemptId;
+import dev.jangada.core.Limits;
 import dev.jangada.core.StepId;
 import dev.jangada.core.WorkerRef;
 import dev.jangada.core.state.Attempt;
@@ -8,6 +9,7 @@ import dev.jangada.core.state.ClusterState;
 import dev.jangada.core.state.Job;
 import dev.jangada.core.state.Worker;
 import dev.jangada.core.value.FailedAttempt;
+import dev.jangada.core.value.FailureCause;
 import dev.jangada.master.codec.IdCodec;
 import dev.jangada.master.codec.MalformedMessageException;
 import dev.jangada.master.leader.SoftState;
@@ -50,14 +52,14 @@ public final class LogView {
     }
 
     /**
-     * Returns the workers that may have matching logs. The state does not record which workers ran finished steps, so
+     * Returns the workers that may have matching logs. The state does not record which workers ran finished steps or summarized jobs, so
      * all attached workers are included for those.
      */
     public static Set<String> holders(Job job, ClusterState state, SoftState soft, String prefix) {
         Set<String> holders = matchingAttempts(job, prefix)
                 .map(attempt -> attempt.worker().worker().value())
                 .collect(Collectors.toCollection(TreeSet::new));
-        if (job.taken().last() > 1 && (prefix.isEmpty() || holders.isEmpty())) {
+        if ((job.taken().last() > 1 || job.isSummarized()) && (prefix.isEmpty() || holders.isEmpty())) {
             state.workers().stream()
                     .map(Worker::id)
                     .filter(soft::isAttached)
@@ -76,11 +78,20 @@ public final class LogView {
         job.recentFailures().stream()
                 .filter(failed -> matches(failed.attempt(), prefix))
                 .forEach(failed -> logs.put(IdCodec.encode(failed.attempt()), log(failed, state)));
+        job.failureCause()
+                .ifPresent(cause -> cause.attempt()
+                        .filter(attempt -> matches(attempt, prefix) && job.isSummarized())
+                        .ifPresent(attempt -> logs.putIfAbsent(IdCodec.encode(attempt), log(cause, attempt))));
         matchingAttempts(job, prefix)
                 .filter(attempt -> attempt.isLive() || !prefix.isEmpty())
                 .limit(LIVE_SHOWN)
                 .forEach(attempt -> logs.putIfAbsent(IdCodec.encode(attempt.id()), log(attempt, state, soft)));
         GetJobLogsResponse.Builder response = GetJobLogsResponse.newBuilder();
+        if (job.isSummarized()) {
+            response.addGaps("The masters keep only the summary of this job, with the log tails of its last "
+                    + Limits.FAILURES_OF_SUMMARIZED_JOB
+                    + " failures. Other logs are shown if a worker still has them.");
+        }
         answers.forEach((worker, answer) -> {
             for (int i = answer.getLogsCount() - 1; i >= 0; i--) {
                 LogFileTail end = answer.getLogs(i);
@@ -118,6 +129,17 @@ public final class LogView {
         }
     }
 
+    private static AttemptLog log(FailureCause cause, AttemptId attempt) {
+        AttemptLog.Builder log = AttemptLog.newBuilder()
+                .setAttempt(IdCodec.encode(attempt))
+                .setState("FAILED")
+                .setSource("stored by the masters when the job failed")
+                .setText(cause.logTail())
+                .setMessage(cause.message());
+        cause.worker().map(IdCodec::encode).ifPresent(log::setWorker);
+        return log.build();
+    }
+
     private static AttemptLog log(FailedAttempt failed, ClusterState state) {
         String ended = state.attempt(failed.attempt())
                 .map(attempt -> attempt.state().name())
@@ -141,7 +163,7 @@ public final class LogView {
                 .setWorker(IdCodec.encode(attempt.worker()))
                 .setSource(
                         heard.isEmpty()
-                                ? "no log was found; workers keep logs for 7 days"
+                                ? "no log was found; the attempt wrote none, or its worker has dropped it for newer logs"
                                 : "reported by worker " + attempt.worker() + " while the attempt runs")
                 .setText(heard)
                 .setMessage(attempt.endReason())

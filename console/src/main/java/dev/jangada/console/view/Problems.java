@@ -33,6 +33,7 @@ public final class Problems {
                     WORKER_EXCLUDED,
                     LINK_DOWN,
                     JOB_STALLED,
+                    CLOCK_WRONG,
                     CERTIFICATE_EXPIRING -> Severity.DEGRADED;
             case ELECTION, JOB_FAILED, CALL_REFUSED, JOB_WAITING, JOB_SKEWED -> Severity.NOTICE;
             case UPGRADE,

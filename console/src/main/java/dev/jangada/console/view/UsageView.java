@@ -31,7 +31,7 @@ public final class UsageView {
         for (Worker worker : state.workers()) {
             for (Attempt attempt : worker.live()) {
                 state.job(attempt.id().task().job())
-                        .ifPresent(job -> rows.addAll(SlotUsage.of(job, attempt, nowMillis)));
+                        .ifPresent(job -> rows.addAll(SlotUsage.of(job, attempt, nowMillis, state.dates())));
             }
         }
         Map<String, UsageShare.Builder> shares = new TreeMap<>();

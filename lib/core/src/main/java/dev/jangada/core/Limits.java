@@ -38,8 +38,17 @@ public final class Limits {
     public static final int ATTEMPTS_PER_SLOT = 64;
     /** The maximum number of slots of a worker. */
     public static final int SLOTS = 10_000;
-    /** The number of tokens of removed jobs that are kept. The oldest is dropped first. */
-    public static final int FORGOTTEN_JOBS = 100_000;
+    /** The number of tokens that are kept after their jobs were removed. The oldest is dropped first. */
+    public static final int FORGOTTEN_JOBS = 1_000;
+
+    /** The number of history entries that a summarized job keeps. */
+    public static final int HISTORY_OF_SUMMARIZED_JOB = 20;
+
+    /** The number of failures with log tails that a summarized job keeps, besides the cause of its end. */
+    public static final int FAILURES_OF_SUMMARIZED_JOB = 2;
+
+    /** The limit for the step summaries of a summarized job. A quarter of it is for their totals. */
+    public static final long SUMMARY_BYTES_PER_SUMMARIZED_JOB = 128 << 10;
     /** The number of recent terms that are kept. */
     public static final int TERMS = 100;
     /** The number of entries that are kept from the start of a job's history. */

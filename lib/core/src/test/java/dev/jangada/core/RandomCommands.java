@@ -83,7 +83,7 @@ final class RandomCommands {
         if (dice < 16) {
             return random.nextBoolean()
                     ? new Command.CancelJob(anyJob(), "drawn", random.nextInt(4) == 0)
-                    : new Command.ForgetJob(anyJob());
+                    : retention();
         }
         if (dice < 17) {
             return switch (random.nextInt(5)) {
@@ -405,5 +405,13 @@ final class RandomCommands {
         return random.nextInt(4) == 0
                 ? JobOrigin.NONE
                 : new JobOrigin("u" + random.nextInt(3), new TreeMap<>(Map.of("team", "t" + random.nextInt(2))));
+    }
+
+    private Command retention() {
+        return switch (random.nextInt(3)) {
+            case 0 -> new Command.ForgetJob(anyJob());
+            case 1 -> new Command.SummarizeJob(anyJob());
+            default -> new Command.RecordTime(random.nextInt(2_000_000) - 1_000, random.nextInt(100_000));
+        };
     }
 }

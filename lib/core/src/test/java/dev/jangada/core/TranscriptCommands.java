@@ -45,6 +45,8 @@ final class TranscriptCommands {
             case "pause" -> new Command.PauseJob(new JobId(rest.get(0)));
             case "resume-job" -> resume(rest);
             case "expire" -> new Command.ExpireJob(new JobId(rest.get(0)));
+            case "summarize" -> new Command.SummarizeJob(new JobId(rest.get(0)));
+            case "time" -> new Command.RecordTime(Long.parseLong(rest.get(0)), Long.parseLong(rest.get(1)));
             case "forget" -> new Command.ForgetJob(new JobId(rest.get(0)));
             case "register" -> register(rest);
             case "raise-format" -> new Command.RaiseFormat(Integer.parseInt(rest.get(0)));

@@ -6,7 +6,6 @@ import dev.jangada.storage.OutputArea;
 import dev.jangada.storage.PartSummary;
 import dev.jangada.storage.StorageException;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -178,7 +177,7 @@ public final class Maintenance {
         boolean isOldest = true;
         for (int i = 1; i < numbers.size(); i++) {
             Optional<Version> next = log.read(numbers.get(i));
-            if (next.isEmpty() || !isOlder(next.get().time(), grace)) {
+            if (next.isEmpty() || !log.isOlder(next.get(), grace)) {
                 return;
             }
             for (Run run : log.read(numbers.get(i - 1)).map(Version::runs).orElse(List.of())) {
@@ -187,7 +186,7 @@ public final class Maintenance {
                     log.deleteRun(run.tag());
                 }
             }
-            isOldest &= isOlder(next.get().time(), GRACE);
+            isOldest = isOldest && (grace.compareTo(GRACE) >= 0 || log.isOlder(next.get(), GRACE));
             if (isOldest) {
                 log.deleteVersion(numbers.get(i - 1));
             }
@@ -201,13 +200,9 @@ public final class Maintenance {
         }
         for (String writer : writers) {
             Optional<WriteIntent> intent = log.intent(writer);
-            if (intent.isPresent() && isOlder(intent.get().time(), grace)) {
+            if (intent.isPresent() && log.isOlder(intent.get(), grace)) {
                 new Transaction(log, intent.get().job()).abort();
             }
         }
-    }
-
-    private boolean isOlder(Instant time, Duration grace) {
-        return grace.isZero() || time.plus(grace).isBefore(log.warehouse().now());
     }
 }

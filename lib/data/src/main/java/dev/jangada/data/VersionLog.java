@@ -6,6 +6,8 @@ import dev.jangada.storage.OutputArea;
 import dev.jangada.storage.Storage;
 import dev.jangada.storage.StorageException;
 import dev.jangada.storage.support.JsonFile;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -190,6 +192,38 @@ public final class VersionLog {
                 .filter(file -> file.endsWith(JSON))
                 .map(file -> file.substring(0, file.length() - JSON.length()))
                 .toList();
+    }
+
+    /** Returns whether a version is older than {@code age}, by both its own time and the clock of the storage. */
+    boolean isOlder(Version version, Duration age) throws StorageException {
+        return isOlder(version.time(), versionFile(version.number(), JSON), age);
+    }
+
+    /** Returns whether an intent is older than {@code age}, by both its own time and the clock of the storage. */
+    boolean isOlder(WriteIntent intent, Duration age) throws StorageException {
+        return isOlder(intent.time(), intentFile(intent.job().tag()), age);
+    }
+
+    /**
+     * The storage's clock is read from a new file. If the clocks of the writers alone decided:
+     *
+     * <ol>
+     *   <li>A writer whose clock is two days ahead commits a version.
+     *   <li>It takes the version that it has just replaced for expired, and deletes it while a job reads it.
+     * </ol>
+     */
+    private boolean isOlder(Instant written, String file, Duration age) throws StorageException {
+        if (age.isZero() || !written.plus(age).isBefore(warehouse.now())) {
+            return age.isZero();
+        }
+        String probe = directory + "/versions/clock";
+        files.create(probe, new byte[0]);
+        Optional<Instant> now = files.created(probe);
+        files.delete(probe);
+        return now.isPresent()
+                && files.created(file)
+                        .filter(created -> created.plus(age).isBefore(now.get()))
+                        .isPresent();
     }
 
     String runDirectory(String writer) {

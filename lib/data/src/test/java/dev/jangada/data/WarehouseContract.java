@@ -7,12 +7,18 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.jangada.data.Transaction.Mode;
+import dev.jangada.storage.MetadataStore;
+import dev.jangada.storage.Storage;
+import dev.jangada.storage.StorageException;
+import dev.jangada.storage.support.ForwardingStorage;
 import dev.jangada.storage.support.ParallelRequests;
 import java.io.IOException;
 import java.time.Clock;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
@@ -44,7 +50,50 @@ public abstract class WarehouseContract extends OwnershipContract {
         assertThat(step).isGreaterThan(6);
     }
 
+    /** Returns the warehouse as it is when days have passed, for both the writer and the storage. */
     private static Warehouse later(Warehouse warehouse, int days) {
+        return withClockOff(warehouse, days).withStorage(new ForwardingStorage() {
+            @Override
+            protected Storage storageFor(String path) {
+                return warehouse.storage();
+            }
+
+            @Override
+            public MetadataStore metadata(String place) throws StorageException {
+                return new LaterMetadata(super.metadata(place), Duration.ofDays(days));
+            }
+        });
+    }
+
+    /** A storage whose clock, as the probe file shows it, has advanced since all other files were written. */
+    private record LaterMetadata(MetadataStore real, Duration passed) implements MetadataStore {
+        @Override
+        public Optional<byte[]> read(String path) throws StorageException {
+            return real.read(path);
+        }
+
+        @Override
+        public void create(String path, byte[] content) throws StorageException {
+            real.create(path, content);
+        }
+
+        @Override
+        public List<String> names(String directory) throws StorageException {
+            return real.names(directory);
+        }
+
+        @Override
+        public Optional<Instant> created(String path) throws StorageException {
+            return real.created(path).map(time -> path.endsWith("/clock") ? time.plus(passed) : time);
+        }
+
+        @Override
+        public void delete(String path) throws StorageException {
+            real.delete(path);
+        }
+    }
+
+    private static Warehouse withClockOff(Warehouse warehouse, int days) {
         return new Warehouse(
                 warehouse.location(), warehouse.storage(), Clock.offset(Clock.systemUTC(), Duration.ofDays(days)));
     }
@@ -179,6 +228,21 @@ public abstract class WarehouseContract extends OwnershipContract {
 
         texts(later(warehouse, 2)).putAll(OTHER);
         assertThatThrownBy(() -> all(before)).hasMessageContaining("Version 1 of the data set 'x' is no longer in");
+    }
+
+    @Test
+    void writerWithAWrongClockDeletesNothingThatIsInUse() throws IOException {
+        Warehouse warehouse = withOld();
+        Snapshot before = warehouse.versions("x").snapshot();
+        TestWriter running = write(warehouse, Mode.APPEND, 1, OTHER);
+
+        texts(withClockOff(warehouse, -2)).putAll(NEW);
+        texts(withClockOff(warehouse, 2)).putAll(NEW);
+        new Maintenance(withClockOff(warehouse, 2).versions("x")).compact(Maintenance.GRACE);
+
+        assertThat(all(before)).isEqualTo(OLD);
+        running.publish(warehouse);
+        assertThat(all(warehouse)).containsAllEntriesOf(OTHER);
     }
 
     @Test

@@ -81,11 +81,24 @@ final class Certificates {
                 extension(KEY_USAGE, true, Der.of(0x03, new byte[] {2, 0x04})), // keyCertSign
                 extension(SUBJECT_KEY, false, Der.of(0x04, keyId(keys.getPublic()))),
                 extension(ALTERNATIVE_NAMES, false, Der.sequence(name(URI, "spiffe://" + domain))));
-        return sign(name, keys.getPrivate(), name, keys, Instant.now().plus(validity), extensions);
+        return sign(
+                name,
+                keys.getPrivate(),
+                name,
+                keys,
+                Instant.now(),
+                Instant.now().plus(validity),
+                extensions);
     }
 
     /** Issues a certificate with a new key. {@code hosts} are DNS names or IP addresses, which only browsers check. */
     static Signer issue(Signer by, Identity who, Collection<String> hosts, Instant end)
+            throws GeneralSecurityException {
+        return issue(by, who, hosts, Instant.now(), end);
+    }
+
+    /** Issues a certificate as if the time were {@code now}. */
+    static Signer issue(Signer by, Identity who, Collection<String> hosts, Instant now, Instant end)
             throws GeneralSecurityException {
         List<byte[]> names = new ArrayList<>(List.of(name(URI, who.uri())));
         hosts.forEach(host -> names.add(host(host)));
@@ -100,6 +113,7 @@ final class Certificates {
                 by.key,
                 new X500Principal("CN=" + who),
                 newKeys(),
+                now,
                 end,
                 extensions);
     }
@@ -109,10 +123,10 @@ final class Certificates {
             PrivateKey issuerKey,
             X500Principal subject,
             KeyPair keys,
+            Instant now,
             Instant end,
             byte[] extensions)
             throws GeneralSecurityException {
-        Instant now = Instant.now();
         byte[] algorithm = issuerKey.getAlgorithm().equals("RSA")
                 ? Der.sequence(Der.oid(RSA_SHA256), Der.of(0x05))
                 : Der.sequence(Der.oid(ECDSA_SHA256));

@@ -12,6 +12,7 @@ import java.util.Collections;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Supplier;
 import javax.crypto.Mac;
 import javax.crypto.spec.SecretKeySpec;
 import javax.net.ssl.SSLPeerUnverifiedException;
@@ -35,6 +36,7 @@ public final class Credentials {
     private KeyRing ring;
     private long reloadedAt = System.nanoTime();
     private String reloadError = "";
+    private volatile Supplier<Instant> clusterDate = Instant::now;
 
     private Credentials(@Nullable Path directory, PemFiles files) {
         this.directory = directory;
@@ -174,9 +176,11 @@ public final class Credentials {
      */
     public Identity verify(SSLSession session) throws CertificateException {
         try {
-            return ring().verify(Arrays.stream(session.getPeerCertificates())
-                    .map(X509Certificate.class::cast)
-                    .toList());
+            return ring().verify(
+                            Arrays.stream(session.getPeerCertificates())
+                                    .map(X509Certificate.class::cast)
+                                    .toList(),
+                            clusterDate());
         } catch (SSLPeerUnverifiedException e) {
             return ring().verify(List.of());
         }
@@ -194,17 +198,32 @@ public final class Credentials {
     }
 
     /**
+     * Records the current date of the cluster. Job certificates are then valid by that date as well as by this host's
+     * clock. Otherwise a worker whose clock is a day off could exchange no map output, and finished tasks would run again.
+     */
+    public void setClusterDate(Instant date) {
+        long nanos = System.nanoTime();
+        clusterDate = () -> date.plusNanos(System.nanoTime() - nanos);
+    }
+
+    Instant clusterDate() {
+        return clusterDate.get();
+    }
+
+    /**
      * Issues a job certificate, valid for a day and signed with this worker's key, like the proxy certificates of RFC
      * 3820. The executors of {@code job} use it to fetch map outputs without having access to the worker's key.
      */
     public PemFiles issueJobCertificate(String job) {
         KeyRing own = ring();
+        List<Instant> dates = List.of(Instant.now(), clusterDate());
         try {
             Certificates.Signer jobCertificate = Certificates.issue(
                     new Certificates.Signer(own.chain.get(0), own.key),
                     new Identity(own.identity.domain(), "job", job, Role.JOB, 0),
                     List.of(),
-                    Instant.now().plus(JOB_CERTIFICATE_VALIDITY));
+                    Collections.min(dates),
+                    Collections.max(dates).plus(JOB_CERTIFICATE_VALIDITY));
             return new PemFiles(
                     Certificates.pem(own.authorities),
                     Certificates.pem(jobCertificate.certificate()) + Certificates.pem(own.chain),

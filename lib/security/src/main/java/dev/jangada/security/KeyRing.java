@@ -48,12 +48,20 @@ final class KeyRing {
     }
 
     Identity verify(List<X509Certificate> shown) throws CertificateException {
+        return verify(shown, Instant.now());
+    }
+
+    /** Verifies a chain. A job certificate must be valid either now or at {@code clusterDate}. */
+    Identity verify(List<X509Certificate> shown, Instant clusterDate) throws CertificateException {
         if (shown.isEmpty() || shown.size() > CHAIN_MAX) {
             throw new CertificateException("no certificate was presented: pass a profile as --masters; an operator "
                     + "creates one with 'jangada security issue user NAME'");
         }
         Identity claimed = Identity.claimedBy(shown.get(0));
-        for (X509Certificate certificate : shown) {
+        boolean isCurrentJob = claimed.role() == Role.JOB
+                && !clusterDate.isBefore(shown.get(0).getNotBefore().toInstant())
+                && !clusterDate.isAfter(shown.get(0).getNotAfter().toInstant());
+        for (X509Certificate certificate : shown.subList(isCurrentJob ? 1 : 0, shown.size())) {
             checkDates(certificate, claimed.toString());
         }
         if (claimed.role() == Role.JOB) {

@@ -60,7 +60,7 @@ public final class Tls {
     /** Returns a trust manager that accepts only identities of this cluster that have {@code role}. */
     public static TrustManager trusting(Credentials own, Role role) {
         return new Trust(own, chain -> {
-            Identity peer = own.ring().verify(List.of(chain));
+            Identity peer = own.ring().verify(List.of(chain), own.clusterDate());
             if (peer.role() != role) {
                 throw new CertificateException(peer + " is not a " + role.word() + ": check the address");
             }

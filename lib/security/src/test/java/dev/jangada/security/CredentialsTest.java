@@ -7,6 +7,7 @@ import java.nio.file.Path;
 import java.security.cert.CertificateException;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Date;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -57,6 +58,27 @@ class CredentialsTest {
                 .hasMessageContaining("not signed by a worker");
         assertThatThrownBy(() -> holder.verify(jobCertificate.ring().chain.subList(0, 1)))
                 .isInstanceOf(CertificateException.class);
+    }
+
+    @Test
+    void jobCertificateIsValidByTheClustersDateAlthoughTheWorkersClockIsWrong() throws Exception {
+        Instant clusterDate = Instant.now().minus(Duration.ofDays(2));
+        Credentials worker = issue("worker/w1");
+        worker.setClusterDate(clusterDate);
+        var own = Credentials.of(worker.issueJobCertificate("job-1")).ring().chain;
+        own.get(0).checkValidity(Date.from(clusterDate));
+        own.get(0).checkValidity();
+
+        KeyRing other = issue("worker/w2").ring();
+        Certificates.Signer byRightClock = Certificates.issue(
+                new Certificates.Signer(other.chain.get(0), other.key),
+                Identity.claimedBy(own.get(0)),
+                List.of(),
+                clusterDate,
+                clusterDate.plus(Duration.ofDays(1)));
+        var shown = List.of(byRightClock.certificate(), other.chain.get(0));
+        assertThat(worker.ring().verify(shown, worker.clusterDate())).hasToString("job/job-1");
+        assertThatThrownBy(() -> worker.ring().verify(shown)).hasMessageContaining("expired");
     }
 
     @Test

@@ -1,5 +1,6 @@
 package dev.jangada.storage;
 
+import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 
@@ -22,6 +23,9 @@ public interface MetadataStore {
      * does not exist.
      */
     List<String> names(String directory) throws StorageException;
+
+    /** Returns when a file was created, by the clock of the storage, or empty if it does not exist. */
+    Optional<Instant> created(String path) throws StorageException;
 
     /** Deletes a file or a directory tree, if it exists. */
     void delete(String path) throws StorageException;

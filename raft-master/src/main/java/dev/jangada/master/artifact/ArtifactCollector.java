@@ -65,7 +65,7 @@ public final class ArtifactCollector implements AutoCloseable {
         Set<String> needed = core.read(state -> {
             Set<String> digests = new HashSet<>();
             for (Job job : state.jobs()) {
-                if (job.isEnded() && System.currentTimeMillis() - job.endedMillis() >= grace.toMillis()) {
+                if (job.isEnded() && state.timeMillis() - job.endedMillis() >= grace.toMillis()) {
                     continue; // Until then, a user can run it again.
                 }
                 digests.addAll(job.spec().artifacts());

@@ -21,6 +21,7 @@ import dev.jangada.protocol.v1.ForgetWorkerCommand;
 import dev.jangada.protocol.v1.LoggedCommand;
 import dev.jangada.protocol.v1.PauseJobCommand;
 import dev.jangada.protocol.v1.RaiseFormatCommand;
+import dev.jangada.protocol.v1.RecordTimeCommand;
 import dev.jangada.protocol.v1.RegisterWorkerCommand;
 import dev.jangada.protocol.v1.ReleaseAttemptCommand;
 import dev.jangada.protocol.v1.ReportOutputLostCommand;
@@ -32,6 +33,7 @@ import dev.jangada.protocol.v1.RetireWorkerCommand;
 import dev.jangada.protocol.v1.RevokeCommand;
 import dev.jangada.protocol.v1.StartAttemptCommand;
 import dev.jangada.protocol.v1.SubmitJobCommand;
+import dev.jangada.protocol.v1.SummarizeJobCommand;
 import dev.jangada.protocol.v1.TimeOutAttemptCommand;
 import java.util.ArrayList;
 import java.util.List;
@@ -90,6 +92,9 @@ public final class CommandCodec {
             case RAISE_FORMAT -> new Command.RaiseFormat(logged.getRaiseFormat().getFormat());
             case BEGIN_INCARNATION ->
                 new Command.BeginIncarnation(logged.getBeginIncarnation().getName());
+            case SUMMARIZE_JOB ->
+                new Command.SummarizeJob(IdCodec.job(logged.getSummarizeJob().getJob()));
+            case RECORD_TIME -> decode(logged.getRecordTime());
             case FORGET_JOB ->
                 new Command.ForgetJob(IdCodec.job(logged.getForgetJob().getJob()));
             case PAUSE_JOB ->
@@ -198,6 +203,10 @@ public final class CommandCodec {
                 IdCodec.decode(command.getWorker()),
                 MalformedMessageException.checked("upload result", () -> UploadResult.valueOf(command.getResult())),
                 command.getCause());
+    }
+
+    private static Command decode(RecordTimeCommand time) {
+        return new Command.RecordTime(time.getDateOffsetMillis(), time.getSinceMillis());
     }
 
     /** Encodes each kind of command. */
@@ -422,6 +431,23 @@ public final class CommandCodec {
         public LoggedCommand beginIncarnation(Command.BeginIncarnation command) {
             return LoggedCommand.newBuilder()
                     .setBeginIncarnation(BeginIncarnationCommand.newBuilder().setName(command.name()))
+                    .build();
+        }
+
+        @Override
+        public LoggedCommand summarizeJob(Command.SummarizeJob command) {
+            return LoggedCommand.newBuilder()
+                    .setSummarizeJob(SummarizeJobCommand.newBuilder()
+                            .setJob(command.job().value()))
+                    .build();
+        }
+
+        @Override
+        public LoggedCommand recordTime(Command.RecordTime command) {
+            return LoggedCommand.newBuilder()
+                    .setRecordTime(RecordTimeCommand.newBuilder()
+                            .setDateOffsetMillis(command.dateOffsetMillis())
+                            .setSinceMillis(command.sinceMillis()))
                     .build();
         }
 

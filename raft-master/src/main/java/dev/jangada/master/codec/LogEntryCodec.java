@@ -57,7 +57,7 @@ public final class LogEntryCodec {
      *
      * @param clusterId the cluster that the entry is for
      * @param leaderTerm the proposer's term, which acts as a fencing token
-     * @param leaderTimeMillis the proposer's wall-clock time
+     * @param leaderTimeMillis the log time
      * @param proposer the proposer's master id
      * @param batch the proposer's sequence number for this batch
      */

@@ -12,10 +12,12 @@ import dev.jangada.core.state.ClusterImage.TaskImage;
 import dev.jangada.core.state.ClusterImage.WorkerImage;
 import dev.jangada.core.state.Journal;
 import dev.jangada.core.state.SlotUsage;
+import dev.jangada.core.value.DateOffsets;
 import dev.jangada.core.value.FailedAttempt;
 import dev.jangada.core.value.FailureCause;
 import dev.jangada.core.value.ForgottenJob;
 import dev.jangada.core.value.Incarnation;
+import dev.jangada.core.value.OutputTotals;
 import dev.jangada.core.value.ResumeState;
 import dev.jangada.core.value.RetryRestrictions;
 import dev.jangada.core.value.Revocation;
@@ -59,6 +61,11 @@ public final class StateCodec {
                     .setOutageMillis(term.outageMillis())
                     .setFirstAssignedMillis(term.firstAssignedMillis()));
         }
+        image.dates()
+                .changes()
+                .forEach(change -> state.addDatesBuilder()
+                        .setSinceMillis(change.sinceMillis())
+                        .setOffsetMillis(change.offsetMillis()));
         image.jobs().forEach(job -> state.addJobs(encode(job)));
         for (ForgottenJob job : image.forgotten()) {
             state.addForgotten(SavedForgottenJob.newBuilder()
@@ -108,6 +115,11 @@ public final class StateCodec {
                 .setSummaries(SummaryCodec.encode(job.summaries()))
                 .setHistoryDropped(job.historyDropped());
         job.failureCause().map(StateCodec::encode).ifPresent(saved::setFailureCause);
+        job.summarized()
+                .ifPresent(output -> saved.getSummarizedBuilder()
+                        .setParts(output.parts())
+                        .setRecords(output.records())
+                        .setBytes(output.bytes()));
         job.steps().forEach(step -> saved.addSteps(StepCodec.encode(step)));
         for (StageImage stage : job.stages()) {
             saved.addStages(encode(stage));
@@ -221,6 +233,7 @@ public final class StateCodec {
                 "state",
                 () -> new ClusterImage(
                         state.getTimeMillis(),
+                        dates(state),
                         state.getJobsSubmitted(),
                         state.getFormat(),
                         new Incarnation(state.getIncarnation(), state.getIncarnationTerm()),
@@ -234,6 +247,13 @@ public final class StateCodec {
                         state.getRevocationsList().stream()
                                 .map(each -> new Revocation(each.getSubject(), each.getIssuedBeforeMillis()))
                                 .toList()));
+    }
+
+    private static DateOffsets dates(SavedState state) {
+        List<DateOffsets.Change> changes = state.getDatesList().stream()
+                .map(change -> new DateOffsets.Change(change.getSinceMillis(), change.getOffsetMillis()))
+                .toList();
+        return changes.isEmpty() ? DateOffsets.NONE : new DateOffsets(changes);
     }
 
     private static WorkerImage decode(SavedWorker worker) throws MalformedMessageException {
@@ -286,7 +306,10 @@ public final class StateCodec {
                 StepCodec.decode(job.getStepsTaken()),
                 CheckpointCodec.decode(job.getCheckpoints()),
                 SummaryCodec.decode(job.getSummaries()),
-                ResumeCodec.decode(job.getResume()));
+                ResumeCodec.decode(job.getResume()),
+                Optional.of(job.getSummarized())
+                        .filter(output -> job.hasSummarized())
+                        .map(output -> new OutputTotals(output.getParts(), output.getRecords(), output.getBytes())));
     }
 
     static FailureCause decode(SavedFailureCause failureCause) throws MalformedMessageException {

@@ -1,11 +1,13 @@
 package dev.jangada.master.grpc;
 
 import dev.jangada.core.command.Reply;
+import dev.jangada.core.state.ClusterState;
 import dev.jangada.master.codec.MalformedMessageException;
 import dev.jangada.master.leader.CommandResult;
 import dev.jangada.master.leader.OverloadedException;
 import dev.jangada.master.leader.RefusalDetails;
 import dev.jangada.master.replication.NotLeadingException;
+import dev.jangada.master.view.ResponseDates;
 import dev.jangada.protocol.Errors;
 import dev.jangada.protocol.v1.ErrorCode;
 import dev.jangada.protocol.v1.ErrorDetail;
@@ -27,7 +29,7 @@ public final class Responses {
         CompletableFuture<T> begin() throws MalformedMessageException;
     }
 
-    /** Runs {@code work} and completes {@code call} with its result or failure. */
+    /** Runs {@code work} and completes {@code call} with its result or failure. Log times are sent as dates. */
     public static <T> void answer(RequestGuard guard, StreamObserver<T> call, Work<T> work) {
         CompletableFuture<T> answer;
         try {
@@ -40,7 +42,7 @@ public final class Responses {
             if (failure != null) {
                 call.onError(status(guard, failure));
             } else {
-                call.onNext(value);
+                call.onNext(ResponseDates.of(value, guard.core().read(ClusterState::dates)));
                 call.onCompleted();
             }
         });

@@ -119,6 +119,16 @@ final class AffectedEntities implements Event.Visitor {
     }
 
     @Override
+    public void jobSummarized(Event.JobSummarized event) {
+        // Workers and watches are done with a job that has ended.
+    }
+
+    @Override
+    public void timeRecorded(Event.TimeRecorded event) {
+        // This affects no worker and no job.
+    }
+
+    @Override
     public void jobForgotten(Event.JobForgotten event) {
         jobs.add(event.job());
         moved.add(event.job());

@@ -11,7 +11,7 @@ import java.util.function.LongSupplier;
  * @param incarnation the id for a cluster incarnation that starts under this leader; random for each process
  * @param settings timeouts and limits
  * @param clock monotonic time in milliseconds
- * @param wallClock milliseconds since the Unix epoch, consistent with the timestamps in the log
+ * @param wallClock the log time in milliseconds, which the entries of this leader carry
  * @param jobs is notified of job changes
  * @param fatal ends the process after an unrecoverable bug
  */

@@ -7,6 +7,7 @@ import dev.jangada.core.command.Reply;
 import dev.jangada.core.decide.Decision;
 import dev.jangada.core.event.Event;
 import dev.jangada.core.policy.FormatUpgrade;
+import dev.jangada.core.policy.Timekeeper;
 import dev.jangada.core.state.ClusterState;
 import dev.jangada.master.codec.MalformedMessageException;
 import dev.jangada.master.replication.AppliedBatch;
@@ -21,6 +22,7 @@ import dev.jangada.protocol.v1.Welcome;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
@@ -43,6 +45,7 @@ public final class LeaderTerm {
     private final LeaderMeters meters;
     private final LongSupplier clock;
     private final SoftState soft;
+    private final Timekeeper timekeeper;
     private final PendingCommands pendingCommands = new PendingCommands();
     private final CommandBatcher proposals;
     private final WorkerSessions sessions;
@@ -72,7 +75,8 @@ public final class LeaderTerm {
         this.context = context;
         this.meters = meters;
         this.clock = context.clock();
-        this.soft = new SoftState(clock.getAsLong());
+        this.soft = new SoftState(clock.getAsLong(), context.wallClock(), core.clocks());
+        this.timekeeper = new Timekeeper(context.wallClock().getAsLong());
         this.proposals = new CommandBatcher(term, core, pendingCommands, inbox);
         this.sessions =
                 new WorkerSessions(new WorkerSession.LeaderIdentity(term, context.clusterId()), core, pendingCommands);
@@ -108,6 +112,7 @@ public final class LeaderTerm {
         long now = clock.getAsLong();
         if (now >= nextTickMillis) {
             nextTickMillis = now + context.settings().tick().toMillis();
+            recordTime();
             propose(core.read(this::maintenanceCommands));
             propose(core.read(state -> scheduler.atTick(state, now)));
             health.requestProbes(sessions.registered(), now);
@@ -141,6 +146,12 @@ public final class LeaderTerm {
         }
         due.removeIf(pendingCommands::isProposed);
         return due;
+    }
+
+    private void recordTime() {
+        long now = context.wallClock().getAsLong();
+        OptionalLong date = core.clocks().agreedDateMillis(core.leadership().masters());
+        core.read(state -> timekeeper.due(state, now, date)).ifPresent(time -> propose(List.of(time)));
     }
 
     private void propose(Iterable<Command> commands) {
@@ -215,6 +226,7 @@ public final class LeaderTerm {
                 .setEpoch(worker.epoch())
                 .setLeaseMillis((int) settings.lease().toMillis())
                 .setHeartbeatMillis((int) settings.heartbeat().toMillis())
+                .setDateMillis(core.clocks().agreedDateMillis(group.masters()).orElse(0))
                 .setLeaderId(context.self());
         group.masters()
                 .forEach(master -> welcome.addMasters(

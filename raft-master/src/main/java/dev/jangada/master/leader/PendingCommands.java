@@ -150,6 +150,7 @@ final class PendingCommands {
                 || command instanceof Command.ExpireJob
                 || command instanceof Command.RaiseFormat
                 || command instanceof Command.BeginIncarnation
+                || command instanceof Command.SummarizeJob
                 || command instanceof Command.ForgetJob;
     }
 }

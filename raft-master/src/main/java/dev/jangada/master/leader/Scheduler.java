@@ -65,6 +65,7 @@ final class Scheduler implements WorkerReports.Listener {
     private final LongSupplier clock;
     private final LongSupplier wallClock;
     private final Liveness liveness;
+    private final Retention retention;
     private final long leaseMillis;
     private final long tickMillis;
     private final Map<StepId, Map<TaskKind, Double>> meanRunMillis = new HashMap<>();
@@ -92,6 +93,7 @@ final class Scheduler implements WorkerReports.Listener {
         this.activityTracker = new AttemptActivityTracker(term, soft);
         this.clock = context.clock();
         this.wallClock = context.wallClock();
+        this.retention = settings.retention();
         this.leaseMillis = settings.lease().toMillis();
         this.tickMillis = settings.tick().toMillis();
         this.liveness = new Liveness(leaseMillis, settings.detachedGrace().toMillis());
@@ -144,7 +146,7 @@ final class Scheduler implements WorkerReports.Listener {
                     .keySet()
                     .removeIf(
                             id -> state.step(id).filter(Step::isNeededOnWorkers).isEmpty());
-            Retention.DEFAULT.expired(state, wallClock.getAsLong()).stream()
+            retention.expired(state, wallClock.getAsLong()).stream()
                     .limit(MAX_FORGOTTEN_PER_CLEANUP)
                     .forEach(wanted::add);
             forgetWorkers(state, nowMillis, wanted);

@@ -8,6 +8,9 @@ import dev.jangada.core.TaskKind;
 import dev.jangada.core.WorkerId;
 import dev.jangada.core.policy.Availability;
 import dev.jangada.core.policy.StallDetector;
+import dev.jangada.core.state.ClusterState;
+import dev.jangada.master.replication.NodeClocks;
+import dev.jangada.protocol.v1.MasterInfo;
 import dev.jangada.protocol.v1.RefusedCalls;
 import dev.jangada.protocol.v1.WorkerMetrics;
 import java.util.ArrayList;
@@ -18,6 +21,7 @@ import java.util.Optional;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.LinkedBlockingQueue;
+import java.util.function.LongSupplier;
 import java.util.function.Predicate;
 
 /**
@@ -26,9 +30,11 @@ import java.util.function.Predicate;
  */
 public final class SoftState {
     private static final int METRICS_BYTES = 2_048;
-    private static final SoftState NONE = new SoftState(0);
+    private static final SoftState NONE = new SoftState(0, () -> 0, new NodeClocks("", () -> 0, () -> 0));
 
     private final long readyAtMillis;
+    private final LongSupplier logClock;
+    private final NodeClocks clocks;
     private final BlockingQueue<Refused> refusals = new LinkedBlockingQueue<>(1_000);
     private final Map<WorkerId, Contact> contacts = new ConcurrentHashMap<>();
     private final Map<WorkerId, WorkerMetrics> metrics = new ConcurrentHashMap<>();
@@ -47,13 +53,31 @@ public final class SoftState {
      */
     public record Contact(boolean isAttached, long heardMillis) {}
 
-    SoftState(long readyAtMillis) {
+    SoftState(long readyAtMillis, LongSupplier logClock, NodeClocks clocks) {
+        this.logClock = logClock;
+        this.clocks = clocks;
         this.readyAtMillis = readyAtMillis;
     }
 
     /** Returns the empty soft state that a follower uses. */
     public static SoftState none() {
         return NONE;
+    }
+
+    /** Returns the current log time. On a follower, it is the time of {@code state}. */
+    public long nowMillis(ClusterState state) {
+        return Math.max(state.timeMillis(), logClock.getAsLong());
+    }
+
+    /**
+     * Returns by how many milliseconds the clock of each running master and attached worker is ahead of their median,
+     * by event subject. It is empty on a follower.
+     */
+    public Map<String, Long> clockErrors(List<MasterInfo> masters) {
+        List<String> nodes = new ArrayList<>();
+        masters.stream().filter(MasterInfo::getAlive).forEach(master -> nodes.add("master/" + master.getId()));
+        metrics.keySet().forEach(worker -> nodes.add("worker/" + worker));
+        return equals(NONE) ? Map.of() : clocks.errors(nodes);
     }
 
     /** Returns the latest contact with {@code worker} in this term. */
@@ -92,6 +116,7 @@ public final class SoftState {
         if (last.getSerializedSize() <= METRICS_BYTES) {
             metrics.put(worker, last);
         }
+        clocks.heard("worker/" + worker, last.getClockMillis());
     }
 
     /** Returns the broken links, and the workers that get no tasks because of broken links or full disks. */

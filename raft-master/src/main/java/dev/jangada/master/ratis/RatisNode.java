@@ -20,6 +20,7 @@ import dev.jangada.master.replication.LeadershipListener;
 import dev.jangada.master.replication.LogClock;
 import dev.jangada.master.replication.MasterGroup;
 import dev.jangada.master.replication.MasterStartException;
+import dev.jangada.master.replication.NodeClocks;
 import dev.jangada.master.replication.NotLeadingException;
 import dev.jangada.master.replication.ReplicatedCore;
 import dev.jangada.master.replication.StateDigest;
@@ -76,7 +77,8 @@ public final class RatisNode implements ReplicatedCore, MasterGroup, AutoCloseab
     private final ExecutorService callbacks;
     private final ExecutorService administration;
     private final AppliedCore core;
-    private final LogClock clock = new LogClock(System::currentTimeMillis, () -> System.nanoTime() / 1_000_000);
+    private final LogClock clock = new LogClock(System.currentTimeMillis(), RatisNode::monotonicMillis);
+    private final NodeClocks clocks;
     private final PendingProposals proposals;
     private final LeadershipTracker tracker;
     private final LeaderContactTracker leaderContact = new LeaderContactTracker();
@@ -123,6 +125,7 @@ public final class RatisNode implements ReplicatedCore, MasterGroup, AutoCloseab
         this.replies = Executors.newSingleThreadExecutor(DaemonThreads.named(master + "-replies"));
         this.callbacks = Executors.newSingleThreadExecutor(DaemonThreads.named(master + "-leadership"));
         this.administration = Executors.newCachedThreadPool(DaemonThreads.named(master + "-administration"));
+        this.clocks = new NodeClocks(master, System::currentTimeMillis, RatisNode::monotonicMillis);
         this.core = new AppliedCore(cluster, configuration.knownFormat());
         this.proposals = new PendingProposals(replies, BATCHES_IN_FLIGHT_MAX);
         this.tracker = new LeadershipTracker(callbacks);
@@ -167,7 +170,7 @@ public final class RatisNode implements ReplicatedCore, MasterGroup, AutoCloseab
                 transfer,
                 new ReplicaWatchdog.Removal(machine::isDismissed, directory),
                 configuration);
-        watchdog.start();
+        watchdog.start(this::advanceClock);
         MasterFormats formats = new MasterFormats(configuration.knownFormat(), () -> core.read(ClusterState::format));
         this.view = new GroupView(self, division, tracker, leaderContact, core, formats);
         this.identityCheck = new PeerIdentityCheck(directory, division, self, formats, configuration.fatal());
@@ -224,9 +227,25 @@ public final class RatisNode implements ReplicatedCore, MasterGroup, AutoCloseab
         }
     }
 
-    /** Returns the timestamp for log entries, in milliseconds since the Unix epoch. See {@link LogClock}. */
+    /** Returns the current log time. See {@link LogClock}. */
     public long logMillis() {
-        return clock.millis(core.read(ClusterState::timeMillis));
+        return clock.millis(core.timeMillis());
+    }
+
+    private void advanceClock() {
+        if (tracker.readyTerm() == 0) {
+            clock.follow(core.timeMillis());
+        }
+        clocks.dropExpired();
+    }
+
+    private static long monotonicMillis() {
+        return System.nanoTime() / 1_000_000;
+    }
+
+    @Override
+    public NodeClocks clocks() {
+        return clocks;
     }
 
     private void submit(long term, long number, byte[] entry) {

@@ -104,12 +104,15 @@ final class ReplicaWatchdog {
      */
     record Removal(BooleanSupplier dismissed, DataDirectory data) {}
 
-    void start() {
-        var unused = thread.scheduleWithFixedDelay(this::tick, TICK_MILLIS, TICK_MILLIS, TimeUnit.MILLISECONDS);
+    /** Starts the checks. {@code everyTick} runs before each of them, and must not block. */
+    void start(Runnable everyTick) {
+        var unused =
+                thread.scheduleWithFixedDelay(() -> tick(everyTick), TICK_MILLIS, TICK_MILLIS, TimeUnit.MILLISECONDS);
     }
 
-    private void tick() {
+    private void tick(Runnable everyTick) {
         try {
+            everyTick.run();
             check();
         } catch (RuntimeException e) {
             // An executor stops repeating a task that throws.

@@ -33,6 +33,7 @@ public final class AppliedCore {
     private long appliedIndex = -1;
     private long appliedTerm;
     private boolean broken;
+    private volatile long timeMillis;
 
     /** Creates an empty core that supports all log formats of this version. */
     public AppliedCore(String clusterId) {
@@ -86,6 +87,7 @@ public final class AppliedCore {
             Outcome outcome = applyParsed(place, bytes);
             appliedIndex = place.index();
             appliedTerm = place.term();
+            timeMillis = coordinator.state().timeMillis();
             broken = false;
             return outcome;
         } finally {
@@ -205,6 +207,11 @@ public final class AppliedCore {
         }
     }
 
+    /** Returns the log time of the state. It takes no lock, so it does not wait for an entry that is being applied. */
+    public long timeMillis() {
+        return timeMillis;
+    }
+
     /** Returns the index of the last applied entry. */
     public long appliedIndex() {
         lock.lock();
@@ -220,6 +227,7 @@ public final class AppliedCore {
         lock.lock();
         try {
             coordinator = new Coordinator(state);
+            timeMillis = state.timeMillis();
             appliedIndex = place.index();
             appliedTerm = place.term();
         } finally {

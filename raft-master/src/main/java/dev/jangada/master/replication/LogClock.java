@@ -1,49 +1,67 @@
 package dev.jangada.master.replication;
 
+import dev.jangada.core.policy.Timekeeper;
 import java.util.function.LongSupplier;
 
 /**
- * The clock for log timestamps and scheduling. It normally equals the wall clock. Thread-safe.
+ * The clock for log time, which measures deadlines, holds, retention and backoffs. It continues from the time of the
+ * state, and advances only by the monotonic clock. Thread-safe.
  *
- * <p>The time in the replicated state never goes backwards, so the wall clock alone could stop all timers:
+ * <p>If it followed the wall clock:
  *
  * <ol>
- *   <li>The leader's wall clock jumps back by an hour, or the previous leader's clock was an hour ahead.
- *   <li>The state keeps its later time, whatever the new entries say.
- *   <li>A task fails, and its backoff of 100 ms ends an hour later.
+ *   <li>A master whose clock is two days ahead leads for a few seconds.
+ *   <li>Every deadline and every hold has passed, so jobs fail and their stored work is deleted.
  * </ol>
  *
- * <p>This clock therefore never falls behind the state and never stops. While it is ahead of the wall clock, it runs
- * 10% slower, so timeouts are at most about a tenth too long. At full speed, it would stay ahead forever.
+ * <p>In doubt, it counts too little, which keeps work longer. It does not count the time in which no master runs. Every
+ * master must read it at least every few seconds.
  */
 public final class LogClock {
-    private static final long TENTHS = 10;
-    private static final long TENTHS_WHILE_AHEAD = 9;
 
-    private final LongSupplier wallMillis;
+    /** A longer gap between two readings means that the process or its machine was suspended. */
+    static final long MAX_STEP_MILLIS = 10_000;
+
+    /** A working leader records the time sooner. Without one, nobody could finish or resume a job. */
+    static final long MAX_LEAD_MILLIS = 2 * Timekeeper.INTERVAL_MILLIS;
+
     private final LongSupplier monotonicMillis;
-    private long lastTenths;
+    private long nowMillis;
     private long lastMonotonic;
+    private long lastStateMillis;
 
     /**
      * Creates a clock.
      *
-     * @param wallMillis milliseconds since the Unix epoch
+     * @param dateMillis the time at which a new cluster starts, in milliseconds since the Unix epoch
      * @param monotonicMillis a monotonic time in milliseconds
      */
-    public LogClock(LongSupplier wallMillis, LongSupplier monotonicMillis) {
-        this.wallMillis = wallMillis;
+    public LogClock(long dateMillis, LongSupplier monotonicMillis) {
         this.monotonicMillis = monotonicMillis;
+        this.nowMillis = Math.max(1, dateMillis);
         this.lastMonotonic = monotonicMillis.getAsLong();
     }
 
-    /** Returns the current time in milliseconds since the Unix epoch, given the time of the state. */
+    /** Returns the current log time, given the time of the state, which is 0 in a new cluster. */
     public synchronized long millis(long stateMillis) {
         long monotonic = monotonicMillis.getAsLong();
-        long goneTenths = (monotonic - lastMonotonic) * TENTHS_WHILE_AHEAD;
-        long atLeast = Math.max(wallMillis.getAsLong(), stateMillis) * TENTHS;
-        lastTenths = Math.max(lastTenths + goneTenths, atLeast);
+        nowMillis += Math.max(0, Math.min(monotonic - lastMonotonic, MAX_STEP_MILLIS));
         lastMonotonic = monotonic;
-        return lastTenths / TENTHS;
+        if (stateMillis > 0) {
+            nowMillis = lastStateMillis == 0 ? stateMillis : Math.max(nowMillis, stateMillis);
+            lastStateMillis = Math.max(lastStateMillis, stateMillis);
+            nowMillis = Math.min(nowMillis, lastStateMillis + MAX_LEAD_MILLIS);
+        }
+        return nowMillis;
+    }
+
+    /**
+     * Advances the clock of a follower, and sets it to each new time of the state. Otherwise a monotonic clock that is
+     * slightly fast would build up a lead, and the time would jump when its master is elected.
+     */
+    public synchronized void follow(long stateMillis) {
+        boolean isNew = stateMillis > lastStateMillis;
+        long counted = millis(stateMillis);
+        nowMillis = isNew ? stateMillis : counted;
     }
 }

@@ -47,6 +47,14 @@ public interface ReplicatedCore {
     /** Returns the newest log format that each member supports, as last reported to this master. */
     FormatUpgrade.SupportedFormats knownFormats();
 
+    /** Returns the wall clocks of the nodes, as this master knows them. */
+    NodeClocks clocks();
+
+    /** Returns the current date, in milliseconds since the Unix epoch. One master with a wrong clock is outvoted. */
+    default long dateMillis() {
+        return clocks().dateMillis(leadership().masters());
+    }
+
     /** Returns this master's current view of the Raft group. */
     Leadership leadership();
 

@@ -93,7 +93,7 @@ public final class JobView {
     }
 
     /** Returns the sequence number in a job id, or 0 if the id has none. */
-    private static long numberOf(String job) {
+    public static long numberOf(String job) {
         String number = job.substring(job.lastIndexOf('-') + 1);
         return number.matches("[0-9]{1,18}") ? Long.parseLong(number) : 0;
     }
@@ -106,6 +106,7 @@ public final class JobView {
                 .setSubmittedAtMillis(job.submittedMillis())
                 .setStartedAtMillis(job.startedMillis())
                 .setFinishedAtMillis(job.endedMillis())
+                .setDurationMillis(job.isEnded() ? job.endedMillis() - job.submittedMillis() : 0)
                 .setFailovers(job.failovers())
                 .setTraceId(TraceIds.trace(job.incarnation(), job.id().value()))
                 .putAllCounters(job.counters().values());
@@ -119,7 +120,7 @@ public final class JobView {
         double ofStep = progress(job, info.getStagesList());
         StepViews.position(job)
                 .ifPresent(steps -> info.setSteps(steps.toBuilder().setProgress(ofStep)));
-        JobProgress progress = JobProgress.of(job, ofStep, Math.max(state.timeMillis(), System.currentTimeMillis()));
+        JobProgress progress = JobProgress.of(job, ofStep, soft.nowMillis(state));
         info.setProgress(progress.fraction()).setMayEndEarly(progress.mayEndEarly());
         progress.remainingMillis().ifPresent(info::setRemainingMillis);
         job.firstStep()
@@ -139,6 +140,12 @@ public final class JobView {
                 .or(job.resume()::heldFailure)
                 .ifPresent(failureCause ->
                         info.setReason(failureCause.describe()).setFailureLogTail(failureCause.logTail()));
+        job.summarized()
+                .ifPresent(output -> info.clearStages()
+                        .getSummarizedBuilder()
+                        .setParts(output.parts())
+                        .setRecords(output.records())
+                        .setBytes(output.bytes()));
         return info.build();
     }
 

@@ -22,13 +22,13 @@ public final class WorkerView {
     private WorkerView() {}
 
     /**
-     * Returns all workers, ordered by id. {@code nowMillis} is the leader's monotonic time; {@code wallMillis} is
-     * wall-clock time.
+     * Returns all workers, ordered by id. {@code nowMillis} is the leader's monotonic time; {@code logMillis} is
+     * the log time.
      */
-    public static List<WorkerInfo> all(ClusterState state, SoftState soft, long nowMillis, long wallMillis) {
-        Map<String, Integer> losses = recentLosses(state, wallMillis);
+    public static List<WorkerInfo> all(ClusterState state, SoftState soft, long nowMillis, long logMillis) {
+        Map<String, Integer> losses = recentLosses(state, logMillis);
         List<WorkerInfo> workers = new ArrayList<>();
-        Exclusion exclusion = Exclusion.of(state, wallMillis, soft.availability());
+        Exclusion exclusion = Exclusion.of(state, logMillis, soft.availability());
         for (Worker worker : state.workers()) {
             workers.add(one(worker, soft, nowMillis, exclusion)
                     .setRecentLosses(losses.getOrDefault("worker/" + worker.id(), 0))

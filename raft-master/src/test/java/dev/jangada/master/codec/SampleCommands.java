@@ -118,6 +118,8 @@ public final class SampleCommands {
                 new Command.BeginTerm("m1", 800),
                 new Command.RaiseFormat(LogFormat.latest()),
                 new Command.BeginIncarnation("3f9a0c"),
+                new Command.SummarizeJob(JOB),
+                new Command.RecordTime(-172_800_000, 1_700_000_000_000L),
                 new Command.ForgetJob(JOB));
         Stream<Command> failures = Stream.of(Failure.Kind.values())
                 .map(kind -> new Command.FailAttempt(MAP_ATTEMPT, REF, new Failure(kind, "why", "tail")));

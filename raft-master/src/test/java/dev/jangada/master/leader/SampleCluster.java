@@ -25,6 +25,7 @@ import dev.jangada.core.decide.Coordinator;
 import dev.jangada.core.state.ClusterState;
 import dev.jangada.core.state.Job;
 import dev.jangada.core.state.Task;
+import dev.jangada.master.replication.NodeClocks;
 import dev.jangada.protocol.v1.Resources;
 import dev.jangada.protocol.v1.WorkerMetrics;
 import java.util.List;
@@ -38,7 +39,7 @@ public final class SampleCluster {
     public static final WorkerRef W2 = new WorkerRef(new WorkerId("w2"), 1);
 
     private final Coordinator coordinator = new Coordinator(new ClusterState());
-    private final SoftState soft = new SoftState(0);
+    private final SoftState soft = new SoftState(0, () -> 0, new NodeClocks("m1", () -> 0, () -> 0));
     private long term;
     private long index;
     private long now = 1_000;

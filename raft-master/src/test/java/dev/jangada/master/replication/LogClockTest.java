@@ -6,60 +6,61 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class LogClockTest {
-    private static final long HOUR = 3_600_000;
+    private static final long DAY = 86_400_000;
+    private static final long STATE = 1_000 * DAY;
 
-    private long wall = 1_000 * HOUR;
     private long monotonic = 5;
-    private final LogClock clock = new LogClock(() -> wall, () -> monotonic);
-
-    private void pass(long millis) {
-        wall += millis;
-        monotonic += millis;
-    }
+    private final LogClock clock = new LogClock(STATE, () -> monotonic);
 
     @Test
-    void timeIsTheWallClock() {
-        assertThat(clock.millis(0)).isEqualTo(wall);
-        pass(700);
-        assertThat(clock.millis(0)).isEqualTo(wall);
+    void newClusterStartsAtTheDate() {
+        monotonic += 700;
+        assertThat(clock.millis(0)).isEqualTo(STATE + 700);
     }
 
     @Test
     @Tag("scenario:time-master")
-    void timeGoesOnAlthoughTheWallClockJumpedBack() {
-        long before = clock.millis(0);
-        wall -= HOUR;
-        pass(1_000);
-        assertThat(clock.millis(before)).isEqualTo(before + 900);
-    }
-
-    @Test
-    void timeGoesOnFromAStateThatIsAhead() {
-        long state = wall + HOUR;
-        assertThat(clock.millis(state)).isEqualTo(state);
-        pass(100);
-        assertThat(clock.millis(state)).isEqualTo(state + 90);
-    }
-
-    @Test
-    void timeMeetsTheWallClockAgain() {
-        long state = wall + HOUR;
-        clock.millis(state);
-        for (int i = 0; i < 11; i++) {
-            pass(HOUR);
-            state = clock.millis(state);
+    void dateOfTheMasterDoesNotMoveTheTimeOfTheLog() {
+        for (long error : new long[] {2 * DAY, -2 * DAY}) {
+            LogClock wrong = new LogClock(STATE + error, () -> monotonic);
+            wrong.follow(0);
+            assertThat(wrong.millis(STATE)).isEqualTo(STATE);
+            monotonic += 1_000;
+            assertThat(wrong.millis(STATE)).isEqualTo(STATE + 1_000);
         }
-        assertThat(state).isEqualTo(wall);
     }
 
     @Test
-    void frequentReadsDoNotStopTheClock() {
-        long state = wall + HOUR;
-        clock.millis(state);
-        for (int i = 0; i < 1_000; i++) {
-            pass(1);
-            clock.millis(state);
+    void newLeaderCountsTheTimeSinceTheLastEntry() {
+        for (int i = 0; i < 40; i++) {
+            clock.follow(STATE);
+            monotonic += 1_000;
         }
-        assertThat(clock.millis(state)).isEqualTo(state + 900);
+        assertThat(clock.millis(STATE)).isEqualTo(STATE + 40_000);
+    }
+
+    @Test
+    void fastFollowerBuildsUpNoLead() {
+        for (int i = 0; i <= 100; i++) {
+            monotonic += 1_100;
+            clock.follow(STATE + i * 1_000L);
+        }
+        assertThat(clock.millis(STATE + 100_000)).isEqualTo(STATE + 100_000);
+    }
+
+    @Test
+    void suspendedMachineCountsLittle() {
+        clock.millis(STATE);
+        monotonic += 2 * DAY;
+        assertThat(clock.millis(STATE)).isEqualTo(STATE + LogClock.MAX_STEP_MILLIS);
+    }
+
+    @Test
+    void masterWithoutAMajorityStopsCounting() {
+        for (int i = 0; i < 3_600; i++) {
+            clock.follow(STATE);
+            monotonic += 1_000;
+        }
+        assertThat(clock.millis(STATE)).isEqualTo(STATE + LogClock.MAX_LEAD_MILLIS);
     }
 }

@@ -149,6 +149,10 @@ public enum SimCheck {
     RESUMED_RUNS_CHECKED_CODE,
     /** A resume discards exactly the steps that the request names. */
     RESUME_KEEPS_FINISHED_STEPS,
+    /** The log time never advances by more than has elapsed, so no deadline or hold ends early. */
+    LOG_TIME_IS_ELAPSED,
+    /** A minority of wrong clocks does not change the dates that are shown. */
+    DATES_FOLLOW_MAJORITY,
     /** Production code throws no exception. */
     NO_CRASH,
     /** The Raft model itself is safe: a term has one leader, and committed entries never change. */

@@ -15,6 +15,7 @@ import java.util.function.UnaryOperator;
  */
 public final class ScheduleGenerator {
     private static final long FAULTS_UNTIL = 7 * EventQueue.SECOND;
+    private static final int DAY_SECONDS = 86_400;
     private static final double FAULT_FREE_SHARE = 0.08;
 
     private final SplittableRandom random;
@@ -221,7 +222,9 @@ public final class ScheduleGenerator {
         return switch (kind) {
             case CRASH_MASTER, UPGRADE_MASTER, PAUSE_MASTER, ELECT -> new SimFault(at, kind, master, 0, length);
             case SPLIT_MASTERS -> new SimFault(at, kind, 1 + random.nextInt(masters), 0, length);
-            case JUMP_CLOCK -> new SimFault(at, kind, master, 0, any(-3_600, -5, 5, 3_600) * EventQueue.SECOND);
+            case JUMP_CLOCK ->
+                new SimFault(
+                        at, kind, master, 0, any(-3 * DAY_SECONDS, -5, 3_600, 2 * DAY_SECONDS) * EventQueue.SECOND);
             case CRASH_ALL_MASTERS, PAUSE_JOB, BUG_IN_JOB -> new SimFault(at, kind, 0, 0, length);
             case CRASH_WORKER, FORGET_WORKER, KILL_WORKER, PAUSE_WORKER, DOUBLE_WORKER, DRAIN_WORKER, REST_WORKER ->
                 new SimFault(at, kind, worker, 0, length);

@@ -34,15 +34,15 @@ public final class LogReader {
     private static final int MAX_BYTES = 1 << 20;
     private static final int MIN_BYTES_EACH = 2_048;
 
-    /** Allows for the query's transit time, and for file systems with coarse timestamps. */
-    private static final long SLACK_MILLIS = 2_000;
-
     private record Found(AttemptRef attempt, Path file, long changedMillis) {}
 
     private LogReader() {}
 
     /** Answers a query. Omits logs that are deleted meanwhile. */
     public static LogAnswer answer(LogDirectory logs, LogQuery query) throws IOException {
+        if (logs.isOfAnotherIncarnation(query.getJob(), query.getClusterIncarnation())) {
+            return LogAnswer.newBuilder().setId(query.getId()).build();
+        }
         Map<AttemptRef, Found> byAttempt = new LinkedHashMap<>();
         // Search in the order in which a log moves, so that a moving log is not missed.
         for (LogDirectory each :
@@ -66,7 +66,7 @@ public final class LogReader {
 
     private static List<Found> find(LogDirectory logs, LogQuery query) throws IOException {
         List<Found> found = new ArrayList<>();
-        long since = System.currentTimeMillis() - query.getJobAgeMillis() - SLACK_MILLIS;
+
         for (String step : stepsOf(query.getJob(), logs.path())) {
             for (String name : names(logs.path().resolve(step))) {
                 Matcher parts = NAME.matcher(name);
@@ -81,11 +81,8 @@ public final class LogReader {
                 Path file = logs.path().resolve(step).resolve(name);
                 boolean isIncluded = query.getPrefix().isEmpty()
                         || (AttemptNames.text(attempt) + "/").startsWith(query.getPrefix() + "/");
-                long changed = isIncluded && Files.isRegularFile(file, LinkOption.NOFOLLOW_LINKS)
-                        ? file.toFile().lastModified()
-                        : Long.MIN_VALUE;
-                if (changed >= since) {
-                    found.add(new Found(attempt, file, changed));
+                if (isIncluded && Files.isRegularFile(file, LinkOption.NOFOLLOW_LINKS)) {
+                    found.add(new Found(attempt, file, file.toFile().lastModified()));
                 }
             }
         }

@@ -10,6 +10,7 @@ import dev.jangada.protocol.v1.Report;
 import dev.jangada.protocol.v1.WorkerMessage;
 import dev.jangada.worker.executor.Executor;
 import java.io.IOException;
+import java.time.Instant;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -235,6 +236,10 @@ public final class Session implements AutoCloseable {
             LOG.error("worker {} disconnects from the leader: {}", core.token().getWorker(), reason);
             connection.reject(from, reason, now);
             return;
+        }
+        if (message.getWelcome().getDateMillis() > 0) {
+            Instant date = Instant.ofEpochMilli(message.getWelcome().getDateMillis());
+            place.security().credentials().ifPresent(own -> own.setClusterDate(date));
         }
         if (message.getMastersCount() > 0 || message.hasWelcome()) {
             masters = connection.masters();

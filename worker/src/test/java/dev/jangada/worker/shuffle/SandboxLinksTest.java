@@ -53,7 +53,7 @@ class SandboxLinksTest {
     }
 
     private static LogQuery query() {
-        return LogQuery.newBuilder().setJob("job-1").setJobAgeMillis(600_000).build();
+        return LogQuery.newBuilder().setJob("job-1").build();
     }
 
     /** The victim's files have the same names as those that the worker looks for. */

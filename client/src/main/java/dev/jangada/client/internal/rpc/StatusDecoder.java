@@ -81,7 +81,8 @@ public final class StatusDecoder {
                 new JobStatus.Times(
                         Instant.ofEpochMilli(info.getSubmittedAtMillis()),
                         instant(info.getStartedAtMillis()),
-                        instant(info.getFinishedAtMillis())),
+                        instant(info.getFinishedAtMillis()),
+                        instant(info.getFinishedAtMillis()).map(end -> Duration.ofMillis(info.getDurationMillis()))),
                 new AttemptCounts(
                         info.getAttemptsStarted(),
                         info.getAttemptsFailed(),
@@ -91,7 +92,11 @@ public final class StatusDecoder {
                 info.getInputFiles(),
                 info.getInputBytes(),
                 info.getFailureLogTail(),
-                info.hasSuspension() ? Optional.of(suspension(info.getSuspension())) : Optional.empty());
+                info.hasSuspension() ? Optional.of(suspension(info.getSuspension())) : Optional.empty(),
+                Optional.of(info.getSummarized())
+                        .filter(output -> info.hasSummarized())
+                        .map(output ->
+                                new JobStatus.OutputTotals(output.getParts(), output.getRecords(), output.getBytes())));
     }
 
     private static JobStatus.Suspension suspension(SuspensionInfo info) {

@@ -14,6 +14,7 @@ import dev.jangada.storage.OutputArea;
 import dev.jangada.storage.ReadableFile;
 import dev.jangada.storage.Storage;
 import dev.jangada.storage.StorageException;
+import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Semaphore;
@@ -129,6 +130,11 @@ final class ClusterStorage implements Storage, MetadataStore {
 
     @Override
     public void create(String path, byte[] content) throws StorageException {
+        throw unsupported(path);
+    }
+
+    @Override
+    public Optional<Instant> created(String path) throws StorageException {
         throw unsupported(path);
     }
 

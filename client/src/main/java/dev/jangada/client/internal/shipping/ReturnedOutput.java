@@ -106,6 +106,12 @@ public final class ReturnedOutput implements AutoCloseable {
      */
     public List<Utf8> fetch(MasterClient masters, JobStatus end, long enough) {
         try {
+            if (end.summarized().isPresent()) {
+                throw new ResultUnavailableException(
+                        end.id() + " has succeeded, but the masters no longer keep the list of its parts: run it again",
+                        false,
+                        null);
+            }
             if (end.outputBytes() > ResultFormat.MAX_BYTES && enough == Long.MAX_VALUE) {
                 removeRemote(masters);
                 throw new ResultUnavailableException(ResultFormat.TOO_LARGE, false, null);

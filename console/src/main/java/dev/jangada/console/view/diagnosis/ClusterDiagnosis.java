@@ -32,7 +32,7 @@ public final class ClusterDiagnosis {
     private ClusterDiagnosis() {}
 
     /**
-     * Returns the status at {@code nowMillis}. {@code header} names the responding master and says whether its state
+     * Returns the status at the log time {@code nowMillis}. {@code header} names the responding master and says whether its state
      * may be stale.
      */
     public static StatusResponse of(
@@ -62,8 +62,7 @@ public final class ClusterDiagnosis {
                         .sum())
                 .setLiveJobs(state.liveJobs().size())
                 .setReadyTasks(readyTasks(state))
-                .setLastEvent(state.journal().lastSequence())
-                .setNowMillis(nowMillis);
+                .setLastEvent(state.journal().lastSequence());
         WorkerProblems.margin(active).ifPresent(status::addMargins);
         boolean isHealthy = problems.isEmpty() || problems.get(0).getSeverity() == Severity.NOTICE;
         return status.setSummary(isHealthy ? healthy(status) : problems.get(0)).build();
@@ -108,6 +107,7 @@ public final class ClusterDiagnosis {
         problems.addAll(WorkerProblems.all(state, soft, nowMillis));
         problems.addAll(ConnectivityProblems.all(state, soft, masters));
         problems.addAll(SecurityProblems.problems(state, soft, masters));
+        problems.addAll(ClockProblems.all(soft.clockErrors(masters)));
         List<Job> recent = state.jobs().stream()
                 .filter(job -> !job.isEnded() || nowMillis - job.endedMillis() < RECENT_MILLIS)
                 .collect(Collectors.toCollection(ArrayList::new));

@@ -2,6 +2,7 @@ package dev.jangada.console.view.explain;
 
 import dev.jangada.console.view.Phrases;
 import dev.jangada.console.view.diagnosis.WorkerLosses;
+import dev.jangada.core.Limits;
 import dev.jangada.core.StepId;
 import dev.jangada.core.TaskId;
 import dev.jangada.core.TaskKind;
@@ -61,6 +62,23 @@ final class JobFindings {
     }
 
     List<String> all() {
+        if (job.isSummarized()) {
+            findings.add(
+                    "Only the summary of this job is kept. Its tasks and attempts were dropped, and so were all but its"
+                            + " last " + Limits.HISTORY_OF_SUMMARIZED_JOB + " events.");
+        } else {
+            fromDetails();
+        }
+        String end = PublicationStatus.isInDoubt(job)
+                ? "The job is being stopped, and succeeds only if its output was already published: "
+                : PublicationStatus.isUnknown(job)
+                        ? "The job's outcome is unknown: "
+                        : "The job ends without a result: ";
+        job.failureCause().ifPresent(failureCause -> findings.add(Phrases.sentence(end + failureCause.describe())));
+        return findings;
+    }
+
+    private void fromDetails() {
         List<HistoryEntry> history = job.history();
         findings.addAll(new FailoverFindings(job, state, tasks, this::at).all());
         steps(history);
@@ -78,13 +96,6 @@ final class JobFindings {
         if (job.historyDropped() > 0) {
             findings.add(job.historyDropped() + " history entries were dropped, so these findings may be incomplete.");
         }
-        String end = PublicationStatus.isInDoubt(job)
-                ? "The job is being stopped, and succeeds only if its output was already published: "
-                : PublicationStatus.isUnknown(job)
-                        ? "The job's outcome is unknown: "
-                        : "The job ends without a result: ";
-        job.failureCause().ifPresent(failureCause -> findings.add(Phrases.sentence(end + failureCause.describe())));
-        return findings;
     }
 
     /** Describes the current step, and the rollbacks caused by lost results of earlier steps. */
@@ -167,7 +178,8 @@ final class JobFindings {
         }
     }
 
-    private String at(long millis) {
+    private String at(long logMillis) {
+        long millis = state.dates().date(logMillis);
         String time = TIME.format(Instant.ofEpochMilli(millis).atZone(zone));
         return zone.equals(ZoneOffset.UTC)
                 ? time + " UTC"

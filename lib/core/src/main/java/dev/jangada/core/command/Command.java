@@ -323,6 +323,27 @@ public sealed interface Command {
         }
     }
 
+    /** Drops the details of a finished job, and keeps its summary. Sent by the leader's retention policy. */
+    record SummarizeJob(JobId job) implements Command {
+        @Override
+        public <R> R accept(Visitor<R> visitor) {
+            return visitor.summarizeJob(this);
+        }
+    }
+
+    /**
+     * Advances the time of the state to that of this entry, and corrects the dates that are shown. Sent by the leader.
+     *
+     * @param dateOffsetMillis the date minus the log time
+     * @param sinceMillis the log time from which that offset applies, if it differs from the current one
+     */
+    record RecordTime(long dateOffsetMillis, long sinceMillis) implements Command {
+        @Override
+        public <R> R accept(Visitor<R> visitor) {
+            return visitor.recordTime(this);
+        }
+    }
+
     /** Has one method for each command type, so that the compiler finds every place that must handle a new command. */
     interface Visitor<R> {
         R submitJob(SubmitJob command);
@@ -378,5 +399,9 @@ public sealed interface Command {
         R beginIncarnation(BeginIncarnation command);
 
         R forgetJob(ForgetJob command);
+
+        R summarizeJob(SummarizeJob command);
+
+        R recordTime(RecordTime command);
     }
 }

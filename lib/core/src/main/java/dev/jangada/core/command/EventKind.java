@@ -48,6 +48,8 @@ public enum EventKind {
     JOB_SKEWED,
     /** A certificate is about to expire. */
     CERTIFICATE_EXPIRING,
+    /** The clock of a master or worker disagrees with the majority. */
+    CLOCK_WRONG,
     /** A worker cannot reach another worker or a master. */
     LINK_DOWN,
     /** A job keeps failing attempts and makes no progress. */

@@ -5,12 +5,14 @@ import dev.jangada.core.command.Command;
 import dev.jangada.core.command.Refusal;
 import dev.jangada.core.command.Reply;
 import dev.jangada.core.event.Event;
+import dev.jangada.core.value.DateOffsets;
 import dev.jangada.core.value.Incarnation;
 import dev.jangada.core.value.TermRecord;
+import java.util.List;
 
 /**
  * Validates the commands that concern the whole cluster, and emits their events. These commands begin a Raft term,
- * raise the log format, name a new incarnation of the cluster, add an entry to the event journal, or revoke
+ * raise the log format, name a new incarnation of the cluster, record the time, add an entry to the event journal, or revoke
  * certificates.
  */
 final class ClusterDecisions {
@@ -67,6 +69,15 @@ final class ClusterDecisions {
         if (!context.state().incarnation().isCurrentIn(context.position().term())) {
             context.emit(new Event.IncarnationBegan(command.name()));
         }
+        return CommandContext.accepted();
+    }
+
+    static Reply recordTime(CommandContext context, Command.RecordTime command) {
+        List<DateOffsets.Change> changes = context.state().dates().changes();
+        long earliest = changes.get(changes.size() - 1).sinceMillis();
+        long since = Math.max(
+                earliest, Math.min(command.sinceMillis(), context.position().timeMillis()));
+        context.emit(new Event.TimeRecorded(command.dateOffsetMillis(), since));
         return CommandContext.accepted();
     }
 

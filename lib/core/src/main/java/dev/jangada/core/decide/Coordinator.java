@@ -86,6 +86,16 @@ public final class Coordinator {
         }
 
         @Override
+        public Reply summarizeJob(Command.SummarizeJob command) {
+            return JobDecisions.summarize(context, command);
+        }
+
+        @Override
+        public Reply recordTime(Command.RecordTime command) {
+            return ClusterDecisions.recordTime(context, command);
+        }
+
+        @Override
         public Reply forgetJob(Command.ForgetJob command) {
             return JobDecisions.forget(context, command);
         }

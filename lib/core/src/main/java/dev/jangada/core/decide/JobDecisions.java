@@ -16,7 +16,7 @@ import dev.jangada.core.value.StateBytes;
 import java.util.Optional;
 import java.util.function.Function;
 
-/** Decides the commands that submit, cancel, expire and forget jobs. */
+/** Decides the commands that submit, cancel, expire, summarize and forget jobs. */
 final class JobDecisions {
     private JobDecisions() {}
 
@@ -146,6 +146,19 @@ final class JobDecisions {
                 return CommandContext.refused(Refusal.WRONG_STATE, job + " has not exceeded its deadline");
             }
             JobTermination.stop(context, job, JobState.FAILING, FailureCause.deadlinePassed(deadline));
+            return CommandContext.accepted();
+        });
+    }
+
+    /** Drops the details of a job that has ended. A live job needs its tasks. */
+    static Reply summarize(CommandContext context, Command.SummarizeJob command) {
+        return withJob(context, command.job(), job -> {
+            if (!job.state().isEnded()) {
+                return CommandContext.refused(Refusal.WRONG_STATE, job + " is " + job.state() + ": it is still live");
+            }
+            if (!job.isSummarized()) {
+                context.emit(new Event.JobSummarized(command.job()));
+            }
             return CommandContext.accepted();
         });
     }

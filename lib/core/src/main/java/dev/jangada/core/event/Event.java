@@ -111,6 +111,14 @@ public sealed interface Event {
     /** A job runs again. {@code kept} describes the results that it keeps. */
     record JobResumed(JobId job, String token, String kept) implements OfSuspension {}
 
+    /** The details of a finished job were dropped. */
+    record JobSummarized(JobId job) implements Event {
+        @Override
+        public void accept(Visitor visitor) {
+            visitor.jobSummarized(this);
+        }
+    }
+
     /** A finished job was removed from the state. */
     record JobForgotten(JobId job) implements Event {
         @Override
@@ -449,6 +457,14 @@ public sealed interface Event {
         }
     }
 
+    /** Time has passed. From {@code sinceMillis} on, the date is the log time plus {@code dateOffsetMillis}. */
+    record TimeRecorded(long dateOffsetMillis, long sinceMillis) implements Event {
+        @Override
+        public void accept(Visitor visitor) {
+            visitor.timeRecorded(this);
+        }
+    }
+
     /** Certificates of a subject were revoked. */
     record Revoked(String subject, long issuedBeforeMillis) implements Event {
         @Override
@@ -502,6 +518,8 @@ public sealed interface Event {
         void jobStateChanged(JobStateChanged event);
 
         void suspensionChanged(OfSuspension event);
+
+        void jobSummarized(JobSummarized event);
 
         void jobForgotten(JobForgotten event);
 
@@ -580,6 +598,8 @@ public sealed interface Event {
         void workerResumed(WorkerResumed event);
 
         void eventRecorded(EventRecorded event);
+
+        void timeRecorded(TimeRecorded event);
 
         void revoked(Revoked event);
 

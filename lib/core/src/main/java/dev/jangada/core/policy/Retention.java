@@ -3,25 +3,51 @@ package dev.jangada.core.policy;
 import dev.jangada.core.Limits;
 import dev.jangada.core.WorkerId;
 import dev.jangada.core.command.Command;
+import dev.jangada.core.lifecycle.JobState;
 import dev.jangada.core.state.ClusterState;
 import dev.jangada.core.state.Job;
+import dev.jangada.core.state.Step;
 import dev.jangada.core.state.Worker;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
+import java.util.PriorityQueue;
+import java.util.TreeMap;
 import java.util.function.Predicate;
 
 /**
- * Selects the finished jobs and departed workers to remove from the state. Times are wall clock milliseconds.
+ * Selects the finished jobs to summarize or remove, and the departed workers to remove. Times are log time.
  *
- * @param minJobs the number of finished jobs that are kept regardless of age
- * @param jobsKeptMillis how long further finished jobs are kept, unless there are more than {@code maxJobs}
+ * <p>A finished job first keeps all its details, then only its summary, and is then forgotten. Its token attaches to it
+ * for as long as it is kept.
+ *
+ * @param details which jobs keep their details
+ * @param jobsKeptMillis how long a finished job is kept
  * @param maxJobs the maximum number of finished jobs
- * @param maxBytes the share of {@link Limits#STATE_BYTES} that finished jobs may use; each attempt counts as
- *     {@value #ATTEMPT_BYTES} bytes
+ * @param maxSummaryBytes the maximum size of the summarized jobs
  * @param fencedKeptMillis how long a worker stays fenced before it is retired
  */
-public record Retention(int minJobs, long jobsKeptMillis, int maxJobs, long maxBytes, long fencedKeptMillis) {
+public record Retention(
+        Details details, long jobsKeptMillis, int maxJobs, long maxSummaryBytes, long fencedKeptMillis) {
+
+    /**
+     * The limits within which finished jobs keep their tasks and attempts.
+     *
+     * @param minJobs the number of jobs that keep them regardless of age
+     * @param keptMillis how long further jobs keep them, unless there are more than {@code maxJobs}
+     * @param maxJobs the maximum number of jobs that keep them
+     * @param maxBytes the share of {@link Limits#STATE_BYTES} that all finished jobs may use, including summarized ones
+     */
+    public record Details(int minJobs, long keptMillis, int maxJobs, long maxBytes) {}
+
+    /** The approximate heap size of a job without its strings, attempts, history and step summaries. */
+    private static final int JOB_BYTES = 1_024;
+
+    /** The approximate heap size of a history entry. */
+    private static final int HISTORY_BYTES = 128;
+
     /** The approximate heap size of an attempt in a master. */
     static final int ATTEMPT_BYTES = 256;
 
@@ -35,15 +61,25 @@ public record Retention(int minJobs, long jobsKeptMillis, int maxJobs, long maxB
     static final int MAX_DEPARTED = 1_000;
 
     /**
-     * Keeps the last 200 jobs and all jobs of the last hour, up to 2,000 and fewer if they are large. Retires workers
-     * that have been fenced for 10 minutes.
+     * Keeps jobs for 30 days, up to 3,000 jobs and 16 MiB of summaries. The last 200 jobs and those of the last hour keep
+     * their details, up to 1,000 and fewer if they are large. Retires workers that have been fenced for 10 minutes.
      */
-    public static final Retention DEFAULT = new Retention(200, 3_600_000, 2_000, Limits.STATE_BYTES / 2, 600_000);
+    public static final Retention DEFAULT = new Retention(
+            new Details(200, 3_600_000, 1_000, Limits.STATE_BYTES / 2),
+            30 * 24 * 3_600_000L,
+            3_000,
+            Limits.STATE_BYTES / 4,
+            600_000);
 
-    /** Returns commands that forget old jobs and retire drained or long-fenced workers. */
+    /** Returns a copy that keeps finished jobs for {@code millis}, and at least for 30 seconds. */
+    public Retention keepingJobsFor(long millis) {
+        return new Retention(details, millis, maxJobs, maxSummaryBytes, fencedKeptMillis);
+    }
+
+    /** Returns commands that summarize or forget old jobs, and that retire drained or long-fenced workers. */
     public List<Command> expired(ClusterState state, long nowMillis) {
         List<Command> commands = new ArrayList<>();
-        forget(state, nowMillis, commands);
+        dropJobs(state, nowMillis, commands);
         for (Worker worker : state.workers()) {
             boolean unused = worker.live().isEmpty() && worker.neededOutputs() == 0;
             boolean goes = switch (worker.state()) {
@@ -79,34 +115,73 @@ public record Retention(int minJobs, long jobsKeptMillis, int maxJobs, long maxB
         return commands;
     }
 
-    private void forget(ClusterState state, long nowMillis, List<Command> commands) {
-        List<Job> byEnd = new ArrayList<>();
-        long bytes = 0;
+    private void dropJobs(ClusterState state, long nowMillis, List<Command> commands) {
+        List<Job> detailed = new ArrayList<>();
+        List<Job> summarized = new ArrayList<>();
         for (Job job : state.jobs()) {
-            if (job.isEnded()) {
-                byEnd.add(job);
-                bytes += bytesOf(job);
+            if (job.isEnded() && nowMillis - job.endedMillis() > Math.max(jobsKeptMillis, MIN_RETENTION_MILLIS)) {
+                commands.add(new Command.ForgetJob(job.id()));
+            } else if (job.isEnded()) {
+                (job.isSummarized() ? summarized : detailed).add(job);
             }
         }
-        int ended = byEnd.size();
-        if (ended <= minJobs && bytes <= maxBytes) {
-            return;
-        }
-        byEnd.sort(Comparator.comparingLong(Job::endedMillis));
-        for (int i = 0; i < ended; i++) {
-            Job job = byEnd.get(i);
+        long summaryBytes = forgetExcess(summarized, maxJobs - Math.min(detailed.size(), details.maxJobs()), commands);
+
+        detailed.sort(Comparator.comparingLong(Job::endedMillis));
+        long bytes =
+                summaryBytes + detailed.stream().mapToLong(Retention::bytesOf).sum();
+        int left = detailed.size();
+        for (Job job : detailed) {
             long age = nowMillis - job.endedMillis();
-            boolean isOld = ended - i > minJobs && (age > jobsKeptMillis || ended - i > maxJobs);
-            if (isOld || (bytes > maxBytes && age > MIN_RETENTION_MILLIS)) {
-                commands.add(new Command.ForgetJob(job.id()));
+            boolean isOld = left > details.minJobs() && (age > details.keptMillis() || left > details.maxJobs());
+            if (isOld || (bytes > details.maxBytes() && age > MIN_RETENTION_MILLIS)) {
+                commands.add(new Command.SummarizeJob(job.id()));
                 bytes -= bytesOf(job);
             }
+            left--;
         }
     }
 
-    private static long bytesOf(Job job) {
-        long attempts =
-                job.steps().stream().mapToLong(step -> step.counts().started()).sum();
-        return job.stateBytes() + ATTEMPT_BYTES * attempts;
+    /** The summarized jobs of one submitter that have failed, or those that have not, and their size. */
+    private static final class Group {
+        private final PriorityQueue<Job> byEnd = new PriorityQueue<>(Comparator.comparingLong(Job::endedMillis));
+        private long bytes;
+    }
+
+    /**
+     * Forgets summarized jobs until they are within the limits, and returns the size of the others. It takes the oldest
+     * job of the largest {@link Group}. Thousands of small jobs thus displace neither last week's failure nor the jobs
+     * and tokens of other users.
+     */
+    private long forgetExcess(List<Job> summarized, int maxCount, List<Command> commands) {
+        Map<String, Group> groups = new TreeMap<>();
+        long bytes = 0;
+        for (Job job : summarized) {
+            String key = (job.state() == JobState.FAILED) + job.spec().origin().submitter();
+            Group group = groups.computeIfAbsent(key, first -> new Group());
+            group.byEnd.add(job);
+            group.bytes += bytesOf(job);
+            bytes += bytesOf(job);
+        }
+        for (int count = summarized.size(); count > Math.max(0, maxCount) || bytes > maxSummaryBytes; count--) {
+            Group largest = Collections.max(groups.values(), Comparator.comparingLong(group -> group.bytes));
+            Job oldest = largest.byEnd.remove();
+            commands.add(new Command.ForgetJob(oldest.id()));
+            largest.bytes -= bytesOf(oldest);
+            bytes -= bytesOf(oldest);
+        }
+        return bytes;
+    }
+
+    /** Returns the approximate heap size of a finished job. */
+    static long bytesOf(Job job) {
+        long bytes = JOB_BYTES + job.stateBytes() + job.summaryBytes() + (long) HISTORY_BYTES * job.historySize();
+        for (Step step : job.steps()) {
+            bytes += (long) ATTEMPT_BYTES * step.counts().started();
+        }
+        return bytes
+                + job.failureCause()
+                        .map(cause -> cause.message().length() + cause.logTail().length())
+                        .orElse(0);
     }
 }

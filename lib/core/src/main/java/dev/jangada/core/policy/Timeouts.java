@@ -43,7 +43,7 @@ public final class Timeouts {
                 .orElse(0L);
     }
 
-    /** Returns commands that expire overdue jobs. {@code nowMillis} is the leader's wall clock, as in log entries. */
+    /** Returns commands that expire overdue jobs. {@code nowMillis} is the log time. */
     public static List<Command.ExpireJob> expiredJobs(ClusterState state, long nowMillis) {
         List<Command.ExpireJob> late = new ArrayList<>();
         for (Job job : state.liveJobs()) {

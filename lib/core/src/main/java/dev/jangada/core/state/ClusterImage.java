@@ -20,12 +20,14 @@ import dev.jangada.core.lifecycle.TaskState;
 import dev.jangada.core.lifecycle.WorkerState;
 import dev.jangada.core.summary.StepSummaries;
 import dev.jangada.core.value.Checkpoints;
+import dev.jangada.core.value.DateOffsets;
 import dev.jangada.core.value.FailedAttempt;
 import dev.jangada.core.value.FailureCause;
 import dev.jangada.core.value.FetchFailure;
 import dev.jangada.core.value.ForgottenJob;
 import dev.jangada.core.value.Incarnation;
 import dev.jangada.core.value.JobCounts;
+import dev.jangada.core.value.OutputTotals;
 import dev.jangada.core.value.ResumeState;
 import dev.jangada.core.value.RetryRestrictions;
 import dev.jangada.core.value.Revocation;
@@ -40,7 +42,8 @@ import java.util.Optional;
  * An immutable copy of the cluster state, for snapshots. {@link ClusterState#image} creates it and
  * {@link ClusterState#of} restores it. Derived data, such as indexes and sums, is omitted.
  *
- * @param timeMillis the time of the last event
+ * @param timeMillis the log time of the last event
+ * @param dates the conversion from log time to dates
  * @param jobsSubmitted the number of jobs ever submitted
  * @param format the log format that the masters have agreed on
  * @param incarnation the current incarnation of the cluster
@@ -55,6 +58,7 @@ import java.util.Optional;
  */
 public record ClusterImage(
         long timeMillis,
+        DateOffsets dates,
         long jobsSubmitted,
         int format,
         Incarnation incarnation,
@@ -90,6 +94,7 @@ public record ClusterImage(
      * @param history the first and the last history entries
      * @param historyDropped the number of entries omitted between them
      * @param resume the state of a job that has been paused or held
+     * @param summarized the totals of its output if the job is summarized; otherwise empty
      */
     public record JobImage(
             JobId id,
@@ -111,7 +116,8 @@ public record ClusterImage(
             StepsTaken taken,
             Checkpoints checkpoints,
             StepSummaries summaries,
-            ResumeState resume) {
+            ResumeState resume,
+            Optional<OutputTotals> summarized) {
         public JobImage {
             steps = List.copyOf(steps);
             stages = List.copyOf(stages);

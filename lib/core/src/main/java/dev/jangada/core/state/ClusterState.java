@@ -13,6 +13,7 @@ import dev.jangada.core.WorkerRef;
 import dev.jangada.core.command.JobSpec;
 import dev.jangada.core.event.Event;
 import dev.jangada.core.lifecycle.TransitionListener;
+import dev.jangada.core.value.DateOffsets;
 import dev.jangada.core.value.ForgottenJob;
 import dev.jangada.core.value.Incarnation;
 import dev.jangada.core.value.Revocation;
@@ -43,6 +44,7 @@ public final class ClusterState {
     private final SlotUsage usage = new SlotUsage();
     private final Map<String, Long> revoked = new TreeMap<>();
     private long timeMillis;
+    private DateOffsets dates = DateOffsets.NONE;
     private long jobsSubmitted;
     private long forgottenEpoch;
     private int format = LogFormat.FIRST;
@@ -75,6 +77,7 @@ public final class ClusterState {
     public static ClusterState of(ClusterImage image, TransitionListener listener) {
         ClusterState state = new ClusterState(listener);
         state.timeMillis = image.timeMillis();
+        state.dates = image.dates();
         state.jobsSubmitted = image.jobsSubmitted();
         state.forgottenEpoch = image.forgottenEpoch();
         state.format = image.format();
@@ -97,6 +100,7 @@ public final class ClusterState {
         workers.values().forEach(worker -> workerImages.add(worker.image()));
         return new ClusterImage(
                 timeMillis,
+                dates,
                 jobsSubmitted,
                 format,
                 incarnation,
@@ -123,9 +127,20 @@ public final class ClusterState {
         applier.apply(new EntryPosition(position.term(), position.index(), timeMillis, position.format()), event);
     }
 
-    /** Returns the time of the last event, in milliseconds since the Unix epoch. */
+    /** Returns the log time of the last event. See {@link EntryPosition}. */
     public long timeMillis() {
         return timeMillis;
+    }
+
+    /** Returns the conversion from log time to dates. */
+    public DateOffsets dates() {
+        return dates;
+    }
+
+    void changeDates(DateOffsets.Change change) {
+        if (change.offsetMillis() != dates.latest()) {
+            dates = dates.with(change);
+        }
     }
 
     /** Returns the {@link LogFormat} that the masters have agreed on. */

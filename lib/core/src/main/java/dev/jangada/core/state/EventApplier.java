@@ -26,6 +26,7 @@ import dev.jangada.core.lifecycle.Transitions;
 import dev.jangada.core.lifecycle.WorkerState;
 import dev.jangada.core.value.Checkpoint;
 import dev.jangada.core.value.Checkpoints;
+import dev.jangada.core.value.DateOffsets;
 import dev.jangada.core.value.FailedAttempt;
 import dev.jangada.core.value.FailureCause;
 import dev.jangada.core.value.FetchFailure;
@@ -114,6 +115,13 @@ final class EventApplier implements Event.Visitor {
     @Override
     public void suspensionChanged(Event.OfSuspension event) {
         new SuspensionApplier(cluster, job(event.job()), now, listener).apply(event);
+    }
+
+    @Override
+    public void jobSummarized(Event.JobSummarized event) {
+        Job job = job(event.job());
+        require(job.isEnded(), job, "is summarized in state " + job.state());
+        job.summarize();
     }
 
     @Override
@@ -238,7 +246,7 @@ final class EventApplier implements Event.Visitor {
         worker.removeLive(attempt);
         count(task.id(), counts -> counts.ended(AttemptState.COMMITTED));
         attempt.commit(event, step.counterTable(), now.timeMillis());
-        cluster.usage().charge(step.job(), attempt, now);
+        cluster.usage().charge(step.job(), attempt, now, cluster.dates());
         task.restrict(task.restrictions().withRunsAlone(false));
         step.counterTable().add(attempt.counters());
         stage(step.id(), event.attempt().task().kind()).move(task.index(), TaskState.COMMITTED, listener);
@@ -338,7 +346,7 @@ final class EventApplier implements Event.Visitor {
         Job job = job(id.task().job());
         String reason = Limits.truncate(why, Limits.REASON_LENGTH);
         attempt.end(to, reason, kind, now.timeMillis());
-        cluster.usage().charge(job, attempt, now);
+        cluster.usage().charge(job, attempt, now, cluster.dates());
         worker(attempt.worker()).removeLive(attempt);
         count(id.task(), counts -> counts.ended(to));
         addHistory(job, new JobHistoryEvent.AttemptEnded(id, attempt.worker(), to, Optional.ofNullable(kind), reason));
@@ -566,6 +574,11 @@ final class EventApplier implements Event.Visitor {
     @Override
     public void eventRecorded(Event.EventRecorded event) {
         cluster.journal().add(now.timeMillis(), event.event());
+    }
+
+    @Override
+    public void timeRecorded(Event.TimeRecorded event) {
+        cluster.changeDates(new DateOffsets.Change(event.sinceMillis(), event.dateOffsetMillis()));
     }
 
     @Override

@@ -9,6 +9,7 @@ import dev.jangada.core.lifecycle.StepState;
 import dev.jangada.core.lifecycle.TaskState;
 import dev.jangada.core.lifecycle.Transitions;
 import dev.jangada.core.lifecycle.WorkerState;
+import dev.jangada.core.value.DateOffsets;
 import dev.jangada.core.value.JobCounts;
 import java.util.ArrayList;
 import java.util.List;
@@ -55,7 +56,8 @@ public final class Invariants {
                 state.terms().size());
         invariants.require(state.workers().size() <= Limits.WORKERS, "the limit is exceeded", "workers");
         invariants.require(state.journal().isConsistent(), "it is out of order or exceeds a limit", "the journal");
-        invariants.require(state.usage().isConsistent(state.timeMillis()), "it exceeds a limit", "slot time");
+        invariants.require(state.dates().changes().size() <= DateOffsets.MAX_CHANGES, "too many changes", "dates");
+        invariants.require(state.usage().isConsistent(), "it exceeds a limit", "slot time");
         invariants.require(
                 state.revokedSubjects() <= Limits.REVOKED_SUBJECTS, "the limit is exceeded", "revoked subjects");
         return invariants.violations;
@@ -74,6 +76,11 @@ public final class Invariants {
     }
 
     private void checkJob(Job job) {
+        if (job.isSummarized()) {
+            require(job.isEnded() && job.counts().live() == 0, "it is summarized but has not ended", job);
+            checkOutcome(job);
+            return;
+        }
         int started = 0;
         int live = 0;
         for (Step step : job.steps()) {

@@ -9,6 +9,7 @@ import dev.jangada.core.StepId;
 import dev.jangada.core.TaskId;
 import dev.jangada.core.TaskKind;
 import dev.jangada.core.command.JobSpec;
+import dev.jangada.core.command.PartMetadata;
 import dev.jangada.core.command.PlanSummary;
 import dev.jangada.core.event.HistoryEntry;
 import dev.jangada.core.event.JobHistoryEvent;
@@ -21,6 +22,7 @@ import dev.jangada.core.value.Checkpoints;
 import dev.jangada.core.value.FailedAttempt;
 import dev.jangada.core.value.FailureCause;
 import dev.jangada.core.value.JobCounts;
+import dev.jangada.core.value.OutputTotals;
 import dev.jangada.core.value.ResumeState;
 import dev.jangada.core.value.StateBytes;
 import dev.jangada.core.value.StepSpec;
@@ -61,6 +63,7 @@ public final class Job {
     private Checkpoints checkpoints = Checkpoints.NONE;
     private StepSummaries summaries = StepSummaries.NONE;
     private ResumeState resume = ResumeState.NONE;
+    private @Nullable OutputTotals summarized;
 
     /** The following sizes are derived from the other fields. */
     private long specBytes;
@@ -92,6 +95,7 @@ public final class Job {
         job.checkpoints = image.checkpoints();
         job.setSummaries(image.summaries());
         job.resume = image.resume();
+        job.summarized = image.summarized().orElse(null);
         image.recentFailures().forEach(job::remember);
         image.stages().forEach(stage -> job.stages.put(stage.kind(), Stage.of(StepId.first(job.id), stage)));
         image.steps().forEach(step -> job.steps.put(step.spec().id().number(), Step.of(job, step)));
@@ -122,7 +126,8 @@ public final class Job {
                 taken,
                 checkpoints,
                 summaries,
-                resume);
+                resume,
+                summarized());
     }
 
     public JobId id() {
@@ -262,8 +267,13 @@ public final class Job {
     }
 
     /** Returns the size that counts against {@link Limits#SUMMARY_BYTES}. */
-    long summaryBytes() {
+    public long summaryBytes() {
         return summaryBytes;
+    }
+
+    /** Returns the number of history entries that are kept. */
+    public int historySize() {
+        return history.size();
     }
 
     /** Returns the counters of the committed attempts of all steps that were not rolled back or discarded. */
@@ -320,6 +330,16 @@ public final class Job {
         return task(attempt.task()).flatMap(task -> task.attempt(attempt.number()));
     }
 
+    /** Returns whether the job has ended and its details were dropped. See {@link #summarize}. */
+    public boolean isSummarized() {
+        return summarized != null;
+    }
+
+    /** Returns the totals of the output of a summarized job, or empty if the job still has its details. */
+    public Optional<OutputTotals> summarized() {
+        return Optional.ofNullable(summarized);
+    }
+
     /** Returns whether the job is paused or held, and how it was resumed. */
     public ResumeState resume() {
         return resume;
@@ -330,7 +350,7 @@ public final class Job {
         return resume.suspension().isPresent();
     }
 
-    /** Returns when a held job will be cleaned up, or empty if the job is not held. */
+    /** Returns the log time at which a held job will be cleaned up, or empty if the job is not held. */
     public Optional<Long> heldUntilMillis() {
         long deadline = spec.options().deadlineMillis();
         return resume.suspension()
@@ -406,6 +426,30 @@ public final class Job {
         } else {
             Checkpoint to = checkpoints.latest().orElseThrow();
             taken = taken.keeping(kept, to.counters(), to.skips());
+        }
+    }
+
+    /**
+     * Drops the tasks and details of the steps, and all but the last failures and history entries. The
+     * spec, the token, the outcome with its log tail, the counters and the totals of the steps remain.
+     */
+    void summarize() {
+        List<PartMetadata> parts = state != JobState.SUCCEEDED
+                ? List.of()
+                : currentStep().committedParts().stream()
+                        .flatMap(attempt -> attempt.part().stream())
+                        .toList();
+        summarized = new OutputTotals(
+                parts.size(),
+                parts.stream().mapToLong(PartMetadata::records).sum(),
+                parts.stream().mapToLong(PartMetadata::bytes).sum());
+        taken = new StepsTaken(taken.since(), taken.last(), taken.undone(), counters(), taken.skips());
+        steps.replaceAll((number, step) -> step.withoutTasks());
+        setSummaries(new StepSummaries(summaries.steps(), List.of(), summaries.upcoming(), summaries.dropped())
+                .within(Limits.SUMMARY_BYTES_PER_SUMMARIZED_JOB));
+        history = history.last(Limits.HISTORY_OF_SUMMARIZED_JOB);
+        while (failures.size() > Limits.FAILURES_OF_SUMMARIZED_JOB) {
+            failureBytes -= StateBytes.of(failures.removeFirst().failure());
         }
     }
 

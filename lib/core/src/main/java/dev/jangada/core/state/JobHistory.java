@@ -40,6 +40,16 @@ final class JobHistory {
         return all;
     }
 
+    int size() {
+        return head.size() + tail.size();
+    }
+
+    /** Returns a copy with only the last {@code count} entries. */
+    JobHistory last(int count) {
+        int more = Math.max(0, size() - count);
+        return of(entries().subList(more, size()), dropped + more);
+    }
+
     long dropped() {
         return dropped;
     }

@@ -23,7 +23,7 @@ public final class Journal {
      * An event with its sequence number and time.
      *
      * @param sequence starts at 1
-     * @param timeMillis the time on the leader's clock; never less than that of the previous entry
+     * @param timeMillis the log time; never less than that of the previous entry
      */
     public record Entry(long sequence, long timeMillis, ClusterEvent event) {}
 

@@ -4,6 +4,7 @@ import dev.jangada.core.EntryPosition;
 import dev.jangada.core.JobId;
 import dev.jangada.core.Limits;
 import dev.jangada.core.command.JobSpec;
+import dev.jangada.core.value.DateOffsets;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -48,11 +49,12 @@ public final class SlotUsage {
      */
     public record Row(long hour, Account account, long slotMillis, JobId lastJob) {}
 
-    /** Returns the slot time of an attempt up to {@code untilMillis}, with one row per hour. */
-    public static List<Row> of(Job job, Attempt attempt, long untilMillis) {
+    /** Returns the slot time of an attempt up to the log time {@code logMillis}, with one row per hour of the date. */
+    public static List<Row> of(Job job, Attempt attempt, long logMillis, DateOffsets dates) {
         List<Row> rows = new ArrayList<>(1);
         long since = attempt.slotSinceMillis();
-        long at = since == 0 ? untilMillis : Math.max(since, untilMillis - Limits.JOURNAL_RETENTION_MILLIS);
+        long untilMillis = logMillis + dates.latest();
+        long at = untilMillis - (since == 0 ? 0 : Math.min(logMillis - since, Limits.JOURNAL_RETENTION_MILLIS));
         while (at < untilMillis) {
             long millis = Math.min(untilMillis - at, HOUR_MILLIS - at % HOUR_MILLIS);
             rows.add(new Row(at / HOUR_MILLIS, Account.of(job.spec()), millis, job.id()));
@@ -68,11 +70,13 @@ public final class SlotUsage {
         return rows;
     }
 
-    void charge(Job job, Attempt ended, EntryPosition now) {
-        for (Row row : of(job, ended, now.timeMillis())) {
+    void charge(Job job, Attempt ended, EntryPosition now, DateOffsets dates) {
+        for (Row row : of(job, ended, now.timeMillis(), dates)) {
             add(new Row(row.hour(), accountWithinLimit(row), row.slotMillis(), row.lastJob()));
         }
-        long oldest = (now.timeMillis() - Limits.JOURNAL_RETENTION_MILLIS) / HOUR_MILLIS;
+        // The smaller offset keeps the rows when the date has jumped, in either direction.
+        long expired = now.timeMillis() - Limits.JOURNAL_RETENTION_MILLIS;
+        long oldest = (expired + Math.min(dates.offsetAt(expired), dates.latest())) / HOUR_MILLIS;
         while (size > Limits.USAGE_ROWS || (size > 0 && hours.firstKey() < oldest)) {
             size -= hours.pollFirstEntry().getValue().size();
         }
@@ -100,12 +104,12 @@ public final class SlotUsage {
         size += hour.size() - before;
     }
 
-    /** Returns whether the limits hold and every row has a positive time in an hour that has begun. */
-    boolean isConsistent(long nowMillis) {
+    /** Returns whether the limits hold and every row has a positive time. */
+    boolean isConsistent() {
         List<Row> rows = rows();
         return rows.size() == size
                 && size <= Limits.USAGE_ROWS
                 && hours.values().stream().allMatch(hour -> hour.size() <= 2 * Limits.USAGE_ROWS_PER_HOUR + 1)
-                && rows.stream().allMatch(row -> row.slotMillis() > 0 && row.hour() <= nowMillis / HOUR_MILLIS);
+                && rows.stream().allMatch(row -> row.slotMillis() > 0);
     }
 }

@@ -114,6 +114,16 @@ public final class Step {
                 List.copyOf(fetchFailureLog.all()));
     }
 
+    /** Returns a copy of a step that has ended, with empty stages. */
+    Step withoutTasks() {
+        Step copy = new Step(job, spec, beganMillis, List.of());
+        copy.state = state;
+        copy.plan = plan;
+        copy.startedMillis = startedMillis;
+        stages.keySet().forEach(kind -> copy.addStage(kind, 0, TaskState.BLOCKED));
+        return copy;
+    }
+
     public Job job() {
         return job;
     }

@@ -8,11 +8,19 @@ import dev.jangada.core.TaskKind;
 import dev.jangada.core.WorkerId;
 import dev.jangada.core.WorkerRef;
 import dev.jangada.core.command.Command;
+import dev.jangada.core.command.Failure;
+import dev.jangada.core.state.ClusterImage;
+import dev.jangada.core.state.Invariants;
+import java.util.ArrayList;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 
 class RetentionTest {
+    private static final long DAY = 86_400_000;
+
     private final TestCluster world = new TestCluster();
-    private final Retention retention = new Retention(2, 1_000, 4, 1 << 20, 500);
+    private final Retention retention =
+            new Retention(new Retention.Details(2, 1_000, 4, 1 << 20), 30 * DAY, 6, 1 << 20, 500);
 
     private void jobsEndedAt(long... times) {
         for (long time : times) {
@@ -22,34 +30,35 @@ class RetentionTest {
     }
 
     @Test
-    void lastJobsAreKeptHoweverOld() {
+    void lastJobsKeepTheirDetails() {
         jobsEndedAt(1_000, 1_001);
         assertThat(retention.expired(world.state(), 1_000_000)).isEmpty();
     }
 
     @Test
-    void oldJobsBeyondTheMinimumAreForgotten() {
+    void oldJobsBeyondTheMinimumAreSummarized() {
         jobsEndedAt(1_000, 1_500, 1_600, 1_700);
         assertThat(retention.expired(world.state(), 2_000)).isEmpty();
-        assertThat(retention.expired(world.state(), 2_001)).containsExactly(new Command.ForgetJob(new JobId("job-1")));
+        assertThat(retention.expired(world.state(), 2_001))
+                .containsExactly(new Command.SummarizeJob(new JobId("job-1")));
         assertThat(retention.expired(world.state(), 9_000)).hasSize(2);
     }
 
     @Test
-    void youngJobsAreForgottenWhenThereAreTooMany() {
+    void youngJobsAreSummarizedWhenThereAreTooMany() {
         jobsEndedAt(1_000, 1_001, 1_002, 1_003, 1_004);
-        assertThat(retention.expired(world.state(), 1_005)).containsExactly(new Command.ForgetJob(new JobId("job-1")));
+        assertThat(retention.expired(world.state(), 1_005))
+                .containsExactly(new Command.SummarizeJob(new JobId("job-1")));
     }
 
     @Test
-    void largeJobsAreForgottenWhenTheirEndWasSeen() {
+    void largeJobsAreSummarizedWhenTheirEndWasSeen() {
         jobsEndedAt(1_000, 1_001);
-        long both = world.state().stateBytes();
-        assertThat(new Retention(2, 1_000, 4, both, 500).expired(world.state(), 99_000))
-                .isEmpty();
-        Retention one = new Retention(2, 1_000, 4, both - 1, 500);
+        long both = world.state().jobs().stream().mapToLong(Retention::bytesOf).sum();
+        assertThat(withBytes(both, 1 << 20).expired(world.state(), 99_000)).isEmpty();
+        Retention one = withBytes(both - 1, 1 << 20);
         assertThat(one.expired(world.state(), 31_000)).isEmpty();
-        assertThat(one.expired(world.state(), 31_001)).containsExactly(new Command.ForgetJob(new JobId("job-1")));
+        assertThat(one.expired(world.state(), 31_001)).containsExactly(new Command.SummarizeJob(new JobId("job-1")));
     }
 
     @Test
@@ -74,13 +83,14 @@ class RetentionTest {
     }
 
     @Test
-    void jobThatEndedFirstIsForgottenFirst() {
+    void jobThatEndedFirstIsSummarizedFirst() {
         JobId slow = world.submit();
         jobsEndedAt(1_000, 1_001, 1_002);
         world.at(1_003);
         world.apply(new Command.CancelJob(slow, ""));
         assertThat(retention.expired(world.state(), 9_000))
-                .containsExactly(new Command.ForgetJob(new JobId("job-2")), new Command.ForgetJob(new JobId("job-3")));
+                .containsExactly(
+                        new Command.SummarizeJob(new JobId("job-2")), new Command.SummarizeJob(new JobId("job-3")));
     }
 
     @Test
@@ -89,5 +99,75 @@ class RetentionTest {
         world.submit();
         world.submit();
         assertThat(retention.expired(world.state(), 1_000_000)).isEmpty();
+    }
+
+    private static Retention withBytes(long all, long summaries) {
+        return new Retention(new Retention.Details(2, 1_000, 4, all), 30 * DAY, 6, summaries, 500);
+    }
+
+    private void cleanUp(Retention by, long now) {
+        for (var due = by.expired(world.state(), now); !due.isEmpty(); due = by.expired(world.state(), now)) {
+            due.forEach(world::apply);
+        }
+    }
+
+    @Test
+    void summaryAndTokenAreKeptForTheRetentionTime() {
+        jobsEndedAt(1_000, DAY, DAY);
+        cleanUp(retention, 30 * DAY + 1_000);
+        assertThat(world.state().jobByToken("job-1"))
+                .hasValueSatisfying(job -> assertThat(job.isSummarized()).isTrue());
+
+        cleanUp(retention, 30 * DAY + 1_001);
+        assertThat(world.state().jobs()).hasSize(2);
+    }
+
+    @Test
+    void summariesAreWithinTheirBytes() {
+        jobsEndedAt(1_000, 1_001, 1_002, 1_003, 1_004);
+        cleanUp(retention, DAY);
+        cleanUp(
+                withBytes(
+                        1 << 20,
+                        Retention.bytesOf(world.state().jobByToken("job-3").orElseThrow())),
+                DAY);
+
+        assertThat(world.state().jobs()).extracting(job -> job.id().value()).containsExactly("job-3", "job-4", "job-5");
+    }
+
+    @Test
+    void thousandsOfSmallJobsDisplaceNeitherAFailureNorAnotherUserAndStopGrowing() {
+        WorkerRef worker = world.worker("w1");
+        world.submitAs("ana");
+        JobId failed = world.submit();
+        world.fail(world.run(new TaskId(failed, TaskKind.PLAN, 0), worker), worker, Failure.Kind.PERMANENT);
+        world.apply(new Command.CancelJob(failed, "", true));
+        world.submitAs("bob");
+        jobsEndedAt(1_001);
+
+        world.submitAs("ana");
+        List<Integer> sizes = new ArrayList<>();
+        for (int i = 1; i <= 5_000; i++) {
+            jobsEndedAt(7 * DAY + i);
+            if (i % 250 == 0) {
+                cleanUp(Retention.DEFAULT, 7 * DAY + i);
+                ClusterImage image = world.state().image();
+                sizes.add(image.jobs().size()
+                        + image.forgotten().size()
+                        + image.journal().size());
+            }
+        }
+
+        assertThat(world.state()
+                        .job(failed)
+                        .orElseThrow()
+                        .failureCause()
+                        .orElseThrow()
+                        .describe())
+                .contains("no route");
+        assertThat(world.state().jobByToken("job-2")).isPresent();
+        assertThat(world.state().jobs()).hasSize(3_000);
+        assertThat(sizes.subList(15, 20)).containsOnly(sizes.get(15));
+        Invariants.check(world.state());
     }
 }

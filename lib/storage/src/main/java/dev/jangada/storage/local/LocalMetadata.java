@@ -8,9 +8,11 @@ import dev.jangada.storage.fs.LocalPaths;
 import dev.jangada.storage.fs.PathResolver;
 import dev.jangada.storage.fs.RegularFiles;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.NotDirectoryException;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -54,6 +56,18 @@ record LocalMetadata(PathResolver paths) implements MetadataStore {
             return List.of();
         } catch (IOException e) {
             throw LocalPaths.failure("Cannot list " + directory, e, REMEDY);
+        }
+    }
+
+    @Override
+    public Optional<Instant> created(String path) throws StorageException {
+        try {
+            return Optional.of(
+                    Files.getLastModifiedTime(paths.absolute(path, path)).toInstant());
+        } catch (NoSuchFileException e) {
+            return Optional.empty();
+        } catch (IOException e) {
+            throw LocalPaths.failure("Cannot read the time of " + path, e, REMEDY);
         }
     }
 

@@ -6,10 +6,12 @@ import dev.jangada.storage.s3.client.S3Errors;
 import dev.jangada.storage.s3.client.S3Location;
 import dev.jangada.storage.s3.client.S3Objects;
 import dev.jangada.storage.support.ParallelRequests;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import software.amazon.awssdk.core.exception.SdkException;
+import software.amazon.awssdk.services.s3.model.HeadObjectResponse;
 
 /** Implements {@link MetadataStore} with conditional writes ({@code If-None-Match: *}). */
 record S3Metadata(S3Objects objects) implements MetadataStore {
@@ -43,6 +45,11 @@ record S3Metadata(S3Objects objects) implements MetadataStore {
                 .filter(name -> !name.isEmpty())
                 .distinct()
                 .toList();
+    }
+
+    @Override
+    public Optional<Instant> created(String path) throws StorageException {
+        return objects.head(S3Location.of(path)).map(HeadObjectResponse::lastModified);
     }
 
     @Override

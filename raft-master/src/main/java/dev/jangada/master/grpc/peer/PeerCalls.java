@@ -184,6 +184,9 @@ public final class PeerCalls implements AutoCloseable {
             if (result != Reachability.NO_ANSWER || timeout.equals(SURVEY_TIMEOUT)) {
                 links.record(master.id(), result, started, System.nanoTime());
             }
+            if (result == Reachability.REACHED) {
+                core.clocks().heard("master/" + master.id(), answer.getClockMillis());
+            }
             return result == Reachability.REACHED ? answer : unreachable(master);
         });
     }

@@ -23,6 +23,7 @@ import dev.jangada.master.grpc.transfer.ArtifactTransfers;
 import dev.jangada.master.leader.CommandResult;
 import dev.jangada.master.leader.LeaderContext;
 import dev.jangada.master.leader.LeaderSession;
+import dev.jangada.master.view.JobView;
 import dev.jangada.master.view.WorkerView;
 import dev.jangada.protocol.Errors;
 import dev.jangada.protocol.JobRequests;
@@ -291,14 +292,21 @@ public final class ClientService extends ClientGrpc.ClientImplBase {
         Responses.answer(guard, call, () -> queries.masters(request));
     }
 
-    static StatusRuntimeException unknown(JobId id) {
+    static StatusRuntimeException unknown(JobId id, ClusterState state) {
         StepId step = StepId.parse(id.value());
         if (!step.isFirst()) {
             return Errors.exception(
                     ErrorCode.UNKNOWN_JOB, id + " is the id of a step: use the id of its job, " + step.job());
         }
+        long number = JobView.numberOf(id.value());
         return Errors.exception(
-                ErrorCode.UNKNOWN_JOB, "there is no job " + id + ": it was never submitted, or its record has expired");
+                ErrorCode.UNKNOWN_JOB,
+                "there is no job " + id
+                        + (number == 0 || number > state.jobsSubmitted()
+                                ? ": it was never submitted"
+                                : " any more: it has ended, and its summary was dropped, because it was older than the"
+                                        + " masters' --job-retention or newer jobs needed the space; jangada events"
+                                        + " may still show how it ended"));
     }
 
     @Override
@@ -499,7 +507,7 @@ public final class ClientService extends ClientGrpc.ClientImplBase {
             }
             ClusterEvent event =
                     new ClusterEvent(EventKind.OPERATION, "", caller.name() + " has revoked " + subject + ".", false);
-            return leader.submit(new Command.Revoke(subject, System.currentTimeMillis()))
+            return leader.submit(new Command.Revoke(subject, guard.core().dateMillis()))
                     .thenApply(Responses::accepted)
                     .thenCompose(decided -> leader.record(event))
                     .thenApply(recorded -> RevokeResponse.newBuilder()

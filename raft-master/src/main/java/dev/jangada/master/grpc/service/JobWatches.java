@@ -10,6 +10,7 @@ import dev.jangada.master.leader.LeaderSession;
 import dev.jangada.master.replication.AppliedCore;
 import dev.jangada.master.replication.ReplicatedCore;
 import dev.jangada.master.view.JobView;
+import dev.jangada.master.view.ResponseDates;
 import dev.jangada.protocol.Errors;
 import dev.jangada.protocol.v1.ErrorCode;
 import dev.jangada.protocol.v1.ErrorDetail;
@@ -193,7 +194,7 @@ public final class JobWatches implements JobObserver, AutoCloseable {
         Optional<JobUpdate> shown = core.read(state -> state.job(watch.job).map(job -> shown(job, state, watch)));
         if (shown.isEmpty()) {
             remove(watch);
-            watch.call.onError(ClientService.unknown(watch.job));
+            watch.call.onError(core.read(state -> ClientService.unknown(watch.job, state)));
             return;
         }
         JobInfo info = shown.get().info();
@@ -213,6 +214,7 @@ public final class JobWatches implements JobObserver, AutoCloseable {
     private record JobUpdate(JobInfo info, boolean isEnded) {}
 
     private static JobUpdate shown(Job job, ClusterState state, Watch watch) {
-        return new JobUpdate(JobView.details(job, state, watch.leader.soft()), job.isEnded());
+        return new JobUpdate(
+                ResponseDates.of(JobView.details(job, state, watch.leader.soft()), state.dates()), job.isEnded());
     }
 }

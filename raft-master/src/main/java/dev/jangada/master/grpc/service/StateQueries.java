@@ -50,12 +50,13 @@ public final class StateQueries {
 
     /** The state and response header for one read. It must not be retained after the read. */
     public record ReadContext(ClusterState state, SoftState soft, ResponseHeader header) {
+        /** Returns the current log time. */
         public long nowMillis() {
-            return Math.max(state.timeMillis(), System.currentTimeMillis());
+            return soft.nowMillis(state);
         }
 
         public Job job(JobId id) {
-            return state.job(id).orElseThrow(() -> ClientService.unknown(id));
+            return state.job(id).orElseThrow(() -> ClientService.unknown(id, state));
         }
 
         /** Returns a job, or throws unless the caller submitted it or is an operator. */

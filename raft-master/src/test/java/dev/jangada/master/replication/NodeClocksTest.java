@@ -1,0 +1,70 @@
+package dev.jangada.master.replication;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.jangada.master.replication.Leadership.MasterAddress;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+
+class NodeClocksTest {
+    private static final long DAY = 86_400_000;
+    private static final long DATE = 1_000 * DAY;
+    private static final List<MasterAddress> MASTERS = Stream.of("m1", "m2", "m3")
+            .map(id -> new MasterAddress(id, id, id, ""))
+            .toList();
+
+    private long elapsed;
+    private long ownError;
+    private final NodeClocks clocks = new NodeClocks("m1", () -> DATE + elapsed + ownError, () -> elapsed);
+
+    private void hear(String node, long error) {
+        clocks.heard(node, DATE + elapsed + error);
+    }
+
+    @Test
+    void ownClockIsOutvotedAsSoonAsItJumps() {
+        hear("master/m2", 0);
+        hear("master/m3", 0);
+        ownError = 2 * DAY;
+
+        assertThat(clocks.agreedDateMillis(MASTERS)).hasValue(DATE);
+        assertThat(clocks.errors(List.of("master/m2", "master/m3")))
+                .isEqualTo(Map.of("master/m1", 2 * DAY, "master/m2", 0L, "master/m3", 0L));
+    }
+
+    @Test
+    void withoutAMajorityThereIsNoDate() {
+        assertThat(clocks.agreedDateMillis(MASTERS)).isEmpty();
+        hear("master/m2", DAY);
+        hear("worker/w1", 0);
+        assertThat(clocks.agreedDateMillis(MASTERS)).isEmpty();
+        hear("master/m3", 0);
+        assertThat(clocks.agreedDateMillis(MASTERS)).hasValue(DATE);
+        elapsed += 60_000;
+        assertThat(clocks.agreedDateMillis(MASTERS)).isEmpty();
+    }
+
+    @Test
+    void workersOutvoteTheOnlyMaster() {
+        ownError = -DAY;
+        hear("worker/w1", 0);
+        hear("worker/w2", 0);
+        assertThat(clocks.errors(List.of("worker/w1", "worker/w2"))).containsEntry("master/m1", -DAY);
+    }
+
+    @Test
+    void lateMessageIsNotAWrongClockButALastingErrorIs() {
+        hear("worker/w1", 0);
+        elapsed += 120_000;
+        hear("worker/w1", -119_000);
+        assertThat(clocks.errors(List.of("worker/w1"))).containsEntry("worker/w1", 0L);
+
+        for (int second = 0; second < 12; second++) {
+            elapsed += 1_000;
+            hear("worker/w1", -DAY);
+        }
+        assertThat(clocks.errors(List.of("worker/w1"))).containsEntry("worker/w1", -DAY);
+    }
+}
