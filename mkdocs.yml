@@ -66,6 +66,7 @@ nav:
           - guides/skew.md
           - guides/bad-records.md
           - guides/resume.md
+          - guides/share-a-cluster.md
           - guides/chaos-testing.md
       - Storage:
           - guides/s3.md

@@ -27,6 +27,8 @@ export interface Settings {
   token?: string;
   /** How many milliseconds to wait for a leader without progress. It does not limit how long a job may run. */
   clientTimeout?: number;
+  /** The priority of the jobs, as for `--priority`. The default is `normal`. */
+  priority?: 'low' | 'normal' | 'high' | 'urgent';
   /** Further options of `jangada run`, such as `['--reducers', '8']`. */
   options?: string[];
 }

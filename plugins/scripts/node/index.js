@@ -10,7 +10,7 @@ const values = require('./values.js');
 
 const SHIPPED = '.jangada-node';
 const FUNCTIONS = ['map', 'compact', 'reduce'];
-const SETTINGS = ['masters', 'warehouse', 'node', 'token', 'clientTimeout', 'options'];
+const SETTINGS = ['masters', 'warehouse', 'node', 'priority', 'token', 'clientTimeout', 'options'];
 const PARAMETERS = [...FUNCTIONS, ...SETTINGS,
   'data', 'keys', 'out', 'memory', 'rounds', 'context', 'files', 'collect', 'deterministic', 'name'];
 const MAX_ERROR_LENGTH = 16 << 10;
@@ -100,7 +100,7 @@ async function submit(plan, settings, {sources = {}, context = null, files = [],
       `--file=${write('job.json', values.stringify({sources, context, rowsHash}))}#${SHIPPED}/job.json`,
       ...['package.json', 'values.js', 'worker.js'].map((name) => `--file=${path.join(__dirname, name)}#${SHIPPED}/${name}`),
       ...files.map((file) => `--file=${file}`),
-      ...['masters', 'warehouse'].filter((name) => settings[name]).map((name) => `--${name}=${settings[name]}`),
+      ...['masters', 'warehouse', 'priority'].filter((name) => settings[name]).map((name) => `--${name}=${settings[name]}`),
       ...(settings.token == null ? [] : [`--token=${settings.token}`]),
       ...(settings.clientTimeout == null ? [] : [`--client-timeout=${settings.clientTimeout}ms`]),
       ...(collect ? [`--collect=${resultFile}`] : []),

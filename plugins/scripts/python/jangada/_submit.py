@@ -73,6 +73,7 @@ def submit(
     token: str | None = None,
     client_timeout: float | None = None,
     options: Iterable[str] = (),
+    priority: str | None = None,
 ) -> Result:
     """Runs a job from a program, and waits for it.
 
@@ -84,6 +85,7 @@ def submit(
         token: Identifies this submission on a cluster. A second call with it waits for the first job, and returns its result.
         client_timeout: How many seconds to wait for a leader without progress. It does not limit how long the job may run.
         options: Further options of ``jangada run``, such as ``["--overwrite"]``.
+        priority: ``low``, ``normal``, ``high`` or ``urgent``. The default is ``normal``.
 
     Raises:
         DefinitionError: If the definition or its arguments are invalid.
@@ -94,6 +96,7 @@ def submit(
     words += [] if output is None else [f"--output={os.fspath(output)}"]
     words += [] if token is None else [f"--token={token}"]
     words += [] if client_timeout is None else [f"--client-timeout={round(client_timeout * 1000)}ms"]
+    words += [] if priority is None else [f"--priority={priority}"]
     code, printed = _launch(define, [*words, "-o", "json", "--", *(os.fspath(path) for path in inputs)], captures_output=True)
     status = json.loads(printed) if printed.startswith(b"{") else {}
     if code != 0:

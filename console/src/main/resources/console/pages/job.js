@@ -39,6 +39,7 @@ const Definition = ({ job }) => html`
       ['written', job.parts.length && `${bytes(job.parts.reduce((sum, part) => sum + part.bytes, 0))} in ${count(job.parts.length, 'part')}`],
       ['details', job.summarized && 'Only the summary of this job is kept. Its tasks, attempts and list of parts were dropped.'],
       ['submitter', job.submitter],
+      ['priority', job.priority.toLowerCase()],
       ['labels', Object.keys(job.labels).length && html`<${Labels} of=${job.labels} />`],
       ['submitted', time(job.submittedAtMillis)],
       ['first task assigned', job.startedAtMillis && `after ${duration(job.startedAtMillis - job.submittedAtMillis)}`],

@@ -24,6 +24,7 @@ export const JobTable = ({ jobs, none }) => html`
     ['name', (job) => html`${job.name} <${Labels} of=${job.labels} />`, 'plain long'],
     ['state', (job) => html`<${State} of=${job.state} />`, 'plain'],
     ['progress', (job) => !job.finishedAtMillis && html`<${Progress} of=${job.progress} />${[position(job), remaining(job)].filter(Boolean).map((text) => html`<div class="quiet">${text}</div>`)}`, 'plain'],
+    ['priority', (job) => job.priority.toLowerCase()],
     ['submitter', (job) => job.submitter || null, 'long'],
     ['submitted', (job) => time(job.submittedAtMillis)],
     ['duration', took, 'number'],

@@ -8,6 +8,7 @@ import dev.jangada.cli.admin.SecurityCommand;
 import dev.jangada.cli.admin.StatusCommand;
 import dev.jangada.cli.admin.SupportCommand;
 import dev.jangada.cli.admin.TopCommand;
+import dev.jangada.cli.admin.UploadsCommand;
 import dev.jangada.cli.admin.WorkersCommand;
 import dev.jangada.cli.file.CatCommand;
 import dev.jangada.cli.file.SchemaCommand;
@@ -64,7 +65,7 @@ import picocli.CommandLine.ScopeType;
 @SuppressWarnings("UnusedVariable") // picocli sets and reads the option fields
 public final class JangadaCommand {
     private static final Map<String, Function<Terminal, Object>> COMMANDS = commands();
-    private static final Set<String> GROUPS = Set.of("jobs", "workers", "masters");
+    private static final Set<String> GROUPS = Set.of("jobs", "uploads", "workers", "masters");
 
     @Option(
             names = {"-h", "--help"},
@@ -92,6 +93,7 @@ public final class JangadaCommand {
         commands.put("events", EventsCommand::new);
         commands.put("data", DataCommand::new);
         commands.put("output", OutputCommand::new);
+        commands.put("uploads", UploadsCommand::new);
         commands.put("workers", WorkersCommand::new);
         commands.put("masters", MastersCommand::new);
         commands.put("security", SecurityCommand::new);

@@ -1,6 +1,7 @@
 package dev.jangada.client;
 
 import dev.jangada.api.JobDefinition;
+import dev.jangada.api.Priority;
 import dev.jangada.api.format.Codec;
 import dev.jangada.data.Warehouse;
 import dev.jangada.pipe.ShippedFiles;
@@ -59,6 +60,7 @@ public final class Job implements Cloneable {
     private @Nullable Codec compression;
     private boolean reusesExecutors;
     private boolean profiles;
+    private Priority priority = Priority.NORMAL;
 
     private Job(String definition, String name) {
         this.definition = definition;
@@ -330,6 +332,21 @@ public final class Job implements Cloneable {
     }
 
     /**
+     * Sets the priority. The masters refuse {@link Priority#URGENT} from a user who is not an operator.
+     *
+     * @param level the priority; the default is {@link Priority#NORMAL}
+     * @return the modified copy
+     */
+    public Job priority(Priority level) {
+        return with(job -> job.priority = level);
+    }
+
+    /** {@return the priority with which the job is submitted} */
+    public Priority priority() {
+        return priority;
+    }
+
+    /**
      * Lets the job run in the executor JVMs of your earlier jobs that asked for this, and keeps its JVMs for later ones.
      * Their JIT compilers have already compiled the engine, so short jobs run faster.
      *
@@ -354,11 +371,7 @@ public final class Job implements Cloneable {
         return with(job -> job.profiles = true);
     }
 
-    /**
-     * Returns the labels.
-     *
-     * @return an unmodifiable map, sorted by key
-     */
+    /** {@return the labels, as an unmodifiable map that is sorted by key} */
     public Map<String, String> labels() {
         return Collections.unmodifiableMap(labels);
     }
@@ -563,20 +576,12 @@ public final class Job implements Cloneable {
         return isBuiltIn ? Optional.of(definition) : Optional.empty();
     }
 
-    /**
-     * Returns the display name.
-     *
-     * @return the name set by {@link #named}, or the default name
-     */
+    /** {@return the display name that {@link #named} has set, or the default name} */
     public String name() {
         return name;
     }
 
-    /**
-     * Returns the libraries.
-     *
-     * @return an unmodifiable list of jars, in class path order
-     */
+    /** {@return the libraries, as an unmodifiable list of jars in class path order} */
     public List<Path> libraries() {
         return libraries;
     }
@@ -599,38 +604,22 @@ public final class Job implements Cloneable {
         return inputNames;
     }
 
-    /**
-     * Returns the output as it was given.
-     *
-     * @return the output, or empty if none is set
-     */
+    /** {@return the output as it was given, or empty if none is set} */
     public Optional<String> outputPath() {
         return Optional.ofNullable(output);
     }
 
-    /**
-     * Returns the arguments.
-     *
-     * @return an unmodifiable map, sorted by key
-     */
+    /** {@return the arguments, as an unmodifiable map that is sorted by key} */
     public SortedMap<String, String> arguments() {
         return Collections.unmodifiableSortedMap(arguments);
     }
 
-    /**
-     * Returns the number of reduce tasks.
-     *
-     * @return the number, or 0 if the planner chooses
-     */
+    /** {@return the number of reduce tasks, or 0 if the planner chooses} */
     public int reducers() {
         return reducers;
     }
 
-    /**
-     * Returns the size of a split.
-     *
-     * @return the size in bytes, or 0 if the planner chooses
-     */
+    /** {@return the size of a split in bytes, or 0 if the planner chooses} */
     public long splitSize() {
         return splitSize;
     }

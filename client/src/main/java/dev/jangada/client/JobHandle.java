@@ -1,5 +1,6 @@
 package dev.jangada.client;
 
+import dev.jangada.api.Priority;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -62,6 +63,15 @@ public interface JobHandle {
      * @throws RefusedException if the job is publishing, stopping or has ended
      */
     JobStatus pause();
+
+    /**
+     * Changes the job's priority. It takes effect within seconds, also for attempts that are running.
+     *
+     * @param priority the new priority
+     * @return the status after the change
+     * @throws RefusedException if the job has ended, or the priority is urgent and the caller is not an operator
+     */
+    JobStatus setPriority(Priority priority);
 
     /**
      * Lets a paused or held job continue. If the job is held or the options change it, this method waits until a worker has

@@ -1,5 +1,6 @@
 package dev.jangada.client;
 
+import dev.jangada.api.Priority;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -16,6 +17,7 @@ import java.util.TreeMap;
  * @param name the display name
  * @param program what the job runs
  * @param state the state of the job
+ * @param priority its current priority
  * @param reason why the job failed or was cancelled; otherwise empty
  * @param progress the progress of the whole job from 0 to 1; an estimate if it has several steps
  * @param remaining the estimated time until the job ends; empty if there is no basis for an estimate
@@ -40,6 +42,7 @@ public record JobStatus(
         String name,
         Program program,
         JobState state,
+        Priority priority,
         String reason,
         double progress,
         Optional<Remaining> remaining,

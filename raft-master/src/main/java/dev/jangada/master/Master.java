@@ -5,6 +5,7 @@ import dev.jangada.core.command.EventKind;
 import dev.jangada.master.artifact.ArtifactCollector;
 import dev.jangada.master.artifact.ArtifactLimits;
 import dev.jangada.master.artifact.ArtifactStore;
+import dev.jangada.master.artifact.UploadSpace;
 import dev.jangada.master.grpc.ApiServer;
 import dev.jangada.master.grpc.Authorization;
 import dev.jangada.master.grpc.RequestGuard;
@@ -25,6 +26,7 @@ import dev.jangada.master.replication.Leadership.MasterAddress;
 import dev.jangada.master.replication.MasterStartException;
 import dev.jangada.master.replication.MasterStartException.Reason;
 import dev.jangada.protocol.RefusalCounter;
+import dev.jangada.protocol.ResourceUse;
 import io.grpc.BindableService;
 import io.grpc.ServerMethodDefinition;
 import io.grpc.ServerServiceDefinition;
@@ -161,11 +163,12 @@ public final class Master implements AutoCloseable {
         Authorization callers = new Authorization(
                 configuration.security(),
                 who -> who.issuedMillis() < replica.read(state -> state.revokedBefore(who.toString())));
-        MasterInfoSource describe = new MasterInfoSource(replica, configuration, refusals);
+        ArtifactStore store = openArtifacts(configuration);
+        UploadSpace space = uploadSpace(configuration, replica, store);
+        MasterInfoSource describe = new MasterInfoSource(replica, configuration, refusals, space);
         PeerCalls peers = new PeerCalls(cluster, replica, describe, configuration.security());
         parts.push(peers);
-        ArtifactStore store = openArtifacts(configuration);
-        ArtifactTransfers artifacts = new ArtifactTransfers(guard, store, peers);
+        ArtifactTransfers artifacts = new ArtifactTransfers(guard, store, space, peers);
         parts.push(artifacts);
         WorkerService workers = new WorkerService(guard, artifacts, peers);
         MembershipChanges changes = new MembershipChanges(replica, replica, peers, workers::broadcastMasters);
@@ -187,7 +190,7 @@ public final class Master implements AutoCloseable {
         extension.start();
         ArtifactCollector collector = new ArtifactCollector(replica, store, ArtifactCollector.GRACE);
         parts.push(collector);
-        collector.start();
+        collector.start(space);
         replica.listen(currentLeadership);
         parts.push(() -> currentLeadership.end("this master is stopping"));
         return currentLeadership;
@@ -220,9 +223,15 @@ public final class Master implements AutoCloseable {
                 configuration.fatal());
     }
 
+    private static UploadSpace uploadSpace(MasterConfiguration configuration, RatisNode replica, ArtifactStore store) {
+        ArtifactLimits limits = ArtifactLimits.beside(configuration.tuning().freeSpaceMinBytes());
+        return new UploadSpace(
+                replica, store, limits, () -> ResourceUse.of(configuration.directory()), System::nanoTime);
+    }
+
     private static ArtifactStore openArtifacts(MasterConfiguration configuration) throws MasterStartException {
         try {
-            return ArtifactStore.open(configuration.directory().resolve("artifacts"), ArtifactLimits.DEFAULT);
+            return ArtifactStore.open(configuration.directory().resolve("artifacts"));
         } catch (IOException e) {
             throw new MasterStartException(
                     Reason.DIRECTORY_UNUSABLE,

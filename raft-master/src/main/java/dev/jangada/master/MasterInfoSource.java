@@ -1,6 +1,7 @@
 package dev.jangada.master;
 
 import dev.jangada.core.state.ClusterState;
+import dev.jangada.master.artifact.UploadSpace;
 import dev.jangada.master.ratis.RatisNode;
 import dev.jangada.master.replication.Leadership;
 import dev.jangada.master.replication.Leadership.MasterAddress;
@@ -33,11 +34,14 @@ final class MasterInfoSource implements Function<DescribeRequest, MasterInfo> {
     private final Path directory;
     private final Security security;
     private final RefusalCounter refusals;
+    private final UploadSpace uploads;
     private final long startedMillis = System.currentTimeMillis();
     private StateDigest digest;
     private long hashedAt;
 
-    MasterInfoSource(RatisNode replica, MasterConfiguration configuration, RefusalCounter refusals) {
+    MasterInfoSource(
+            RatisNode replica, MasterConfiguration configuration, RefusalCounter refusals, UploadSpace uploads) {
+        this.uploads = uploads;
         this.warehouse = configuration.warehouse();
         this.restartCommand = configuration.restartCommand();
         this.directory = configuration.directory();
@@ -73,6 +77,7 @@ final class MasterInfoSource implements Function<DescribeRequest, MasterInfo> {
                 .setKnownFormat(replica.knownFormats().own())
                 .setAgreedFormat(replica.read(ClusterState::format))
                 .setResources(ResourceUse.of(directory))
+                .setUploadShortage(uploads.shortage())
                 .setSyncP50Seconds(measured.applyAsDouble("ratis.log_worker.syncTime.p50.seconds"))
                 .setSyncP99Seconds(measured.applyAsDouble("ratis.log_worker.syncTime.p99.seconds"))
                 .setElections((long) measured.applyAsDouble("ratis.leader_election.electionCount"))

@@ -189,6 +189,17 @@ final class Checker {
         }
     }
 
+    /** Checks the shares of the slots, if a replica has applied the whole log. */
+    void checkShares() {
+        sim.masters().stream()
+                .filter(master -> master.isAlive() && master.core().appliedIndex() == log.size())
+                .findFirst()
+                .ifPresent(master -> master.core().read(state -> {
+                    shadow.shares().check(state);
+                    return state;
+                }));
+    }
+
     /** Checks a master that has restored its state from a snapshot. */
     void restored(SimMaster master, long index) {
         wasRestored = true;

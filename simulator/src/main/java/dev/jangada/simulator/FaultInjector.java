@@ -102,7 +102,7 @@ final class FaultInjector {
                     session.drain();
                 }
             }
-            case PAUSE_JOB, BUG_IN_JOB -> {
+            case PAUSE_JOB, BUG_IN_JOB, LONG_JOB, SET_PRIORITY -> {
                 // The client of the job acts on these.
             }
             case REST_WORKER -> drainAndResume(new WorkerId(touched(fault).id()), length);

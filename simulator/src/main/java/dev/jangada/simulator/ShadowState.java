@@ -32,6 +32,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -52,16 +53,26 @@ final class ShadowState {
     private final StepChecker steps;
     private final ResumeChecker resumes;
     private final CheckpointChecker checkpoints;
+    private final ShareChecker shares;
 
     ShadowState(Simulation sim) {
         this.sim = sim;
         this.steps = new StepChecker(sim, this);
         this.resumes = new ResumeChecker(sim, this);
         this.checkpoints = new CheckpointChecker(sim);
+        this.shares = new ShareChecker(sim, this);
     }
 
     ResumeChecker resumes() {
         return resumes;
+    }
+
+    ShareChecker shares() {
+        return shares;
+    }
+
+    Stream<AttemptId> liveAttempts() {
+        return stepsById.values().stream().flatMap(step -> step.live.keySet().stream());
     }
 
     StepChecker steps() {
@@ -200,6 +211,7 @@ final class ShadowState {
             sim.costs().onEvent(event);
             resumes.onEvent(event);
             steps.onEvent(event);
+            shares.onEvent(command, event);
             entries.onEvent(event);
             checkpoints.onEvent(command, event, millis);
         }

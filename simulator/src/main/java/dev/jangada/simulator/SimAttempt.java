@@ -25,6 +25,7 @@ import dev.jangada.simulator.model.DataPlane;
 import dev.jangada.simulator.model.DataPlane.Pair;
 import dev.jangada.simulator.model.DataPlane.RunFile;
 import dev.jangada.simulator.schedule.RandomFault;
+import dev.jangada.simulator.schedule.SimFault;
 import dev.jangada.simulator.schedule.SimJobPlan;
 import dev.jangada.simulator.schedule.SimSizing;
 import dev.jangada.worker.attempt.Outcomes;
@@ -114,6 +115,14 @@ final class SimAttempt {
             length = healAt == Long.MAX_VALUE ? HANGS : Math.max(length, healAt - begunAt + length);
         } else if (occurs(RandomFault.SLOW_ATTEMPT)) {
             length *= SLOW_FACTOR;
+        }
+        boolean isMapOrReduce = attempt.getStage() == TaskStage.MAP || attempt.getStage() == TaskStage.REDUCE;
+        for (SimFault fault : sim.schedule().faults()) {
+            if (fault.kind() == SimFault.Kind.LONG_JOB
+                    && fault.target() == job.plan().number()
+                    && (isMapOrReduce || fault.other() == 1)) {
+                length += fault.length();
+            }
         }
         for (long step = 1; step < STEPS; step++) {
             double fraction = (double) step / STEPS;

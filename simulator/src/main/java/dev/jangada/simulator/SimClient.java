@@ -1,5 +1,6 @@
 package dev.jangada.simulator;
 
+import dev.jangada.api.Priority;
 import dev.jangada.core.JobId;
 import dev.jangada.core.command.Command;
 import dev.jangada.core.command.HoldPolicy;
@@ -62,6 +63,8 @@ final class SimClient {
     void start() {
         sim.events().schedule(plan.submitAt(), "submit", this::submit);
         fault(SimFault.Kind.PAUSE_JOB).ifPresent(fault -> sim.events().schedule(fault.at(), "pause", this::pause));
+        fault(SimFault.Kind.SET_PRIORITY)
+                .ifPresent(fault -> sim.events().schedule(fault.at(), "priority", () -> setPriority(fault)));
         if (plan.cancelAt() > 0) {
             sim.events().schedule(plan.cancelAt(), "cancel", this::cancel);
         }
@@ -113,6 +116,18 @@ final class SimClient {
             sim.events().schedule(PAUSE, "pause", this::pause);
         } else {
             call(at -> at.submit(new Command.PauseJob(known)), (decided, error) -> {});
+        }
+    }
+
+    private void setPriority(SimFault fault) {
+        JobId known = job;
+        if (known == null) {
+            sim.events().schedule(PAUSE, "priority", () -> setPriority(fault));
+        } else {
+            call(
+                    at -> at.submit(new Command.SetPriority(
+                            known, List.of(Priority.values()).get(fault.other()))),
+                    (decided, error) -> {});
         }
     }
 

@@ -141,6 +141,7 @@ public final class Simulation {
             if (events.now() >= look) {
                 look = events.now() + CHECK_INTERVAL;
                 checker.shadow().steps().checkReleased();
+                checker.checkShares();
                 if (mayEnd()) {
                     end = Math.min(end, events.now() + SETTLE);
                     if (!isHealed || (checker.isFormatAgreed() && checker.leak().isEmpty())) {

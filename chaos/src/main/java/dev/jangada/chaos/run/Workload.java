@@ -126,7 +126,10 @@ final class Workload implements AutoCloseable {
                 ledger.acknowledged(job.token(), handle.id());
                 return Optional.of(handle);
             } catch (JangadaException e) {
-                if (!e.retryable()) {
+                // A master whose disk a fault has filled refuses jars until the fault is healed.
+                if (String.valueOf(e.getMessage()).contains("has no room for an upload")) {
+                    boolean unused = isStoppedWithin(Duration.ofSeconds(1));
+                } else if (!e.retryable()) {
                     findings.violated(
                             refused(e), "the submission of " + job.token() + " was refused: " + e.getMessage());
                     return Optional.empty();

@@ -2,6 +2,7 @@ package dev.jangada.chaos.check;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.jangada.api.Priority;
 import dev.jangada.chaos.check.CheckResults.Violation;
 import dev.jangada.client.AttemptCounts;
 import dev.jangada.client.JobState;
@@ -25,6 +26,7 @@ class JobLedgerTest {
                 token,
                 new JobStatus.Program(JobStatus.Program.Kind.BUILT_IN, "wordcount"),
                 state,
+                Priority.NORMAL,
                 "",
                 1,
                 Optional.empty(),
@@ -96,6 +98,7 @@ class JobLedgerTest {
                 job.name(),
                 job.program(),
                 job.state(),
+                job.priority(),
                 job.reason(),
                 job.progress(),
                 job.remaining(),

@@ -11,6 +11,7 @@ import dev.jangada.cli.terminal.CommandException;
 import dev.jangada.cli.terminal.ExitCode;
 import dev.jangada.cli.terminal.Terminal;
 import dev.jangada.client.Job;
+import dev.jangada.client.internal.JobOption;
 import dev.jangada.data.Maintenance;
 import dev.jangada.data.Snapshot;
 import dev.jangada.data.Version;
@@ -76,6 +77,9 @@ public final class DataCommand {
 
         @Mixin
         private TokenOptions tokens = new TokenOptions();
+
+        @Mixin
+        private JobOptions priority = new JobOptions(JobOption.PRIORITY);
     }
 
     private VersionLog open(Target target) throws StorageException {
@@ -131,7 +135,7 @@ public final class DataCommand {
             job = job.reducers(JobCommandLine.atLeastOne("--reducers", reducers));
         }
         return new RunCommand(terminal, target.cluster, target.warehouse, form, options.tokens)
-                .run(options.paths.apply(overwrite ? job.overwrite() : job.append()));
+                .run(options.priority.apply(options.paths.apply(overwrite ? job.overwrite() : job.append())));
     }
 
     @Command(
@@ -185,14 +189,15 @@ public final class DataCommand {
             name = "rm",
             description = "Delete a data set. Jobs that are still reading it fail. On a cluster, the"
                     + " workers delete it, and you must be its owner or an operator.")
-    int remove(@Mixin Target target, @Mixin TokenOptions tokens) throws StorageException {
+    int remove(@Mixin Target target, @Mixin TokenOptions tokens, @Mixin PriorityOption priority)
+            throws StorageException {
         String name = "the data set '" + target.name() + "'";
         boolean hasCluster = target.cluster.masters(terminal).isPresent();
         tokens.check(hasCluster);
         if (hasCluster) {
             OutputTarget dataSet = JobRequests.dataSet(
                     target.warehouse.find(terminal, target.cluster).location(), target.name(), WriteMode.REPLACE);
-            return RemovalJob.run(terminal, target.cluster, tokens, dataSet, name);
+            return RemovalJob.run(terminal, target.cluster, tokens, dataSet, name, priority);
         }
         new Maintenance(open(target)).remove();
         terminal.printMessage("removed " + name);

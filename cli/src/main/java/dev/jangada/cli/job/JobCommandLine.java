@@ -36,8 +36,8 @@ final class JobCommandLine {
     private @Nullable String className;
 
     @Mixin
-    private JobOptions options =
-            new JobOptions(JobOption.REDUCERS, JobOption.SPLIT_SIZE, JobOption.ARG, JobOption.LIBRARY);
+    private JobOptions options = new JobOptions(
+            JobOption.REDUCERS, JobOption.SPLIT_SIZE, JobOption.ARG, JobOption.LIBRARY, JobOption.PRIORITY);
 
     @Mixin
     private ScriptOptions scripts = new ScriptOptions();

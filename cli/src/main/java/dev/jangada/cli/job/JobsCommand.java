@@ -2,6 +2,7 @@ package dev.jangada.cli.job;
 
 import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonGenerator;
+import dev.jangada.api.Priority;
 import dev.jangada.api.internal.text.PrintableText;
 import dev.jangada.cli.options.ClusterOptions;
 import dev.jangada.cli.options.ClusterReader;
@@ -55,6 +56,7 @@ import picocli.CommandLine.Parameters;
         footer = {
             "  jangada jobs list -o json",
             "  jangada jobs watch job-17",
+            "  jangada jobs priority job-17 high",
             "  jangada jobs cancel job-17 --reason 'wrong input'",
             "  jangada jobs resume job-17 --jar fixed.jar",
             "  jangada jobs explain job-17",
@@ -120,6 +122,9 @@ public final class JobsCommand {
 
     private void printStatus(JobStatus job) {
         terminal.out().println(JobReport.headline(job));
+        if (job.priority() != Priority.NORMAL) {
+            terminal.out().println("  priority " + job.priority().name().toLowerCase(Locale.ROOT));
+        }
         JobReport.suspension(job, terminal.out());
         if (job.summarized().isPresent()) {
             terminal.out().println("  note    only its summary is kept: its tasks and attempts were dropped");
@@ -258,6 +263,27 @@ public final class JobsCommand {
         }
     }
 
+    @Command(name = "priority", description = "Change the priority of a job that has not ended.")
+    void priority(
+            @Parameters(index = "0", paramLabel = "JOB", description = JOB_HELP) String job,
+            @Parameters(
+                            index = "1",
+                            paramLabel = "LEVEL",
+                            description =
+                                    "low, normal, high (before your other jobs) or urgent (before all users; operators only)")
+                    Priority priority,
+            @Mixin ClusterOptions options,
+            @Mixin OutputOption output) {
+        try (MasterClient client = options.client(terminal)) {
+            output.print(
+                    terminal,
+                    client.setPriority(job, priority),
+                    () -> terminal.out()
+                            .println(
+                                    job + " has the priority " + priority.name().toLowerCase(Locale.ROOT)));
+        }
+    }
+
     @Command(name = "cancel", description = "Cancel a job. Output that it has already published is kept.")
     void cancel(
             @Parameters(paramLabel = "JOB", description = JOB_HELP) String job,
@@ -293,6 +319,15 @@ public final class JobsCommand {
                         .println(job + " is " + info.getState().name().toLowerCase(Locale.ROOT) + why));
     }
 
+    /** The options in which a rerun may differ from the first job. */
+    static final class RerunOptions {
+        @Option(names = "--overwrite", description = "replace the existing output when the new job succeeds")
+        private boolean overwrite;
+
+        @Mixin
+        private PriorityOption priority = new PriorityOption();
+    }
+
     @Command(
             name = "rerun",
             description =
@@ -300,8 +335,7 @@ public final class JobsCommand {
                             + " it. The exit codes are those of 'jangada run'.")
     int rerun(
             @Parameters(paramLabel = "JOB", description = JOB_HELP) String job,
-            @Option(names = "--overwrite", description = "replace the existing output when the new job succeeds")
-                    boolean overwrite,
+            @Mixin RerunOptions changes,
             @Option(names = "--detach", description = "exit once the new job is accepted, without waiting for it")
                     boolean detach,
             @Option(names = "--timeout", paramLabel = "TIME", description = "maximum time to wait, such as 90s or 10m")
@@ -310,8 +344,10 @@ public final class JobsCommand {
             @Mixin TokenOptions tokens,
             @Mixin ClusterOptions options,
             @Mixin OutputOption output) {
-        RerunJobRequest.Builder request =
-                RerunJobRequest.newBuilder().setJob(job).setOverwrite(overwrite);
+        RerunJobRequest.Builder request = RerunJobRequest.newBuilder()
+                .setJob(job)
+                .setOverwrite(changes.overwrite)
+                .setPriority(changes.priority.encoded());
         try (MasterClient client = options.client(terminal)) {
             String id = tokens.submit(
                     terminal,

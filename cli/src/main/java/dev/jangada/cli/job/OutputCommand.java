@@ -80,6 +80,7 @@ public final class OutputCommand {
     int remove(
             @Parameters(paramLabel = "DIR", description = "the job's output directory") String directory,
             @Mixin TokenOptions tokens,
+            @Mixin PriorityOption priority,
             @Mixin ClusterOptions cluster) {
         if (directory.isBlank() || directory.startsWith(DataSetNames.PREFIX)) {
             throw CommandException.usage("specify an output directory; to delete a data set, use jangada data rm");
@@ -89,7 +90,8 @@ public final class OutputCommand {
                 cluster,
                 tokens,
                 JobRequests.files(AbsolutePaths.of(directory), false),
-                "the output " + directory);
+                "the output " + directory,
+                priority);
     }
 
     private static String json(OutputVerification found) {

@@ -18,9 +18,17 @@ final class RemovalJob {
      * @param name the description to use in the success message
      * @return the exit code
      */
-    static int run(Terminal terminal, ClusterOptions cluster, TokenOptions tokens, OutputTarget location, String name) {
+    static int run(
+            Terminal terminal,
+            ClusterOptions cluster,
+            TokenOptions tokens,
+            OutputTarget location,
+            String name,
+            PriorityOption priority) {
         try (MasterClient client = cluster.client(terminal)) {
-            String id = tokens.submit(terminal, token -> token.submitRemoval(client, location, terminal::printMessage));
+            String id = tokens.submit(
+                    terminal,
+                    token -> token.submitRemoval(client, location, priority.encoded(), terminal::printMessage));
             JobWaiter waiter = new JobWaiter(terminal, client, id, Optional.of(" --masters " + client.masters()))
                     .reportingSuccess(end -> terminal.printMessage("removed " + name));
             return tokens.token()

@@ -25,7 +25,7 @@ public final class Format {
     }
 
     /** Formats a size in decimal units, such as {@code 12.3 MB}. */
-    static String bytes(long number) {
+    public static String bytes(long number) {
         if (number < 1000) {
             return count(number, "byte");
         }

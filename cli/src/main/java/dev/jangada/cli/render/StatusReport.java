@@ -57,8 +57,17 @@ public final class StatusReport {
     }
 
     public static Table jobs(List<JobInfo> jobs) {
-        Table table =
-                new Table("JOB", "NAME", "STATE", "PROGRESS#", "ATTEMPTS#", "SUBMITTED", "DURATION#", "USER", "LABELS");
+        Table table = new Table(
+                "JOB",
+                "NAME",
+                "STATE",
+                "PROGRESS#",
+                "ATTEMPTS#",
+                "SUBMITTED",
+                "DURATION#",
+                "PRIORITY",
+                "USER",
+                "LABELS");
         for (JobInfo info : jobs) {
             JobStatus job = StatusDecoder.job(info);
             table.row(
@@ -69,6 +78,7 @@ public final class StatusReport {
                     job.attempts().started(),
                     Format.dateTime(job.times().submitted()),
                     job.duration().map(Format::duration).orElse(""),
+                    job.priority().name().toLowerCase(Locale.ROOT),
                     info.getSubmitter(),
                     new TreeMap<>(info.getLabelsMap())
                             .entrySet().stream().map(Object::toString).collect(Collectors.joining(",")));

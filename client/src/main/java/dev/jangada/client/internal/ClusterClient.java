@@ -17,6 +17,7 @@ import dev.jangada.client.internal.shipping.Token;
 import dev.jangada.client.spi.EmbeddedClusterProvider.RunningCluster;
 import dev.jangada.data.Warehouse;
 import dev.jangada.protocol.JobRequests;
+import dev.jangada.protocol.v1.JobPriority;
 import dev.jangada.protocol.v1.OutputTarget;
 import dev.jangada.protocol.v1.WriteMode;
 import dev.jangada.storage.AbsolutePaths;
@@ -109,7 +110,11 @@ final class ClusterClient implements Jangada {
                         DataSetNames.check(output.substring(DataSetNames.PREFIX.length())),
                         WriteMode.REPLACE)
                 : JobRequests.files(AbsolutePaths.of(output), false);
-        new ClusterJobHandle(masters, token.submitRemoval(masters, location, ClusterClient::log), token, () -> {})
+        new ClusterJobHandle(
+                        masters,
+                        token.submitRemoval(masters, location, JobPriority.NORMAL, ClusterClient::log),
+                        token,
+                        () -> {})
                 .await();
     }
 

@@ -1,5 +1,6 @@
 package dev.jangada.client.internal;
 
+import dev.jangada.api.Priority;
 import dev.jangada.client.JobCancelledException;
 import dev.jangada.client.JobExplanation;
 import dev.jangada.client.JobFailedException;
@@ -52,6 +53,11 @@ final class ClusterJobHandle implements JobHandle {
     @Override
     public JobStatus pause() {
         return StatusDecoder.job(masters.pause(id));
+    }
+
+    @Override
+    public JobStatus setPriority(Priority priority) {
+        return StatusDecoder.job(masters.setPriority(id, priority));
     }
 
     @Override

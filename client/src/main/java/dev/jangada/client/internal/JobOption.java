@@ -1,5 +1,6 @@
 package dev.jangada.client.internal;
 
+import dev.jangada.api.Priority;
 import dev.jangada.api.format.Codec;
 import dev.jangada.api.internal.text.ByteSizes;
 import dev.jangada.client.Job;
@@ -18,6 +19,10 @@ public enum JobOption {
     REDUCERS(Integer.class, "N", "number of reduce tasks, and thus of output parts; 0 runs only the --mapper"),
     SPLIT_SIZE(String.class, "SIZE", "input size of a map task, such as 256MiB or 2GB (default: grows with the input)"),
     ARG(String[].class, "KEY=VALUE", "an argument for the job; may be repeated"),
+    PRIORITY(
+            Priority.class,
+            "LEVEL",
+            "low, normal (default), high (before your other jobs) or urgent (before all users; operators only)"),
     LIBRARY(Path[].class, "FILE", "an additional jar that the job needs; may be repeated");
 
     private final Class<?> type;
@@ -60,7 +65,8 @@ public enum JobOption {
             case OUTPUT -> job.output(value);
             case OVERWRITE -> job.overwrite();
             case APPEND -> job.append();
-            case COMPRESS -> job.compress(codec(value));
+            case COMPRESS -> job.compress(constant(Codec.values(), "gzip or zstd", value));
+            case PRIORITY -> job.priority(constant(Priority.values(), "low, normal, high or urgent", value));
             case REDUCERS -> job.reducers(atLeastOne(value));
             case SPLIT_SIZE -> job.splitSize(ByteSizes.parse(option(), value));
             case LIBRARY -> job.library(Path.of(value));
@@ -74,13 +80,13 @@ public enum JobOption {
         };
     }
 
-    private Codec codec(String value) {
-        for (Codec codec : Codec.values()) {
-            if (codec.name().equalsIgnoreCase(value)) {
-                return codec;
+    private <E extends Enum<E>> E constant(E[] constants, String expected, String value) {
+        for (E constant : constants) {
+            if (constant.name().equalsIgnoreCase(value)) {
+                return constant;
             }
         }
-        throw invalid("gzip or zstd", value);
+        throw invalid(expected, value);
     }
 
     private int atLeastOne(String value) {

@@ -1,6 +1,7 @@
 package dev.jangada.console.http;
 
 import com.google.protobuf.Descriptors.Descriptor;
+import com.google.protobuf.Descriptors.EnumValueDescriptor;
 import com.google.protobuf.Descriptors.FieldDescriptor;
 import com.google.protobuf.Message;
 import dev.jangada.protocol.Errors;
@@ -13,6 +14,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Collectors;
 
 /**
  * Maps a path of the HTTP API to a method of the {@code Client} service. The request's fields become path or query
@@ -92,6 +94,11 @@ record Route(String verb, String path, MethodDescriptor<? extends Message, ? ext
                     "/v1/jobs/{job}/resume",
                     ClientGrpc.getResumeJobMethod(),
                     "Resume a paused or held job; changes.token makes the request idempotent"),
+            new Route(
+                    "POST",
+                    "/v1/jobs/{job}/priority",
+                    ClientGrpc.getSetJobPriorityMethod(),
+                    "Change the priority of a job"),
             new Route("POST", "/v1/jobs/{job}/rerun", ClientGrpc.getRerunJobMethod(), "Submit a job again"),
             new Route(
                     "POST",
@@ -178,6 +185,13 @@ record Route(String verb, String path, MethodDescriptor<? extends Message, ? ext
             case INT -> Integer.valueOf(checked(field, text, "[0-9]{1,9}", "a number of up to 9 digits"));
             case LONG -> Long.valueOf(checked(field, text, "[0-9]{1,18}", "a number of up to 18 digits"));
             case BOOLEAN -> Boolean.valueOf(checked(field, text, "true|false", "true or false"));
+            case ENUM -> {
+                String names = field.getEnumType().getValues().stream()
+                        .skip(1)
+                        .map(EnumValueDescriptor::getName)
+                        .collect(Collectors.joining("|"));
+                yield field.getEnumType().findValueByName(checked(field, text, names, "one of " + names));
+            }
             default -> text;
         };
     }

@@ -44,6 +44,11 @@ public record JobId(String value) {
         return c >= '0' && c <= '9';
     }
 
+    /** Returns the job's position among all submissions, from 1. The id must be one that the core has issued. */
+    public long number() {
+        return Long.parseLong(value.substring(value.lastIndexOf('-') + 1));
+    }
+
     // Ids define equals and hashCode explicitly because these methods are hot. The generated methods of a record use
     // method handles, which are slow until the JIT compiler has fully optimized them.
     @Override

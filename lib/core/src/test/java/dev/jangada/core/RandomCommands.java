@@ -1,5 +1,6 @@
 package dev.jangada.core;
 
+import dev.jangada.api.Priority;
 import dev.jangada.core.command.AttemptResult;
 import dev.jangada.core.command.AttemptStatistics;
 import dev.jangada.core.command.ClusterEvent;
@@ -56,8 +57,24 @@ final class RandomCommands {
         this.state = state;
     }
 
+    /** Makes an assignment name some of its worker's attempts, whether or not they may be preempted. */
+    private Command preempting(Command placed) {
+        Command.AssignAttempt assign = (Command.AssignAttempt) placed;
+        List<AttemptId> victims = state.trusted(assign.worker()).stream()
+                .flatMap(worker -> worker.liveById().stream())
+                .filter(attempt -> random.nextBoolean())
+                .map(Attempt::id)
+                .toList();
+        return new Command.AssignAttempt(assign.task(), assign.worker(), "drawn", false, victims);
+    }
+
     Command next() {
-        int dice = random.nextInt(110);
+        int dice = random.nextInt(116);
+        if (dice >= 110) {
+            return dice < 112
+                    ? new Command.SetPriority(anyJob(), Priority.values()[random.nextInt(Priority.values().length)])
+                    : placed().map(this::preempting).orElseGet(this::nonsense);
+        }
         if (dice >= 103) {
             return dice == 103 ? new Command.PauseJob(anyJob()) : resume().orElseGet(this::nonsense);
         }

@@ -1,5 +1,6 @@
 package dev.jangada.core;
 
+import dev.jangada.api.Priority;
 import dev.jangada.core.command.AttemptResult;
 import dev.jangada.core.command.AttemptStatistics;
 import dev.jangada.core.command.ClusterEvent;
@@ -43,6 +44,14 @@ final class TranscriptCommands {
             case "force" -> new Command.CancelJob(new JobId(rest.get(0)), text(rest, 1), true);
             case "forget-worker" -> new Command.ForgetWorker(worker(rest.get(0)));
             case "pause" -> new Command.PauseJob(new JobId(rest.get(0)));
+            case "priority" -> new Command.SetPriority(new JobId(rest.get(0)), Priority.valueOf(rest.get(1)));
+            case "preempt" ->
+                new Command.AssignAttempt(
+                        task(rest.get(0)),
+                        worker(rest.get(1)),
+                        "full",
+                        false,
+                        rest.stream().skip(2).map(TranscriptCommands::attempt).toList());
             case "resume-job" -> resume(rest);
             case "expire" -> new Command.ExpireJob(new JobId(rest.get(0)));
             case "summarize" -> new Command.SummarizeJob(new JobId(rest.get(0)));
@@ -127,6 +136,7 @@ final class TranscriptCommands {
             case "upload" ->
                 new Command.ReportUpload(attempt, worker, UploadResult.valueOf(rest.get(0)), text(rest, 1));
             case "release" -> new Command.ReleaseAttempt(attempt, worker, text(rest, 0));
+            case "killed" -> new Command.ReleaseAttempt(attempt, worker, text(rest, 0), true);
             default -> throw new IllegalArgumentException("no such command: " + verb);
         };
     }
@@ -184,7 +194,8 @@ final class TranscriptCommands {
                         labels,
                         value(words, "principal", ""),
                         value(words, "role", "").equals("operate"),
-                        Long.parseLong(value(words, "fingerprint", "0")))));
+                        Long.parseLong(value(words, "fingerprint", "0")),
+                        Priority.valueOf(value(words, "priority", "NORMAL")))));
     }
 
     private static AttemptStatistics statistics(List<String> words) {

@@ -2,11 +2,13 @@ package dev.jangada.protocol;
 
 import com.google.protobuf.ByteString;
 import com.google.protobuf.InvalidProtocolBufferException;
+import dev.jangada.api.Priority;
 import dev.jangada.api.internal.DataSetNames;
 import dev.jangada.protocol.v1.DataSetOutput;
 import dev.jangada.protocol.v1.DataSetRef;
 import dev.jangada.protocol.v1.FilesOutput;
 import dev.jangada.protocol.v1.InputPath;
+import dev.jangada.protocol.v1.JobPriority;
 import dev.jangada.protocol.v1.JobProgram;
 import dev.jangada.protocol.v1.JobRequest;
 import dev.jangada.protocol.v1.JobRequestOrBuilder;
@@ -63,10 +65,14 @@ public final class JobRequests {
                 .build();
     }
 
-    /** Returns the fingerprint of a request: a hash of everything but its submitter and labels. It is never 0. */
+    /** Returns the fingerprint of a request: a hash of everything but its submitter, labels and priority. It is never 0. */
     public static long fingerprint(JobRequest request) {
-        return fingerprint(
-                request.toBuilder().clearSubmitter().clearLabels().build().toByteArray());
+        return fingerprint(request.toBuilder()
+                .clearSubmitter()
+                .clearLabels()
+                .clearPriority()
+                .build()
+                .toByteArray());
     }
 
     /** Returns the fingerprint of a request to run a job again. */
@@ -81,6 +87,19 @@ public final class JobRequests {
 
     private static long fingerprint(byte[] bytes) {
         return UUID.nameUUIDFromBytes(bytes).getLeastSignificantBits(); // Its highest bit is always set.
+    }
+
+    public static JobPriority encode(Priority priority) {
+        return JobPriority.valueOf(priority.name());
+    }
+
+    /**
+     * Decodes a priority. An unspecified one is normal.
+     *
+     * @throws IllegalArgumentException if it is unknown
+     */
+    public static Priority decode(JobPriority priority) {
+        return priority == JobPriority.JOB_PRIORITY_UNSPECIFIED ? Priority.NORMAL : Priority.valueOf(priority.name());
     }
 
     /** Decodes the options for workers. The leader has refused any request in which they are malformed. */

@@ -57,9 +57,12 @@ public final class Access {
                 "Client/FindJob",
                 "Client/FindMissingArtifacts",
                 "Client/UploadArtifact",
+                "Client/ListUploads",
+                "Client/RemoveUploads",
                 "Client/QueryStorage",
                 "Client/CancelJob",
                 "Client/PauseJob",
+                "Client/SetJobPriority",
                 "Client/ResumeJob",
                 "Client/RerunJob",
                 "Client/GetJobLogs",
@@ -83,6 +86,7 @@ public final class Access {
                 "Peer/Handshake",
                 "Peer/FindMissingArtifacts",
                 "Peer/StoreArtifact",
+                "Peer/RemoveArtifacts",
                 "Peer/GetSamples",
                 RAFT);
         allow(EnumSet.of(Role.JOB), FETCH);

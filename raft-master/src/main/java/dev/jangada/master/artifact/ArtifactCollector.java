@@ -25,6 +25,7 @@ public final class ArtifactCollector implements AutoCloseable {
 
     private static final Logger LOG = LoggerFactory.getLogger(ArtifactCollector.class);
     private static final Duration INTERVAL = Duration.ofMinutes(10);
+    private static final long TRIM_SECONDS = 2;
 
     private final ReplicatedCore core;
     private final ArtifactStore store;
@@ -42,8 +43,9 @@ public final class ArtifactCollector implements AutoCloseable {
         });
     }
 
-    /** Starts collecting every ten minutes. */
-    public void start() {
+    /** Starts collecting every ten minutes, and checking every few seconds that the log has its space. */
+    public void start(UploadSpace space) {
+        var unusedTrim = thread.scheduleWithFixedDelay(space::trim, 0, TRIM_SECONDS, TimeUnit.SECONDS);
         var unused = thread.scheduleWithFixedDelay(
                 this::collectQuietly, INTERVAL.toMillis(), INTERVAL.toMillis(), TimeUnit.MILLISECONDS);
     }

@@ -10,7 +10,9 @@ import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -29,30 +31,27 @@ public final class ArtifactStore implements ArtifactRepository {
 
     private final Path directory;
     private final Path incoming;
-    private final ArtifactLimits limits;
     private final LongSupplier nanoTime;
     private final Map<String, Entry> entries = new HashMap<>();
     private long storedBytes;
-    private long reservedBytes;
     private long arrivals;
 
     /** A stored artifact. {@code askedNanos} is when it was last stored or reported as present. */
     private record Entry(long length, long askedNanos) {}
 
-    private ArtifactStore(Path directory, ArtifactLimits limits, LongSupplier nanoTime) {
+    private ArtifactStore(Path directory, LongSupplier nanoTime) {
         this.directory = directory;
         this.incoming = directory.resolve("incoming");
-        this.limits = limits;
         this.nanoTime = nanoTime;
     }
 
     /** Opens or creates the directory, and deletes incomplete uploads. */
-    public static ArtifactStore open(Path directory, ArtifactLimits limits) throws IOException {
-        return open(directory, limits, System::nanoTime);
+    public static ArtifactStore open(Path directory) throws IOException {
+        return open(directory, System::nanoTime);
     }
 
-    public static ArtifactStore open(Path directory, ArtifactLimits limits, LongSupplier nanoTime) throws IOException {
-        ArtifactStore store = new ArtifactStore(directory.toAbsolutePath(), limits, nanoTime);
+    public static ArtifactStore open(Path directory, LongSupplier nanoTime) throws IOException {
+        ArtifactStore store = new ArtifactStore(directory.toAbsolutePath(), nanoTime);
         store.scan();
         return store;
     }
@@ -105,12 +104,8 @@ public final class ArtifactStore implements ArtifactRepository {
     /** Deletes a corrupt file, so that the artifact is fetched from another master or uploaded again. */
     private void drop(String digest) {
         LOG.error("artifact is damaged on this disk and was dropped artifact={} directory={}", digest, directory);
-        synchronized (this) {
-            Entry entry = entries.remove(digest);
-            storedBytes -= entry == null ? 0 : entry.length();
-        }
         try {
-            Files.deleteIfExists(directory.resolve(digest));
+            delete(digest);
         } catch (IOException e) {
             LOG.warn("damaged artifact could not be deleted artifact={}", digest, e);
         }
@@ -121,31 +116,29 @@ public final class ArtifactStore implements ArtifactRepository {
         if (!DIGEST.matcher(digest).matches()) {
             throw new ArtifactException("'" + digest + "' is not an artifact digest (a SHA-256 in lower-case hex)");
         }
-        if (length < 0 || length > limits.artifactBytes()) {
-            throw new ArtifactException("artifact " + digest + " has " + length + " bytes, but the limit is "
-                    + limits.artifactBytes() + ": omit libraries that the cluster provides from the jar");
-        }
         Path file;
         synchronized (this) {
-            long taken = storedBytes + reservedBytes;
-            if (taken + length > limits.totalBytes()) {
-                throw new ArtifactException("there is no room for " + length + " more bytes: artifacts use " + taken
-                        + " of the " + limits.totalBytes()
-                        + " bytes that this master allows: try again when jobs have ended");
-            }
-            reservedBytes += length;
             file = incoming.resolve(digest + "." + arrivals++);
         }
-        try {
-            return new IncomingArtifact(this, digest, length, file);
-        } catch (IOException e) {
-            release(length);
-            throw e;
-        }
+        return new IncomingArtifact(this, digest, length, file);
     }
 
-    synchronized void release(long length) {
-        reservedBytes -= length;
+    @Override
+    public synchronized Map<String, Long> lengths() {
+        Map<String, Long> lengths = new LinkedHashMap<>();
+        entries.entrySet().stream()
+                .sorted(Comparator.comparingLong(entry -> entry.getValue().askedNanos()))
+                .forEach(entry -> lengths.put(entry.getKey(), entry.getValue().length()));
+        return lengths;
+    }
+
+    @Override
+    public synchronized void delete(String digest) throws IOException {
+        Entry entry = entries.remove(digest);
+        if (entry != null) {
+            storedBytes -= entry.length();
+            Files.deleteIfExists(directory.resolve(digest));
+        }
     }
 
     /** Moves a verified and synced file into the store. */
@@ -180,9 +173,7 @@ public final class ArtifactStore implements ArtifactRepository {
             });
             collected.sort(null);
             for (String digest : collected) {
-                Entry entry = entries.remove(digest);
-                storedBytes -= entry == null ? 0 : entry.length();
-                Files.deleteIfExists(directory.resolve(digest));
+                delete(digest);
             }
         }
         return collected;

@@ -64,7 +64,6 @@ final class IncomingArtifact implements ArtifactRepository.Incoming {
         channel.close();
         store.admit(digest, length, file);
         isOver = true;
-        store.release(length);
     }
 
     @Override
@@ -73,7 +72,6 @@ final class IncomingArtifact implements ArtifactRepository.Incoming {
             return;
         }
         isOver = true;
-        store.release(length);
         try {
             channel.close();
             Files.deleteIfExists(file);

@@ -1,13 +1,16 @@
 package dev.jangada.master.codec;
 
 import com.google.protobuf.ByteString;
+import dev.jangada.core.AttemptId;
 import dev.jangada.core.Blob;
 import dev.jangada.core.TaskId;
 import dev.jangada.core.command.Command;
 import dev.jangada.core.command.UploadResult;
+import dev.jangada.protocol.JobRequests;
 import dev.jangada.protocol.v1.AddSplitsCommand;
 import dev.jangada.protocol.v1.AssignAttemptCommand;
 import dev.jangada.protocol.v1.AttemptOutcome;
+import dev.jangada.protocol.v1.AttemptRef;
 import dev.jangada.protocol.v1.BeginIncarnationCommand;
 import dev.jangada.protocol.v1.BeginTermCommand;
 import dev.jangada.protocol.v1.CancelJobCommand;
@@ -31,6 +34,7 @@ import dev.jangada.protocol.v1.ResumeJobCommand;
 import dev.jangada.protocol.v1.ResumeWorkerCommand;
 import dev.jangada.protocol.v1.RetireWorkerCommand;
 import dev.jangada.protocol.v1.RevokeCommand;
+import dev.jangada.protocol.v1.SetPriorityCommand;
 import dev.jangada.protocol.v1.StartAttemptCommand;
 import dev.jangada.protocol.v1.SubmitJobCommand;
 import dev.jangada.protocol.v1.SummarizeJobCommand;
@@ -99,6 +103,7 @@ public final class CommandCodec {
                 new Command.ForgetJob(IdCodec.job(logged.getForgetJob().getJob()));
             case PAUSE_JOB ->
                 new Command.PauseJob(IdCodec.job(logged.getPauseJob().getJob()));
+            case SET_PRIORITY -> decode(logged.getSetPriority());
             case RESUME_JOB -> decode(logged.getResumeJob());
             case EXPIRE_JOB ->
                 new Command.ExpireJob(IdCodec.job(logged.getExpireJob().getJob()));
@@ -152,11 +157,16 @@ public final class CommandCodec {
                 new Command.ReleaseAttempt(
                         IdCodec.decode(logged.getReleaseAttempt().getAttempt()),
                         IdCodec.decode(logged.getReleaseAttempt().getWorker()),
-                        logged.getReleaseAttempt().getReason());
+                        logged.getReleaseAttempt().getReason(),
+                        logged.getReleaseAttempt().getExecutorKilled());
             case REPORT_UPLOAD -> decode(logged.getReportUpload());
             case REPORT_OUTPUT_LOST -> decode(logged.getReportOutputLost());
             default -> throw new IllegalStateException("not about an attempt: " + logged.getCommandCase());
         };
+    }
+
+    private static Command decode(SetPriorityCommand command) throws MalformedMessageException {
+        return new Command.SetPriority(IdCodec.job(command.getJob()), SpecCodec.decode(command.getPriority()));
     }
 
     private static Command decode(ResumeJobCommand command) throws MalformedMessageException {
@@ -172,8 +182,12 @@ public final class CommandCodec {
 
     private static Command decode(AssignAttemptCommand command) throws MalformedMessageException {
         TaskId task = IdCodec.task(command.getJob(), command.getStage(), command.getIndex());
+        List<AttemptId> preempted = new ArrayList<>();
+        for (AttemptRef attempt : command.getPreemptedList()) {
+            preempted.add(IdCodec.decode(attempt));
+        }
         return new Command.AssignAttempt(
-                task, IdCodec.decode(command.getWorker()), command.getReason(), command.getSpeculative());
+                task, IdCodec.decode(command.getWorker()), command.getReason(), command.getSpeculative(), preempted);
     }
 
     private static Command decode(AddSplitsCommand command) throws MalformedMessageException {
@@ -284,6 +298,9 @@ public final class CommandCodec {
                             .setIndex(command.task().index())
                             .setWorker(IdCodec.encode(command.worker()))
                             .setReason(command.reason())
+                            .addAllPreempted(command.preempted().stream()
+                                    .map(IdCodec::encode)
+                                    .toList())
                             .setSpeculative(command.isSpeculative()))
                     .build();
         }
@@ -362,6 +379,15 @@ public final class CommandCodec {
         }
 
         @Override
+        public LoggedCommand setPriority(Command.SetPriority command) {
+            return LoggedCommand.newBuilder()
+                    .setSetPriority(SetPriorityCommand.newBuilder()
+                            .setJob(command.job().value())
+                            .setPriority(JobRequests.encode(command.priority())))
+                    .build();
+        }
+
+        @Override
         public LoggedCommand resumeJob(Command.ResumeJob command) {
             return LoggedCommand.newBuilder()
                     .setResumeJob(ResumeJobCommand.newBuilder()
@@ -382,6 +408,7 @@ public final class CommandCodec {
         public LoggedCommand releaseAttempt(Command.ReleaseAttempt command) {
             return LoggedCommand.newBuilder()
                     .setReleaseAttempt(ReleaseAttemptCommand.newBuilder()
+                            .setExecutorKilled(command.isExecutorKilled())
                             .setAttempt(IdCodec.encode(command.attempt()))
                             .setWorker(IdCodec.encode(command.worker()))
                             .setReason(command.reason()))

@@ -2,6 +2,7 @@ package dev.jangada.master.codec;
 
 import dev.jangada.core.event.HistoryEntry;
 import dev.jangada.core.event.JobHistoryEvent;
+import dev.jangada.protocol.JobRequests;
 import dev.jangada.protocol.v1.SavedAttemptEnded;
 import dev.jangada.protocol.v1.SavedCheckpointWritten;
 import dev.jangada.protocol.v1.SavedCleanupSkipped;
@@ -98,6 +99,11 @@ final class HistoryCodec {
         }
 
         @Override
+        public SavedHistoryEntry.Builder priorityChanged(JobHistoryEvent.PriorityChanged event) {
+            return saved.setPriorityChanged(JobRequests.encode(event.priority()));
+        }
+
+        @Override
         public SavedHistoryEntry.Builder cleanupSkipped(JobHistoryEvent.CleanupSkipped event) {
             return saved.setCleanupSkipped(SavedCleanupSkipped.newBuilder().setReason(event.reason()));
         }
@@ -172,6 +178,7 @@ final class HistoryCodec {
             case TASK_REQUEUED -> decode(entry.getTaskRequeued());
             case RECORD_SKIPPED -> decode(entry.getRecordSkipped());
             case SUSPENSION_CHANGED -> new JobHistoryEvent.SuspensionChanged(entry.getSuspensionChanged());
+            case PRIORITY_CHANGED -> new JobHistoryEvent.PriorityChanged(SpecCodec.decode(entry.getPriorityChanged()));
             case CLEANUP_SKIPPED ->
                 new JobHistoryEvent.CleanupSkipped(entry.getCleanupSkipped().getReason());
             case STEP_BEGAN ->

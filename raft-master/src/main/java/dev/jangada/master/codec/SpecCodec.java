@@ -1,5 +1,6 @@
 package dev.jangada.master.codec;
 
+import dev.jangada.api.Priority;
 import dev.jangada.core.Limits;
 import dev.jangada.core.command.HoldPolicy;
 import dev.jangada.core.command.JobOrigin;
@@ -9,6 +10,7 @@ import dev.jangada.protocol.v1.Argument;
 import dev.jangada.protocol.v1.DataSetRef;
 import dev.jangada.protocol.v1.InputPath;
 import dev.jangada.protocol.v1.JobOptions;
+import dev.jangada.protocol.v1.JobPriority;
 import dev.jangada.protocol.v1.JobProgram;
 import dev.jangada.protocol.v1.JobRequest;
 import dev.jangada.protocol.v1.Nothing;
@@ -35,6 +37,7 @@ public final class SpecCodec {
                 .setPrincipal(spec.origin().principal())
                 .setOperator(spec.origin().isOperator())
                 .setFingerprint(spec.origin().fingerprint())
+                .setPriority(JobRequests.encode(spec.origin().priority()))
                 .putAllLabels(spec.origin().labels());
         for (JobSpec.Argument argument : spec.arguments()) {
             request.addArguments(Argument.newBuilder().setKey(argument.key()).setValue(argument.value()));
@@ -59,6 +62,7 @@ public final class SpecCodec {
         Optional<JobSpec.Output> output =
                 request.hasOutput() ? Optional.of(decode(request.getOutput())) : Optional.empty();
         JobSpec.Options options = decode(request.getOptions());
+        Priority priority = decode(request.getPriority());
         return MalformedMessageException.checked(
                 "job",
                 () -> new JobSpec(
@@ -75,7 +79,12 @@ public final class SpecCodec {
                                 new TreeMap<>(request.getLabelsMap()),
                                 request.getPrincipal(),
                                 request.getOperator(),
-                                request.getFingerprint())));
+                                request.getFingerprint(),
+                                priority)));
+    }
+
+    public static Priority decode(JobPriority priority) throws MalformedMessageException {
+        return MalformedMessageException.checked("priority", () -> JobRequests.decode(priority));
     }
 
     public static JobProgram encode(JobSpec.Program program) {

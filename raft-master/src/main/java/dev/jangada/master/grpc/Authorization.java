@@ -58,6 +58,8 @@ public final class Authorization implements ServerInterceptor {
             "RerunJob",
             "CancelJob",
             "PauseJob",
+            "SetJobPriority",
+            "RemoveUploads",
             "ResumeJob",
             "DrainWorker",
             "ResumeWorker",
@@ -227,7 +229,8 @@ public final class Authorization implements ServerInterceptor {
                     String id = value instanceof NewMaster master
                             ? master.getId()
                             : value instanceof String text ? text : "";
-                    if (field.getName().matches("job|worker|to|add|remove|subject") && id.matches("[\\w./-]{1,120}")) {
+                    if (field.getName().matches("job|worker|to|add|remove|subject|digest")
+                            && id.matches("[\\w./-]{1,120}")) {
                         objects.append(' ').append(field.getName()).append('=').append(id);
                     }
                 });

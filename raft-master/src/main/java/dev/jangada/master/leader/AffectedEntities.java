@@ -112,6 +112,11 @@ final class AffectedEntities implements Event.Visitor {
     }
 
     @Override
+    public void priorityChanged(Event.PriorityChanged event) {
+        jobs.add(event.job());
+    }
+
+    @Override
     public void suspensionChanged(Event.OfSuspension event) {
         jobs.add(event.job());
         moved.add(event.job());

@@ -20,6 +20,9 @@ final class CommandSize {
         if (command instanceof Command.AddSplits splits) {
             return SMALL + splits.splits().stream().mapToInt(Blob::size).sum();
         }
+        if (command instanceof Command.AssignAttempt assign) {
+            return SMALL * (1 + assign.preempted().size());
+        }
         if (command instanceof Command.CommitAttempt commit) {
             return SMALL + of(commit.result()) + of(commit.statistics().hotKey());
         }

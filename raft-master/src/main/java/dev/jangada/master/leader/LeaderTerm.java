@@ -110,7 +110,8 @@ public final class LeaderTerm {
     /** Runs the policies that are due, proposes queued commands, and sends directives to workers. */
     public void act() {
         long now = clock.getAsLong();
-        if (now >= nextTickMillis) {
+        boolean isTick = now >= nextTickMillis;
+        if (isTick) {
             nextTickMillis = now + context.settings().tick().toMillis();
             recordTime();
             propose(core.read(this::maintenanceCommands));
@@ -123,6 +124,9 @@ public final class LeaderTerm {
             List<Command> assignments = core.read(scheduler::place);
             mayPlace = assignments.size() == Scheduler.MAX_ASSIGNMENTS_PER_ROUND;
             propose(assignments);
+        }
+        if (isTick && !mayPlace) {
+            propose(core.read(scheduler::preempt));
         }
         proposals.flush();
         for (WorkerSession blocked : sessions.sendDirectives(now)) {

@@ -26,11 +26,14 @@ final class PendingCommands {
     private final Set<AttemptId> ending = new HashSet<>();
     private final Map<WorkerRef, Set<AttemptId>> endingOf = new HashMap<>();
     private final Set<Object> proposed = new HashSet<>();
+    /** These are not {@link #ending}: the core may refuse to preempt them, so their outcomes must still be proposed. */
+    private final Set<AttemptId> preempted = new HashSet<>();
 
     /** Records that {@code command} is in flight. */
     void add(Command command) {
         if (command instanceof Command.AssignAttempt assign) {
             assigning.put(assign.task(), assign.worker());
+            preempted.addAll(assign.preempted());
             assigningTo
                     .computeIfAbsent(assign.worker(), worker -> new LinkedHashSet<>())
                     .add(assign.task());
@@ -50,6 +53,7 @@ final class PendingCommands {
     void remove(Command command) {
         if (command instanceof Command.AssignAttempt assign) {
             assigning.remove(assign.task());
+            assign.preempted().forEach(preempted::remove);
             Set<TaskId> tasks = assigningTo.get(assign.worker());
             if (tasks != null && tasks.remove(assign.task()) && tasks.isEmpty()) {
                 assigningTo.remove(assign.worker());
@@ -71,6 +75,13 @@ final class PendingCommands {
     /** Returns the tasks with an assignment in flight. */
     Set<TaskId> assigning() {
         return Collections.unmodifiableSet(assigning.keySet());
+    }
+
+    /** Returns a copy of the attempts whose outcome or preemption is in flight. */
+    Set<AttemptId> endingOrPreempted() {
+        Set<AttemptId> all = new HashSet<>(ending);
+        all.addAll(preempted);
+        return all;
     }
 
     /** Returns whether an outcome of {@code attempt} is in flight. */

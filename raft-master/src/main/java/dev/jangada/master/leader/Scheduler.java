@@ -18,6 +18,7 @@ import dev.jangada.core.policy.Liveness;
 import dev.jangada.core.policy.Placement;
 import dev.jangada.core.policy.QueueDepth;
 import dev.jangada.core.policy.Retention;
+import dev.jangada.core.policy.ShareTracker;
 import dev.jangada.core.policy.Speculation;
 import dev.jangada.core.policy.StallDetector;
 import dev.jangada.core.policy.Timeouts;
@@ -40,7 +41,7 @@ import java.util.function.LongSupplier;
  * Runs the core's scheduling, liveness and retention policies on the replicated state, the soft state and the commands
  * in flight, and returns the commands to propose.
  *
- * <p>Owned by the leader loop. {@link #atTick} and {@link #place} run under the state lock.
+ * <p>Owned by the leader loop. {@link #atTick}, {@link #place} and {@link #preempt} run under the state lock.
  */
 final class Scheduler implements WorkerReports.Listener {
     /** Maximum number of log tails to save when a worker is fenced. A job keeps no more than this. */
@@ -61,6 +62,7 @@ final class Scheduler implements WorkerReports.Listener {
     private final WorkerSessions sessions;
     private final WorkerHealth health;
     private final StallDetector stalls = new StallDetector();
+    private final ShareTracker shares = new ShareTracker();
     private final AttemptActivityTracker activityTracker;
     private final LongSupplier clock;
     private final LongSupplier wallClock;
@@ -249,7 +251,33 @@ final class Scheduler implements WorkerReports.Listener {
         return open.isEmpty()
                 ? List.of()
                 : List.copyOf(Placement.assign(
-                        state, open, withheld(state), MAX_ASSIGNMENTS_PER_ROUND, wallClock.getAsLong(), exclusion));
+                        state,
+                        open,
+                        withheld(state),
+                        MAX_ASSIGNMENTS_PER_ROUND,
+                        wallClock.getAsLong(),
+                        exclusion,
+                        shares(state)));
+    }
+
+    /** Returns assignments that stop other attempts. Call it once per tick, when no free capacity is left to use. */
+    List<Command> preempt(ClusterState state) {
+        List<WorkerRef> workers = sessions.registered().stream()
+                .map(session -> session.ref().orElseThrow())
+                .toList();
+        return List.copyOf(Placement.preempt(
+                state,
+                workers,
+                withheld(state),
+                MAX_ASSIGNMENTS_PER_ROUND,
+                wallClock.getAsLong(),
+                exclusion,
+                shares(state)));
+    }
+
+    private ShareTracker shares(ClusterState state) {
+        shares.update(state, pendingCommands.assigning(), pendingCommands.endingOrPreempted(), clock.getAsLong());
+        return shares;
     }
 
     /**

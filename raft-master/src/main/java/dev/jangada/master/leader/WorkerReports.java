@@ -209,7 +209,8 @@ final class WorkerReports {
                         AccountingCodec.statistics(
                                 outcome.getRunMillis(), outcome.getCommitted().getHotKey(), outcome.getUsage()));
             case FAILED -> new Command.FailAttempt(attempt, worker, AttemptCodec.decode(outcome.getFailed()));
-            case RELEASED -> new Command.ReleaseAttempt(attempt, worker, outcome.getReleased());
+            case RELEASED ->
+                new Command.ReleaseAttempt(attempt, worker, outcome.getReleased(), outcome.getExecutorKilled());
             case OUTCOME_NOT_SET -> throw new MalformedMessageException(attempt + " ended without an outcome");
         };
         if (outcome.hasCommitted()) {

@@ -168,6 +168,7 @@ public final class JobView {
         info.setName(spec.name())
                 .setProgram(SpecCodec.encode(spec.program()))
                 .setSubmitter(spec.origin().submitter())
+                .setPriority(JobRequests.encode(spec.origin().priority()))
                 .putAllLabels(spec.origin().labels());
         spec.output().map(SpecCodec::encode).ifPresent(info::setOutput);
         for (JobSpec.Input input : spec.inputs()) {

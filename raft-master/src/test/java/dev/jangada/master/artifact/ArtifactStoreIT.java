@@ -28,7 +28,7 @@ class ArtifactStoreIT {
 
     @BeforeEach
     void open() throws IOException {
-        store = ArtifactStore.open(base, new ArtifactLimits(100, 150), () -> now);
+        store = ArtifactStore.open(base, () -> now);
     }
 
     private static String digest(byte[] bytes) {
@@ -113,16 +113,6 @@ class ArtifactStoreIT {
         assertThatThrownBy(() -> store.receive("../../etc/passwd", 1)).isInstanceOf(ArtifactException.class);
         assertThatThrownBy(() -> store.open("../identity")).isInstanceOf(ArtifactException.class);
         assertThat(store.holds("incoming")).isFalse();
-    }
-
-    @Test
-    void limitsIncludeUploadsInProgress() throws IOException {
-        assertThatThrownBy(() -> store.receive(DIGEST, 101)).hasMessageContaining("the limit is 100");
-        try (ArtifactRepository.Incoming incoming = store.receive(DIGEST, 90)) {
-            assertThat(incoming).isNotNull();
-            assertThatThrownBy(() -> store.receive(DIGEST, 61)).hasMessageContaining("no room for 61 more bytes");
-        }
-        store.receive(DIGEST, 61).close();
     }
 
     @Test

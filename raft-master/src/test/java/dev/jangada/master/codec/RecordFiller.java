@@ -1,5 +1,6 @@
 package dev.jangada.master.codec;
 
+import dev.jangada.api.Priority;
 import dev.jangada.core.Blob;
 import dev.jangada.core.CounterSet;
 import dev.jangada.core.JobId;
@@ -74,7 +75,8 @@ final class RecordFiller {
                     new TreeMap<>(Map.of("key " + number, "value " + number)),
                     "principal " + number,
                     true,
-                    7);
+                    7,
+                    Priority.HIGH);
         } else if (raw == Blob.class) {
             return Blob.copyOf(new byte[] {(byte) number, (byte) (number >> 8)});
         } else if (raw.isEnum()) {

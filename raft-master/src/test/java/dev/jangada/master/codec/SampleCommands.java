@@ -1,5 +1,6 @@
 package dev.jangada.master.codec;
 
+import dev.jangada.api.Priority;
 import dev.jangada.core.AttemptId;
 import dev.jangada.core.Blob;
 import dev.jangada.core.CounterSet;
@@ -46,7 +47,7 @@ public final class SampleCommands {
     static final CounterSet COUNTERS = new CounterSet(new TreeMap<>(Map.of("records", 5L, "lines", -1L)));
     static final PartMetadata PART = new PartMetadata("part-r-00001", 10, 200, 0xFEDCBA98);
     static final JobOrigin ORIGIN =
-            new JobOrigin("ana", new TreeMap<>(Map.of("team", "ads", "run", "7")), "", false, -7);
+            new JobOrigin("ana", new TreeMap<>(Map.of("team", "ads", "run", "7")), "", false, -7, Priority.HIGH);
     static final AttemptStatistics STATISTICS = new AttemptStatistics(70, "the", 5_000, new TaskUsage(50, 4, 3, 12));
 
     private SampleCommands() {}
@@ -103,14 +104,15 @@ public final class SampleCommands {
                 new Command.CancelJob(JOB, "it hangs", true),
                 new Command.TimeOutAttempt(MAP_ATTEMPT, REF, 600_001, "about to wait"),
                 new Command.ExpireJob(JOB),
+                new Command.SetPriority(JOB, Priority.HIGH),
                 new Command.PauseJob(JOB),
                 new Command.ResumeJob(
                         JOB, new ResumeRequest("token", List.of("ef".repeat(32)), Optional.of(3), 2, true)),
-                new Command.AssignAttempt(MAP_ATTEMPT.task(), REF, "slow", true),
+                new Command.AssignAttempt(MAP_ATTEMPT.task(), REF, "slow", true, List.of(REDUCE_ATTEMPT)),
                 new Command.StartAttempt(MAP_ATTEMPT, REF),
                 new Command.RequestCommit(MAP_ATTEMPT, REF),
                 new Command.AddSplits(MAP_ATTEMPT, REF, 4, List.of(Blob.copyOf(new byte[] {9}), Blob.EMPTY)),
-                new Command.ReleaseAttempt(MAP_ATTEMPT, REF, "drained"),
+                new Command.ReleaseAttempt(MAP_ATTEMPT, REF, "drained", true),
                 new Command.ReportOutputLost(REDUCE_ATTEMPT, REF, MAP_ATTEMPT, FetchErrorKind.MISSING, "404"),
                 new Command.ReportOutputLost(REDUCE_ATTEMPT, REF, MAP_ATTEMPT, FetchErrorKind.CORRUPT, "crc"),
                 new Command.ReportOutputLost(REDUCE_ATTEMPT, REF, MAP_ATTEMPT, FetchErrorKind.UNREACHABLE, "refused"),

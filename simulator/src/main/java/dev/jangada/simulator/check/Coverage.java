@@ -129,6 +129,8 @@ public enum Coverage {
     COMMIT_RIGHT_GRANTED,
     /** An attempt got the right to commit after an earlier attempt of its task had held it. */
     COMMIT_RIGHT_PASSED_ON,
+    /** An attempt was stopped for a task of another job. */
+    ATTEMPT_PREEMPTED,
     /** An output was published with the side file of a map. */
     SIDE_FILE_PUBLISHED,
     /** A PUBLISH attempt found the output already published. */

@@ -153,6 +153,14 @@ public enum SimCheck {
     LOG_TIME_IS_ELAPSED,
     /** A minority of wrong clocks does not change the dates that are shown. */
     DATES_FOLLOW_MAJORITY,
+    /** An attempt is preempted only for a higher priority, or for a user who has at least two slots fewer. */
+    PREEMPTION_IS_JUSTIFIED,
+    /** An attempt that publishes, cleans up or holds the right to commit is never preempted. */
+    PUBLISHER_IS_NOT_PREEMPTED,
+    /** A preemption spends no budget. */
+    PREEMPTION_SPARES_BUDGETS,
+    /** Without faults, a job that is entitled to the slot of another gets it within seconds. */
+    SHARE_IS_ENFORCED,
     /** Production code throws no exception. */
     NO_CRASH,
     /** The Raft model itself is safe: a term has one leader, and committed entries never change. */

@@ -54,6 +54,7 @@ public final class ScheduleGenerator {
         faults = isFaultFree ? faults : new ScheduleGenerator(seed + 0x511E).withLastingFault(faults, masters, workers);
         faults = isFaultFree ? faults : new ScheduleGenerator(seed + 0x5B11).withSplitWorkers(faults, hosts);
         faults = isFaultFree ? faults : new ScheduleGenerator(seed + 0x4E5E).withSuspensions(faults, jobs);
+        faults = isFaultFree ? faults : new ScheduleGenerator(seed + 0x54A2).withContention(faults, jobs);
         return new Schedule(seed, mode, masters, slots, hosts, snapshotEvery, jobs, faults, rates, Map.of(), false);
     }
 
@@ -120,6 +121,7 @@ public final class ScheduleGenerator {
                     && kind != SimFault.Kind.REST_WORKER
                     && kind != SimFault.Kind.PAUSE_JOB
                     && kind != SimFault.Kind.BUG_IN_JOB
+                    && !kind.isContention()
                     && !kind.isLasting()
                     && random.nextInt(3) == 0) {
                 kinds.add(kind);
@@ -213,6 +215,22 @@ public final class ScheduleGenerator {
         return all;
     }
 
+    /** In one run in five with several jobs, the first job has long tasks, and the priority of each job changes. */
+    private List<SimFault> withContention(List<SimFault> faults, List<SimJobPlan> jobs) {
+        if (jobs.size() < 2 || random.nextInt(5) > 0) {
+            return faults;
+        }
+        List<SimFault> all = new ArrayList<>(faults);
+        all.add(new SimFault(0, SimFault.Kind.LONG_JOB, 0, 0, 3 * EventQueue.SECOND));
+        for (SimJobPlan job : jobs) {
+            long at = job.submitAt() + random.nextLong(EventQueue.SECOND);
+            all.add(new SimFault(
+                    at, SimFault.Kind.SET_PRIORITY, job.number(), job.number() == 0 ? any(0, 1) : any(1, 2, 3), 0));
+        }
+        all.sort(Comparator.comparingLong(SimFault::at));
+        return all;
+    }
+
     private SimFault fault(SimFault.Kind kind, int masters, int workers) {
         long at = random.nextLong(FAULTS_UNTIL);
         long length = any(50, 300, 1_500, 3_000, 7_000) * EventQueue.MILLI;
@@ -225,7 +243,8 @@ public final class ScheduleGenerator {
             case JUMP_CLOCK ->
                 new SimFault(
                         at, kind, master, 0, any(-3 * DAY_SECONDS, -5, 3_600, 2 * DAY_SECONDS) * EventQueue.SECOND);
-            case CRASH_ALL_MASTERS, PAUSE_JOB, BUG_IN_JOB -> new SimFault(at, kind, 0, 0, length);
+            case CRASH_ALL_MASTERS, PAUSE_JOB, BUG_IN_JOB, LONG_JOB, SET_PRIORITY ->
+                new SimFault(at, kind, 0, 0, length);
             case CRASH_WORKER, FORGET_WORKER, KILL_WORKER, PAUSE_WORKER, DOUBLE_WORKER, DRAIN_WORKER, REST_WORKER ->
                 new SimFault(at, kind, worker, 0, length);
             case FREEZE_LEADER, UNPLUG_LEADER, CUT_LEADER_FROM_WORKERS -> new SimFault(at, kind, master, 0, 0);

@@ -42,6 +42,10 @@ public record SimFault(long at, Kind kind, int target, int other, long length) {
         PAUSE_JOB,
         /** A job has a bug in its last step. It is held, and resumed from step {@code other} with a wrong and a fixed jar. */
         BUG_IN_JOB,
+        /** Each map and reduce attempt of a job takes {@code length}. If {@code other} is 1, so do its other attempts. */
+        LONG_JOB,
+        /** A job gets the priority with the ordinal {@code other}. */
+        SET_PRIORITY,
         /** All messages from one node to another are lost. */
         CUT,
         /** A node is cut off from all other nodes, in both directions. */
@@ -60,6 +64,11 @@ public record SimFault(long at, Kind kind, int target, int other, long length) {
         FREEZE_WORKER,
         /** The workers on hosts with numbers below {@code target} are permanently partitioned from the rest. */
         SPLIT_WORKERS;
+
+        /** Returns whether this only makes jobs compete for slots, and breaks nothing. */
+        public boolean isContention() {
+            return this == LONG_JOB || this == SET_PRIORITY;
+        }
 
         /** Returns whether the fault is never healed. Jobs must still end. */
         boolean isLasting() {

@@ -76,6 +76,7 @@ final class ArtifactUpload implements ClientResponseObserver<ArtifactChunk, Uplo
                         .setHeader(view.header())
                         .setDigest(digest)
                         .setLength(bytes.length)
+                        .setUser(System.getProperty("user.name", ""))
                         .build();
                 ArtifactUpload upload = new ArtifactUpload(first, bytes, progress);
                 done = done.thenCompose(previous -> {

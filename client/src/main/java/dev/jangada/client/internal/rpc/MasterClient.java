@@ -1,6 +1,7 @@
 package dev.jangada.client.internal.rpc;
 
 import com.google.protobuf.Message;
+import dev.jangada.api.Priority;
 import dev.jangada.client.InterruptedCallException;
 import dev.jangada.client.InvalidJobException;
 import dev.jangada.client.NoLeaderException;
@@ -8,6 +9,7 @@ import dev.jangada.client.RefusedException;
 import dev.jangada.client.address.HostPort;
 import dev.jangada.client.address.MasterAddresses;
 import dev.jangada.data.Warehouse;
+import dev.jangada.protocol.JobRequests;
 import dev.jangada.protocol.MessageHeaders;
 import dev.jangada.protocol.v1.CancelJobRequest;
 import dev.jangada.protocol.v1.ChangeMastersRequest;
@@ -31,6 +33,7 @@ import dev.jangada.protocol.v1.PauseJobRequest;
 import dev.jangada.protocol.v1.RerunJobRequest;
 import dev.jangada.protocol.v1.ResumeChanges;
 import dev.jangada.protocol.v1.ResumeJobRequest;
+import dev.jangada.protocol.v1.SetJobPriorityRequest;
 import dev.jangada.protocol.v1.SubmitJobRequest;
 import dev.jangada.protocol.v1.TransferLeadershipRequest;
 import dev.jangada.protocol.v1.WorkerInfo;
@@ -368,6 +371,13 @@ public final class MasterClient implements AutoCloseable {
                         PauseJobRequest.newBuilder().setJob(job).build(),
                         "jobs status " + job)
                 .getJob();
+    }
+
+    /** Changes the priority of a job and returns its new state. */
+    public JobInfo setPriority(String job, Priority priority) {
+        SetJobPriorityRequest.Builder request =
+                SetJobPriorityRequest.newBuilder().setJob(job).setPriority(JobRequests.encode(priority));
+        return ask(ClientGrpc.getSetJobPriorityMethod(), request.build()).getJob();
     }
 
     /** Uploads any missing artifacts and requests that a job resume. The answer appears in the job's state. */

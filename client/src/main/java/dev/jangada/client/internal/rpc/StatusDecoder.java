@@ -65,6 +65,7 @@ public final class StatusDecoder {
                 info.getName(),
                 program(info.getProgram()),
                 state(info.getState()),
+                JobRequests.decode(info.getPriority()),
                 reason(info),
                 info.getProgress(),
                 info.hasRemainingMillis()

@@ -236,6 +236,7 @@ public record JobSubmission(JobRequest request, Map<String, byte[]> artifacts, O
                 .setName(job.name())
                 .setSubmitter(System.getProperty("user.name", ""))
                 .putAllLabels(job.labels())
+                .setPriority(JobRequests.encode(job.priority()))
                 .setProgram(program(job, embedded))
                 .setWorkerOptions(workerOptions(job).toByteString())
                 .addAllArtifacts(artifacts.keySet())

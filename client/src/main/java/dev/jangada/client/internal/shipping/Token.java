@@ -8,6 +8,8 @@ import dev.jangada.client.internal.rpc.MasterClient;
 import dev.jangada.protocol.JobRequests;
 import dev.jangada.protocol.v1.FindJobResponse;
 import dev.jangada.protocol.v1.JobPhase;
+import dev.jangada.protocol.v1.JobPriority;
+import dev.jangada.protocol.v1.JobRequest;
 import dev.jangada.protocol.v1.OutputTarget;
 import java.util.Map;
 import java.util.Optional;
@@ -50,8 +52,11 @@ public record Token(String text, boolean isGiven, boolean retriesFailed) {
     }
 
     /** Submits the job that removes an output or a data set, or attaches to it. Returns its id. */
-    public String submitRemoval(MasterClient masters, OutputTarget location, Consumer<String> notices) {
-        JobSubmission removal = new JobSubmission(JobRequests.removal(location), Map.of(), Optional.empty());
+    public String submitRemoval(
+            MasterClient masters, OutputTarget location, JobPriority priority, Consumer<String> notices) {
+        JobRequest request =
+                JobRequests.removal(location).toBuilder().setPriority(priority).build();
+        JobSubmission removal = new JobSubmission(request, Map.of(), Optional.empty());
         Supplier<JobSubmission> checked = () -> {
             SharedPathCheck.checkRemoval(masters, location);
             return removal;

@@ -7,6 +7,7 @@ import dev.jangada.protocol.ResourceUse;
 import dev.jangada.protocol.v1.MasterInfo;
 import dev.jangada.protocol.v1.Problem;
 import dev.jangada.protocol.v1.Severity;
+import dev.jangada.protocol.v1.UploadShortage;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -198,14 +199,22 @@ final class MasterProblems {
     private static void addDisk(MasterInfo master, List<Problem> problems) {
         String subject = "master/" + master.getId();
         String disk = "The disk of master " + master.getId();
-        if (ResourceUse.isDiskFull(master.getResources())) {
+        UploadShortage shortage = master.getUploadShortage();
+        boolean isFull = ResourceUse.isDiskFull(master.getResources());
+        if (isFull || shortage.getMissingBytes() > 0) {
+            boolean hasUploads = shortage.getUsedBytes() > 0;
             problems.add(Problems.of(
                     EventKind.DISK_FULL,
                     subject,
-                    disk + " is full: " + Problems.freeSpace(master.getResources()) + ".",
-                    "A master exits when it cannot write. Free space on the disk, but "
-                            + "never delete files in the master's directory.",
-                    ""));
+                    disk + (isFull ? " is full: " : " is nearly full: ") + Problems.freeSpace(master.getResources())
+                            + ".",
+                    "The master refuses uploads, and exits when it cannot write. Enlarge the disk or delete other files"
+                            + " on it, but never delete files in the master's directory."
+                            + (hasUploads
+                                    ? " Uploads take " + Phrases.bytes(shortage.getUsedBytes())
+                                            + ", and are deleted when their jobs end or are cancelled:"
+                                    : ""),
+                    hasUploads ? "jangada uploads list" : ""));
         }
         if (master.getSyncP50Seconds() > SLOW_SYNC_SECONDS) {
             boolean leads = master.getRole().equals("LEADER");

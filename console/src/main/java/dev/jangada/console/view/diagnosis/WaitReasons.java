@@ -1,9 +1,11 @@
 package dev.jangada.console.view.diagnosis;
 
+import dev.jangada.api.Priority;
 import dev.jangada.console.view.AttemptsView;
 import dev.jangada.console.view.Phrases;
 import dev.jangada.console.view.Problems;
 import dev.jangada.core.command.EventKind;
+import dev.jangada.core.decide.FairShares;
 import dev.jangada.core.lifecycle.TaskState;
 import dev.jangada.core.lifecycle.WorkerState;
 import dev.jangada.core.policy.DiskSpace;
@@ -124,11 +126,15 @@ public final class WaitReasons {
                 others.isEmpty()
                         ? "Start a worker, or resume one:"
                         : "The job gets a slot when a task ends. Add a worker or, "
-                                + "if it is urgent, cancel another job:",
-                others.isEmpty()
-                        ? "jangada workers list"
-                        : "jangada jobs cancel " + others.get(0)
-                                + (others.get(0).state().isStopping() ? " --force" : "")));
+                                + "if it cannot wait, let an operator take slots from other jobs:",
+                others.isEmpty() ? "jangada workers list" : commandToTakeSlots(job, others.get(0))));
+    }
+
+    private static String commandToTakeSlots(Job job, Job holder) {
+        boolean isPreemptible = !FairShares.isEnding(holder) && FairShares.priority(holder) != Priority.URGENT;
+        return isPreemptible && FairShares.priority(job) != Priority.URGENT
+                ? "jangada jobs priority " + job + " urgent"
+                : "jangada jobs cancel " + holder + (holder.state().isStopping() ? " --force" : "");
     }
 
     /** Returns a clause if disk space keeps the job's tasks from every worker that has a free slot. */

@@ -85,6 +85,11 @@ public final class HistoryText implements JobHistoryEvent.Visitor<HistoryText.Li
     }
 
     @Override
+    public Line priorityChanged(JobHistoryEvent.PriorityChanged event) {
+        return new Line("PRIORITY", "The job's priority was changed to " + event.priority() + ".");
+    }
+
+    @Override
     public Line cleanupSkipped(JobHistoryEvent.CleanupSkipped event) {
         return new Line(
                 "CLEANUP_SKIPPED", "The job's temporary output files were not removed: " + event.reason() + ".");
@@ -145,6 +150,7 @@ public final class HistoryText implements JobHistoryEvent.Visitor<HistoryText.Li
             case ATTEMPT_LOST -> "its attempt was lost with its worker";
             case FETCH_FAILED -> "its attempt could not read a map output";
             case ATTEMPT_RELEASED -> "its worker released its attempt";
+            case PREEMPTED -> "its slot was given to another job";
             case JOB_SUSPENDED -> "the job was paused or held";
             case OUTPUT_LOST -> "its output was lost";
             case CONSUMED_LOST_OUTPUT -> "it read a map output that was lost and may differ when it is recomputed";

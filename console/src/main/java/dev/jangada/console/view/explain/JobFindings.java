@@ -86,6 +86,7 @@ final class JobFindings {
         findings.addAll(CheckpointFindings.uploads(job, state, history));
         losses(history).forEach(loss -> findings.add(loss.sentence()));
         failures(history);
+        preemptions(history);
         skips();
         storageRetries();
         if (StepViews.hasUnconvergedLoop(job)) {
@@ -141,6 +142,24 @@ final class JobFindings {
                                                 .sum(),
                                         "finished step")
                                 + " in total.");
+    }
+
+    /** A preempted speculative attempt is left to {@link SpeculationFindings}, because its task is not requeued. */
+    private void preemptions(List<HistoryEntry> history) {
+        int count = 0;
+        String last = "";
+        for (int i = 1; i < history.size(); i++) {
+            if (history.get(i).event() instanceof JobHistoryEvent.TaskRequeued again
+                    && again.reason() == RetryReason.PREEMPTED
+                    && history.get(i - 1).event() instanceof JobHistoryEvent.AttemptEnded ended) {
+                count++;
+                last = "At " + at(history.get(i).timeMillis()) + ", " + ended.attempt() + " was " + ended.reason();
+            }
+        }
+        if (count > 0) {
+            findings.add("Other jobs took the slots of " + Phrases.count(count, "attempt")
+                    + ". Such tasks run again, and spend no retry budget. " + last + ".");
+        }
     }
 
     private void skips() {

@@ -1,5 +1,6 @@
 package dev.jangada.core.command;
 
+import dev.jangada.api.Priority;
 import dev.jangada.core.AttemptId;
 import dev.jangada.core.Blob;
 import dev.jangada.core.JobId;
@@ -134,11 +135,22 @@ public sealed interface Command {
     }
 
     /**
-     * Assigns a new attempt of a task to a worker. Sent by the leader's placement and speculation policies.
+     * Assigns a new attempt of a task to a worker. Sent by the leader's placement, speculation and preemption policies.
      *
      * @param isSpeculative whether the attempt runs in addition to a live attempt of the same task
+     * @param preempted the attempts on {@code worker} that are stopped to make room; usually none
      */
-    record AssignAttempt(TaskId task, WorkerRef worker, String reason, boolean isSpeculative) implements Command {
+    record AssignAttempt(TaskId task, WorkerRef worker, String reason, boolean isSpeculative, List<AttemptId> preempted)
+            implements Command {
+        public AssignAttempt {
+            preempted = List.copyOf(preempted);
+        }
+
+        /** Creates an assignment to a worker with free capacity. */
+        public AssignAttempt(TaskId task, WorkerRef worker, String reason, boolean isSpeculative) {
+            this(task, worker, reason, isSpeculative, List.of());
+        }
+
         /** Creates a regular assignment for a ready task. */
         public AssignAttempt(TaskId task, WorkerRef worker, String reason) {
             this(task, worker, reason, false);
@@ -227,6 +239,14 @@ public sealed interface Command {
         }
     }
 
+    /** Changes the priority of a job that has not ended. Sent by a client. It is idempotent. */
+    record SetPriority(JobId job, Priority priority) implements Command {
+        @Override
+        public <R> R accept(Visitor<R> visitor) {
+            return visitor.setPriority(this);
+        }
+    }
+
     /** Resumes a paused or held job. Sent by a client. It is idempotent. */
     record ResumeJob(JobId job, ResumeRequest request) implements Command {
         @Override
@@ -246,8 +266,15 @@ public sealed interface Command {
     /**
      * Returns an unfinished attempt so that its task can run elsewhere. A worker sends it when it was told to stop the
      * attempt or is draining. The leader sends it for attempts that are queued on an unavailable worker.
+     *
+     * @param isExecutorKilled whether its executor was killed because another attempt there did not stop
      */
-    record ReleaseAttempt(AttemptId attempt, WorkerRef worker, String reason) implements Command {
+    record ReleaseAttempt(AttemptId attempt, WorkerRef worker, String reason, boolean isExecutorKilled)
+            implements Command {
+        public ReleaseAttempt(AttemptId attempt, WorkerRef worker, String reason) {
+            this(attempt, worker, reason, false);
+        }
+
         @Override
         public <R> R accept(Visitor<R> visitor) {
             return visitor.releaseAttempt(this);
@@ -381,6 +408,8 @@ public sealed interface Command {
         R timeOutAttempt(TimeOutAttempt command);
 
         R pauseJob(PauseJob command);
+
+        R setPriority(SetPriority command);
 
         R resumeJob(ResumeJob command);
 

@@ -56,11 +56,13 @@ final class AttemptDecisions {
         Optional<Reply> refusal = command.isSpeculative()
                 ? checkSpeculation(job, stage.get(), command)
                 : checkReady(task, stage.get().state(task.index()));
-        refusal = refusal.isPresent() ? refusal : checkCapacity(context, command.worker());
+        refusal = refusal.isPresent() ? refusal : checkCapacity(context, command);
+        refusal = refusal.isPresent() ? refusal : PreemptionDecisions.check(context, job, command);
         refusal = refusal.isPresent() ? refusal : checkCleanupWorker(context, job, command);
         if (refusal.isPresent()) {
             return refusal.get();
         }
+        PreemptionDecisions.preempt(context, job, command);
         int number = stage.get().task(task.index()).map(Task::started).orElse(0);
         String reason = Limits.truncate(command.reason(), Limits.REASON_LENGTH);
         context.emit(
@@ -123,7 +125,8 @@ final class AttemptDecisions {
                 : Optional.empty();
     }
 
-    private static Optional<Reply> checkCapacity(CommandContext context, WorkerRef ref) {
+    private static Optional<Reply> checkCapacity(CommandContext context, Command.AssignAttempt command) {
+        WorkerRef ref = command.worker();
         if (context.state().worker(ref.worker()).isEmpty()) {
             return Optional.of(WorkerDecisions.unknown(ref.worker()));
         }
@@ -135,7 +138,7 @@ final class AttemptDecisions {
             return Optional.of(CommandContext.refused(Refusal.NO_CAPACITY, ref + " is DRAINING"));
         }
         int live = worker.get().live().size();
-        return live < worker.get().capacity()
+        return live - command.preempted().size() < worker.get().capacity()
                 ? Optional.empty()
                 : Optional.of(CommandContext.refused(
                         Refusal.NO_CAPACITY, ref + " is at capacity with " + live + " attempts"));
@@ -235,6 +238,15 @@ final class AttemptDecisions {
                                 record.position(), Limits.truncate(record.where(), Limits.LOCATION_LENGTH))));
     }
 
+    /**
+     * A task whose executor was killed because of another attempt spends no budget, and runs alone next. Otherwise:
+     *
+     * <ol>
+     *   <li>An attempt is preempted and ignores the interruption, so its worker kills the job's executor.
+     *   <li>The job's oldest attempt dies with that executor, and starts again in the next one.
+     *   <li>Each later preemption does the same. The task never finishes, and finally fails its job.
+     * </ol>
+     */
     static Reply release(CommandContext context, Command.ReleaseAttempt command) {
         return withOwnedAttempt(context, command.attempt(), command.worker(), attempt -> {
             if (attempt.state() == AttemptState.STOPPED) {
@@ -242,7 +254,8 @@ final class AttemptDecisions {
             }
             return ifLive(context, attempt, () -> {
                 String reason = Limits.truncate(command.reason(), Limits.REASON_LENGTH);
-                context.emit(new Event.AttemptStopped(command.attempt(), StopCause.RELEASED, reason));
+                StopCause cause = command.isExecutorKilled() ? StopCause.EXECUTOR_KILLED : StopCause.RELEASED;
+                context.emit(new Event.AttemptStopped(command.attempt(), cause, reason));
                 JobTermination.retryOrFail(context, attempt, RetryReason.ATTEMPT_RELEASED, reason);
             });
         });

@@ -181,6 +181,11 @@ public final class Coordinator {
         }
 
         @Override
+        public Reply setPriority(Command.SetPriority command) {
+            return PreemptionDecisions.setPriority(context, command);
+        }
+
+        @Override
         public Reply resumeJob(Command.ResumeJob command) {
             return ResumeDecisions.resume(context, command);
         }

@@ -1,5 +1,6 @@
 package dev.jangada.core.event;
 
+import dev.jangada.api.Priority;
 import dev.jangada.core.AttemptId;
 import dev.jangada.core.Blob;
 import dev.jangada.core.JobId;
@@ -116,6 +117,14 @@ public sealed interface Event {
         @Override
         public void accept(Visitor visitor) {
             visitor.jobSummarized(this);
+        }
+    }
+
+    /** A job got a different priority. */
+    record PriorityChanged(JobId job, Priority priority) implements Event {
+        @Override
+        public void accept(Visitor visitor) {
+            visitor.priorityChanged(this);
         }
     }
 
@@ -520,6 +529,8 @@ public sealed interface Event {
         void suspensionChanged(OfSuspension event);
 
         void jobSummarized(JobSummarized event);
+
+        void priorityChanged(PriorityChanged event);
 
         void jobForgotten(JobForgotten event);
 

@@ -1,5 +1,6 @@
 package dev.jangada.core.event;
 
+import dev.jangada.api.Priority;
 import dev.jangada.core.AttemptId;
 import dev.jangada.core.StepId;
 import dev.jangada.core.TaskId;
@@ -102,6 +103,14 @@ public sealed interface JobHistoryEvent {
         }
     }
 
+    /** The job got a different priority. */
+    record PriorityChanged(Priority priority) implements JobHistoryEvent {
+        @Override
+        public <R> R accept(Visitor<R> visitor) {
+            return visitor.priorityChanged(this);
+        }
+    }
+
     /** The job's staged files were not removed. */
     record CleanupSkipped(String reason) implements JobHistoryEvent {
         @Override
@@ -198,6 +207,8 @@ public sealed interface JobHistoryEvent {
         R recordSkipped(RecordSkipped event);
 
         R suspensionChanged(SuspensionChanged event);
+
+        R priorityChanged(PriorityChanged event);
 
         R cleanupSkipped(CleanupSkipped event);
 

@@ -10,6 +10,8 @@ public enum RetryReason {
     FETCH_FAILED,
     /** Its attempt was released before it finished. */
     ATTEMPT_RELEASED,
+    /** Its attempt's slot was given to another job. */
+    PREEMPTED,
     /** Its job was paused or held before it finished. */
     JOB_SUSPENDED,
     /** Its committed output was lost. */

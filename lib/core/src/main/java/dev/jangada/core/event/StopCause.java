@@ -10,6 +10,10 @@ public enum StopCause {
     LOST_THE_RACE,
     /** It was released, so that its task can run elsewhere. */
     RELEASED,
+    /** Its slot was given to a job of a higher priority, or of a user with fewer slots. */
+    PREEMPTED,
+    /** Its executor was killed because another attempt there did not stop. */
+    EXECUTOR_KILLED,
     /** It read a nondeterministic map output that is now lost. */
     CONSUMED_LOST_OUTPUT
 }

@@ -7,7 +7,7 @@ public enum AttemptState implements DocumentedState {
     COMMITTED("It succeeded, and its result is the task's result."),
     FAILED("It failed or timed out."),
     LOST("Its worker was fenced or its shared executor died. This counts against the loss budget."),
-    STOPPED("It was no longer needed, or was released to run elsewhere."),
+    STOPPED("It was no longer needed, was preempted, or was released to run elsewhere."),
     OUTPUT_LOST("It had committed, but its output was lost."),
     VOIDED("A committed reduce attempt that read a nondeterministic map output, which was then lost.");
 

@@ -98,11 +98,11 @@ public final class Transitions<S extends Enum<S> & DocumentedState> {
             .edge(
                     AttemptState.ASSIGNED,
                     AttemptState.STOPPED,
-                    "its job is stopped, another attempt commits first or gets the right to commit, or it is released")
+                    "its job is stopped, another attempt commits first or gets the right to commit, or it is preempted or released")
             .edge(
                     AttemptState.RUNNING,
                     AttemptState.STOPPED,
-                    "its job is stopped, another attempt commits first or gets the right to commit, or it is released")
+                    "its job is stopped, another attempt commits first or gets the right to commit, or it is preempted or released")
             .edge(AttemptState.COMMITTED, AttemptState.OUTPUT_LOST, "its output is lost while it is still needed")
             .edge(AttemptState.COMMITTED, AttemptState.VOIDED, "it read a nondeterministic map output that is now lost")
             .build();

@@ -6,6 +6,7 @@ import dev.jangada.core.WorkerId;
 import dev.jangada.core.WorkerRef;
 import dev.jangada.core.command.Command;
 import dev.jangada.core.command.Failure;
+import dev.jangada.core.decide.FairShares;
 import dev.jangada.core.lifecycle.AttemptState;
 import dev.jangada.core.lifecycle.TaskState;
 import dev.jangada.core.lifecycle.WorkerState;
@@ -25,12 +26,15 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.PriorityQueue;
 import java.util.Set;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
  * The fair scheduler. It assigns ready tasks to workers.
  *
- * <p>The submitter with the fewest live attempts is served first, and within a submitter the job with the fewest.
+ * <p>The highest tier of {@link FairShares} is served first. Within a tier it is the submitter with the fewest live
+ * attempts, and submitters with equally many take turns. A submitter's jobs that are ending go first, then those of a
+ * higher priority, then those with the fewest live attempts.
  * Within a job the order is cleanup, publishing, planning, reduces, maps. Maps go by {@link Affinity} or by index.
  *
  * <p>The worker with the most free capacity is chosen. A worker on which the task has failed is a last resort. For
@@ -53,16 +57,21 @@ public final class Placement {
     private final Set<TaskId> inFlight;
     private final long nowMillis;
     private final Exclusion exclusion;
+    private final ShareTracker tracker;
     private final PriorityQueue<Candidate> candidates =
             new PriorityQueue<>(Comparator.comparingInt((Candidate candidate) -> -candidate.free)
                     .thenComparing(candidate -> candidate.worker));
-    private final PriorityQueue<SubmitterQueue> submitters =
-            new PriorityQueue<>(Comparator.comparingInt((SubmitterQueue share) -> share.live)
+    private final PriorityQueue<SubmitterQueue> submitters = new PriorityQueue<>(
+            Comparator.comparing((SubmitterQueue share) -> share.key.tier(), Comparator.reverseOrder())
+                    .thenComparingInt(share -> share.live)
+                    .thenComparingLong(share -> share.lastTurn)
                     .thenComparingInt(share -> share.jobs.element().order));
     private final Map<WorkerRef, Candidate> candidateByWorker = new LinkedHashMap<>();
     private final List<Command.AssignAttempt> assigned = new ArrayList<>();
 
-    private Placement(ClusterState state, Set<TaskId> inFlight, long nowMillis, Exclusion exclusion) {
+    private Placement(
+            ClusterState state, Set<TaskId> inFlight, long nowMillis, Exclusion exclusion, ShareTracker tracker) {
+        this.tracker = tracker;
         this.state = state;
         this.inFlight = inFlight;
         this.nowMillis = nowMillis;
@@ -72,6 +81,19 @@ public final class Placement {
     /** The number of additional attempts that a worker can take now. */
     public record FreeCapacity(WorkerRef worker, int free) {}
 
+    /** Returns the assignments that a new leader would propose, which knows nothing of earlier rounds. */
+    public static List<Command.AssignAttempt> assign(
+            ClusterState state,
+            List<FreeCapacity> open,
+            Set<TaskId> inFlight,
+            int limit,
+            long nowMillis,
+            Exclusion exclusion) {
+        ShareTracker tracker = new ShareTracker();
+        tracker.update(state, inFlight, Set.of(), 0);
+        return assign(state, open, inFlight, limit, nowMillis, exclusion, tracker);
+    }
+
     /**
      * Returns the assignments to propose.
      *
@@ -80,6 +102,7 @@ public final class Placement {
      * @param limit the maximum number of assignments
      * @param nowMillis the leader's wall clock, as in log entries
      * @param exclusion the excluded workers
+     * @param tracker updated for this round
      */
     public static List<Command.AssignAttempt> assign(
             ClusterState state,
@@ -87,11 +110,37 @@ public final class Placement {
             Set<TaskId> inFlight,
             int limit,
             long nowMillis,
-            Exclusion exclusion) {
-        Placement placement = new Placement(state, inFlight, nowMillis, exclusion);
+            Exclusion exclusion,
+            ShareTracker tracker) {
+        Placement placement = new Placement(state, inFlight, nowMillis, exclusion, tracker);
         placement.addCandidates(open);
-        placement.queueJobs();
-        placement.run(limit);
+        placement.queueJobs(true);
+        placement.run(
+                limit,
+                queue -> placement.placeNearData(queue) || placement.placeNext(queue) || placement.reserve(queue));
+        return placement.assigned;
+    }
+
+    /**
+     * Returns assignments that take the place of other attempts, as {@link Preemption} chooses them. Call it regularly,
+     * after {@link #assign} has used the free capacity. The other parameters are those of that method.
+     *
+     * @param workers the workers that can be given tasks, whether or not they have free capacity
+     */
+    public static List<Command.AssignAttempt> preempt(
+            ClusterState state,
+            List<WorkerRef> workers,
+            Set<TaskId> inFlight,
+            int limit,
+            long nowMillis,
+            Exclusion exclusion,
+            ShareTracker tracker) {
+        Placement placement = new Placement(state, inFlight, nowMillis, exclusion, tracker);
+        placement.addCandidates(
+                workers.stream().map(worker -> new FreeCapacity(worker, 1)).toList());
+        placement.queueJobs(false);
+        Preemption preemption = new Preemption(state, placement.candidateByWorker.keySet(), tracker);
+        placement.run(limit, queue -> placement.placeInstead(queue, preemption));
         return placement.assigned;
     }
 
@@ -128,37 +177,38 @@ public final class Placement {
         }
     }
 
-    private void queueJobs() {
+    private void queueJobs(boolean usesAffinity) {
         if (candidates.isEmpty()) {
             return;
         }
-        Map<String, SubmitterQueue> bySubmitter = new LinkedHashMap<>();
+        Map<FairShares.Share, SubmitterQueue> bySubmitter = new LinkedHashMap<>();
         int order = 0;
         for (Job job : state.liveJobs()) {
             JobQueue queue = new JobQueue(
                     job,
                     order++,
-                    job.isSuspended() ? new LinkedHashMap<>() : Affinity.preferredWorkers(state, job.currentStep()));
-            SubmitterQueue share =
-                    bySubmitter.computeIfAbsent(job.spec().origin().submitter(), first -> new SubmitterQueue());
+                    tracker.slots(job),
+                    job.isSuspended() || !usesAffinity
+                            ? new LinkedHashMap<>()
+                            : Affinity.preferredWorkers(state, job.currentStep()));
+            SubmitterQueue share = bySubmitter.computeIfAbsent(
+                    FairShares.Share.of(job), key -> new SubmitterQueue(key, tracker.lastTurn(key.submitter())));
             share.live += queue.live;
-            if (queue.hasReady()) {
+            if (queue.hasReady() || queue.live < tracker.reservedSlots(job)) {
                 share.jobs.add(queue);
             }
-        }
-        for (TaskId proposed : inFlight) {
-            state.job(proposed.job())
-                    .map(job -> bySubmitter.get(job.spec().origin().submitter()))
-                    .ifPresent(share -> share.live++);
         }
         bySubmitter.values().stream().filter(share -> !share.jobs.isEmpty()).forEach(submitters::add);
     }
 
-    private void run(int limit) {
+    /** Offers one slot at a time to the job whose turn it is. {@code takesSlot} returns false if the job takes none. */
+    private void run(int limit, Predicate<JobQueue> takesSlot) {
         while (assigned.size() < limit && !candidates.isEmpty() && !submitters.isEmpty()) {
             SubmitterQueue share = submitters.remove();
             JobQueue queue = share.jobs.remove();
-            if (placeNearData(queue) || placeNext(queue)) {
+            if (takesSlot.test(queue)) {
+                tracker.recordTurn(share.key.submitter());
+                share.lastTurn = tracker.lastTurn(share.key.submitter());
                 share.live++;
                 queue.live++;
                 share.jobs.add(queue);
@@ -167,6 +217,35 @@ public final class Placement {
                 submitters.add(share);
             }
         }
+    }
+
+    /** Leaves a slot free if it is reserved for the job. */
+    private boolean reserve(JobQueue queue) {
+        boolean isReserved = queue.live < tracker.reservedSlots(queue.job);
+        if (isReserved) {
+            useSlot(candidates.remove());
+        }
+        return isReserved;
+    }
+
+    private boolean placeInstead(JobQueue queue, Preemption preemption) {
+        TaskId task = next(queue);
+        Optional<Command.AssignAttempt> found = task == null
+                ? Optional.empty()
+                : preemption.makeRoom(queue.job, task, worker -> canRun(queue.job, task, worker));
+        found.ifPresent(assigned::add);
+        return found.isPresent();
+    }
+
+    /** Returns whether {@link #place} could choose a worker if it had a free slot. */
+    private boolean canRun(Job job, TaskId task, WorkerRef worker) {
+        if (task.kind() == TaskKind.ABORT) {
+            return !CleanupPlacement.isTooEarly(state, job, nowMillis)
+                    && CleanupPlacement.requiredWorker(state, job)
+                            .map(worker::equals)
+                            .orElseGet(() -> isLastResort(job, task, worker.worker()));
+        }
+        return isLastResort(job, task, worker.worker()) && exclusion.diskSpace().fits(state, task, worker.worker(), 0);
     }
 
     private boolean placeNext(JobQueue queue) {
@@ -211,9 +290,9 @@ public final class Placement {
             queue.index = index + 1;
             TaskId task = stage.id(index);
             Optional<Task> tried = stage.task(index);
-            if (inFlight.contains(task)) {
-                queue.live++;
-            } else if (!queue.placedEarly.contains(task) && (tried.isEmpty() || notBefore(tried.get()) <= nowMillis)) {
+            if (!inFlight.contains(task)
+                    && !queue.placedEarly.contains(task)
+                    && (tried.isEmpty() || notBefore(tried.get()) <= nowMillis)) {
                 queue.preferred.remove(task);
                 return task;
             }
@@ -317,6 +396,10 @@ public final class Placement {
 
     private void assign(TaskId task, Candidate chosen, String reason) {
         assigned.add(new Command.AssignAttempt(task, chosen.worker, reason));
+        useSlot(chosen);
+    }
+
+    private void useSlot(Candidate chosen) {
         chosen.free--;
         if (chosen.free > 0) {
             candidates.add(chosen);
@@ -362,11 +445,21 @@ public final class Placement {
         }
     }
 
-    /** A submitter's jobs with ready tasks, and the number of live attempts of all of the submitter's jobs. */
+    /** The jobs of a share that want slots, and the number of live attempts of all of its jobs. */
     private static final class SubmitterQueue {
-        private final PriorityQueue<JobQueue> jobs = new PriorityQueue<>(
-                Comparator.comparingInt((JobQueue queue) -> queue.live).thenComparingInt(queue -> queue.order));
+        private final PriorityQueue<JobQueue> jobs =
+                new PriorityQueue<>(Comparator.comparing((JobQueue queue) -> !FairShares.isEnding(queue.job))
+                        .thenComparing(queue -> FairShares.priority(queue.job), Comparator.reverseOrder())
+                        .thenComparingInt(queue -> queue.live)
+                        .thenComparingInt(queue -> queue.order));
+        private final FairShares.Share key;
         private int live;
+        private long lastTurn;
+
+        SubmitterQueue(FairShares.Share key, long lastTurn) {
+            this.key = key;
+            this.lastTurn = lastTurn;
+        }
     }
 
     /** A cursor over a job's ready tasks, in scheduling order. */
@@ -379,11 +472,11 @@ public final class Placement {
         private int kind;
         private int index;
 
-        JobQueue(Job job, int order, Map<TaskId, WorkerRef> preferred) {
+        JobQueue(Job job, int order, int live, Map<TaskId, WorkerRef> preferred) {
             this.preferred = preferred;
             this.job = job;
             this.order = order;
-            this.live = job.counts().live();
+            this.live = live;
         }
 
         TaskId takeEarly(TaskId task) {

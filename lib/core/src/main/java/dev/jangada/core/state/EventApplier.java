@@ -125,6 +125,13 @@ final class EventApplier implements Event.Visitor {
     }
 
     @Override
+    public void priorityChanged(Event.PriorityChanged event) {
+        Job job = job(event.job());
+        job.setPriority(event.priority());
+        addHistory(job, new JobHistoryEvent.PriorityChanged(event.priority()));
+    }
+
+    @Override
     public void jobForgotten(Event.JobForgotten event) {
         Job job = job(event.job());
         require(job.isEnded(), job, "is forgotten in state " + job.state());
@@ -336,6 +343,9 @@ final class EventApplier implements Event.Visitor {
         Attempt attempt = attempt(event.attempt());
         if (event.cause() == StopCause.RELEASED) {
             attempt.task().countRelease();
+        } else if (event.cause() == StopCause.EXECUTOR_KILLED) {
+            Task task = attempt.task();
+            task.restrict(task.restrictions().withRunsAlone(true));
         }
         end(attempt, AttemptState.STOPPED, null, event.reason());
     }

@@ -1,5 +1,6 @@
 package dev.jangada.core.state;
 
+import dev.jangada.api.Priority;
 import dev.jangada.core.AttemptId;
 import dev.jangada.core.CounterSet;
 import dev.jangada.core.EntryPosition;
@@ -362,6 +363,10 @@ public final class Job {
     /** Returns the hash of the spec with which the job was submitted. Resuming a job can change its spec. */
     public long submittedHash() {
         return resume.revision().map(ResumeState.Revision::submittedHash).orElseGet(() -> spec.hash());
+    }
+
+    void setPriority(Priority priority) {
+        spec = spec.with(spec.origin().with(priority));
     }
 
     void setResume(ResumeState changed) {

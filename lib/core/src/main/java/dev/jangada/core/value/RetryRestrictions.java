@@ -8,7 +8,7 @@ import java.util.Optional;
 /**
  * The restrictions that earlier failures put on a task's next attempts.
  *
- * @param runsAlone whether the task is suspected of crashing its executor and therefore gets a process of its own
+ * @param runsAlone whether the task gets a process of its own, because it died with a shared executor
  * @param skips the records to skip, in the order in which they were added
  * @param failedAt the record of the last failure that named one, unless that record is now skipped
  * @param consecutiveFailures the number of consecutive failures on that record

@@ -172,7 +172,7 @@ class PlacementTest {
         world.planned(w1, 4, 1);
         Set<TaskId> inFlight = Set.of(new TaskId(first, TaskKind.MAP, 0), new TaskId(first, TaskKind.MAP, 1));
         assertThat(assign(List.of(new FreeCapacity(w1, 9)), inFlight, 4, NOW))
-                .containsExactly("job-1/map/2 w1@1", "job-2/map/0 w1@1", "job-2/map/1 w1@1", "job-2/map/2 w1@1");
+                .containsExactly("job-2/map/0 w1@1", "job-2/map/1 w1@1", "job-1/map/2 w1@1", "job-2/map/2 w1@1");
     }
 
     @Test

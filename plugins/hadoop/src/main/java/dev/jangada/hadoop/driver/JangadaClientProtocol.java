@@ -268,8 +268,8 @@ final class JangadaClientProtocol implements ClientProtocol {
     }
 
     @Override
-    public void setJobPriority(JobID id, String priority) {
-        SettingRules.reportOnce("the priority of a job has no effect");
+    public void setJobPriority(JobID id, String priority) throws IOException {
+        require(id).setPriority(priority);
     }
 
     @Override

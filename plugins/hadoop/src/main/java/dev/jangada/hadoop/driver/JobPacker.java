@@ -82,6 +82,7 @@ final class JobPacker {
                 .add(Field.HADOOP_ID, id)
                 .add(Field.NAME, name())
                 .addPairs(Field.FILE, files)
+                .add(Field.PRIORITY, job.get(MRJobConfig.PRIORITY, "DEFAULT"))
                 .addAll(Field.INPUT, inputs())
                 .add(Field.MAX_ATTEMPTS, Math.max(1, Math.min(MAX_ATTEMPTS, attempts)))
                 .add(

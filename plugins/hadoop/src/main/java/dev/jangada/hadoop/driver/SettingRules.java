@@ -46,7 +46,6 @@ final class SettingRules {
             "mapreduce.job.end-notification.",
             "mapreduce.job.jvm.numtasks",
             "mapreduce.job.node-label-expression",
-            "mapreduce.job.priority",
             "mapreduce.job.queuename",
             "mapreduce.job.reduce.slowstart.",
             "mapreduce.job.running.",

@@ -96,6 +96,10 @@ final class TrackedJob {
         gateway.call(request(Message.Kind.KILL));
     }
 
+    synchronized void setPriority(String priority) throws IOException {
+        gateway.call(request(Message.Kind.SET_PRIORITY).add(Field.PRIORITY, priority));
+    }
+
     /** A subclass, because Hadoop's setters are protected. */
     private static final class Status extends JobStatus {
         Status(JobID id, State state, Message job, String file, String reason) {
@@ -106,7 +110,7 @@ final class TrackedJob {
                     0,
                     0,
                     state,
-                    JobPriority.DEFAULT,
+                    JobPriority.valueOf(job.text(Field.PRIORITY)),
                     System.getProperty("user.name"),
                     job.text(Field.NAME),
                     file,

@@ -1,5 +1,6 @@
 package dev.jangada.hadoop.gateway;
 
+import dev.jangada.api.Priority;
 import dev.jangada.api.internal.DaemonThreads;
 import dev.jangada.client.JangadaException;
 import dev.jangada.client.JobStatus;
@@ -87,6 +88,12 @@ public final class Gateway implements AutoCloseable {
             case LIST ->
                 done.addAll(
                         Field.HADOOP_ID, hadoopJobs().map(Submission::hadoopId).toList());
+            case SET_PRIORITY -> {
+                String id = request.text(Field.JOB_ID);
+                JobStatus changed = StatusDecoder.job(masters.setPriority(id, Submission.priority(request)));
+                watched.computeIfPresent(id, (key, old) -> old.isTerminal() ? old : changed);
+                yield describe(changed);
+            }
             case KILL -> {
                 find(request)
                         .filter(job -> !job.isTerminal())
@@ -173,6 +180,7 @@ public final class Gateway implements AutoCloseable {
                 .add(Field.JOB_ID, job.id())
                 .add(Field.NAME, job.name())
                 .add(Field.STATE, state)
+                .add(Field.PRIORITY, job.priority() == Priority.URGENT ? "VERY_HIGH" : job.priority())
                 .add(Field.PROGRESS, progress(job, Stage.MAP))
                 .add(Field.PROGRESS, progress(job, Stage.REDUCE))
                 .add(Field.MESSAGE, job.reason())

@@ -1,5 +1,6 @@
 package dev.jangada.hadoop.gateway;
 
+import dev.jangada.api.Priority;
 import dev.jangada.client.Job;
 import dev.jangada.client.JobStatus;
 import dev.jangada.client.internal.rpc.MasterClient;
@@ -14,8 +15,10 @@ import dev.jangada.protocol.v1.InputPath;
 import dev.jangada.protocol.v1.JobOptions;
 import dev.jangada.protocol.v1.JobProgram;
 import dev.jangada.protocol.v1.JobRequest;
+import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.util.Locale;
 import java.util.UUID;
 
 /** Turns the request of a driver into a Jangada job. */
@@ -25,7 +28,7 @@ final class Submission {
     private Submission() {}
 
     /** Submits the job, and returns its id. */
-    static String submit(Message asked, MasterClient masters, boolean isEmbedded) {
+    static String submit(Message asked, MasterClient masters, boolean isEmbedded) throws IOException {
         JobOptions.Builder options = JobOptions.newBuilder()
                 .setFailureBudget(asked.number(Field.MAX_ATTEMPTS))
                 .setSpeculation(asked.is(Field.SPECULATES))
@@ -36,6 +39,7 @@ final class Submission {
         }
         JobRequest.Builder request = JobRequest.newBuilder()
                 .setName(asked.text(Field.NAME))
+                .setPriority(JobRequests.encode(priority(asked)))
                 .setProgram(JobProgram.newBuilder().setRuntime(HadoopRuntime.NAME))
                 .setSubmitter(System.getProperty("user.name", ""))
                 .addArguments(Argument.newBuilder().setKey(HADOOP_ID).setValue(asked.text(Field.HADOOP_ID)))
@@ -71,6 +75,26 @@ final class Submission {
 
     static long fingerprint(Message asked) {
         return JobRequests.fingerprint(String.join("\n", asked.all(Field.FINGERPRINT)));
+    }
+
+    /**
+     * Converts Hadoop's priority, whose numbers run from 1 for VERY_LOW to 5 for VERY_HIGH. None becomes urgent, so that
+     * a program that runs on YARN is not refused here.
+     */
+    static Priority priority(Message asked) throws IOException {
+        String given = asked.text(Field.PRIORITY).strip().toUpperCase(Locale.ROOT);
+        return switch (given) {
+            case "VERY_LOW", "LOW", "1", "2" -> Priority.LOW;
+            case "DEFAULT", "UNDEFINED_PRIORITY", "NORMAL", "0", "3" -> Priority.NORMAL;
+            case "HIGH", "VERY_HIGH" -> Priority.HIGH;
+            default -> {
+                if (!given.matches("-?[1-9][0-9]*")) {
+                    throw new IOException("mapreduce.job.priority is '" + given
+                            + "': set VERY_LOW, LOW, NORMAL, HIGH, VERY_HIGH or an integer");
+                }
+                yield given.startsWith("-") ? Priority.LOW : Priority.HIGH;
+            }
+        };
     }
 
     static boolean isHadoopJob(JobStatus job) {

@@ -50,6 +50,8 @@ public enum Field {
     FINGERPRINT,
     /** Whether the job of a token has the fingerprint of the request. */
     IS_SAME,
+    /** The priority of a job: the name of Hadoop's {@code JobPriority}, or an integer. */
+    PRIORITY,
     /** The number of slots of the cluster. */
     SLOTS,
     /** The names of the workers. */

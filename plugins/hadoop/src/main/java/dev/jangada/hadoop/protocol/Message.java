@@ -34,6 +34,8 @@ public final class Message {
         LIST,
         /** From the driver to the gateway: cancel a job. */
         KILL,
+        /** From the driver to the gateway: change the priority of a job. */
+        SET_PRIORITY,
         /** To a task JVM: fetch the job's files, and report its class path. */
         LOCALIZE,
         /** To a task JVM: set up the job's committer. */

@@ -13,9 +13,11 @@ import dev.jangada.protocol.v1.MasterInfo;
 import dev.jangada.protocol.v1.PeerGrpc;
 import dev.jangada.protocol.v1.PeerLink;
 import dev.jangada.protocol.v1.Reachability;
+import dev.jangada.protocol.v1.RemoveUploadsRequest;
 import dev.jangada.protocol.v1.RequestHeader;
 import dev.jangada.protocol.v1.SamplesRequest;
 import dev.jangada.protocol.v1.SamplesResponse;
+import dev.jangada.protocol.v1.UploadsResponse;
 import dev.jangada.protocol.v1.WorkerGrpc;
 import dev.jangada.security.Security;
 import io.grpc.Context;
@@ -234,17 +236,25 @@ public final class PeerCalls implements AutoCloseable {
     }
 
     /** Returns the {@code digests} that {@code master} does not store. */
-    public CompletableFuture<List<String>> missingAt(MasterAddress master, List<String> digests) {
+    public CompletableFuture<List<String>> missingAt(
+            MasterAddress master, List<String> digests, Optional<String> submitter) {
+        FindMissingArtifactsRequest.Builder request =
+                FindMissingArtifactsRequest.newBuilder().setHeader(header()).addAllDigests(digests);
+        submitter.ifPresent(request::setSubmitter);
         UnaryObserver<FindMissingArtifactsResponse> answer = new UnaryObserver<>();
         PeerGrpc.newStub(channel(master))
                 .withDeadlineAfter(PROBE_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS)
-                .findMissingArtifacts(
-                        FindMissingArtifactsRequest.newBuilder()
-                                .setHeader(header())
-                                .addAllDigests(digests)
-                                .build(),
-                        answer);
+                .findMissingArtifacts(request.build(), answer);
         return answer.future.thenApply(FindMissingArtifactsResponse::getDigestsList);
+    }
+
+    /** Asks another master to delete unused artifacts. */
+    public CompletableFuture<UploadsResponse> removeAt(MasterAddress master, RemoveUploadsRequest request) {
+        UnaryObserver<UploadsResponse> answer = new UnaryObserver<>();
+        PeerGrpc.newStub(channel(master))
+                .withDeadlineAfter(PROBE_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS)
+                .removeArtifacts(request, answer);
+        return answer.future;
     }
 
     /** Returns a page of the samples in the metric history of {@code master} that are newer than {@code afterMillis}. */

@@ -1,5 +1,6 @@
 package dev.jangada.master.grpc.service;
 
+import dev.jangada.api.Priority;
 import dev.jangada.core.JobId;
 import dev.jangada.core.StepId;
 import dev.jangada.core.WorkerId;
@@ -40,26 +41,31 @@ import dev.jangada.protocol.v1.FindJobResponse;
 import dev.jangada.protocol.v1.FindMissingArtifactsRequest;
 import dev.jangada.protocol.v1.FindMissingArtifactsResponse;
 import dev.jangada.protocol.v1.GetJobRequest;
+import dev.jangada.protocol.v1.JobPriority;
 import dev.jangada.protocol.v1.JobRequest;
 import dev.jangada.protocol.v1.JobResponse;
 import dev.jangada.protocol.v1.ListJobsRequest;
 import dev.jangada.protocol.v1.ListJobsResponse;
 import dev.jangada.protocol.v1.ListMastersRequest;
 import dev.jangada.protocol.v1.ListMastersResponse;
+import dev.jangada.protocol.v1.ListUploadsRequest;
 import dev.jangada.protocol.v1.ListWorkersRequest;
 import dev.jangada.protocol.v1.ListWorkersResponse;
 import dev.jangada.protocol.v1.PauseJobRequest;
 import dev.jangada.protocol.v1.QueryStorageRequest;
 import dev.jangada.protocol.v1.QueryStorageResponse;
+import dev.jangada.protocol.v1.RemoveUploadsRequest;
 import dev.jangada.protocol.v1.RerunJobRequest;
 import dev.jangada.protocol.v1.ResumeJobRequest;
 import dev.jangada.protocol.v1.RevokeRequest;
 import dev.jangada.protocol.v1.RevokeResponse;
+import dev.jangada.protocol.v1.SetJobPriorityRequest;
 import dev.jangada.protocol.v1.SubmitJobRequest;
 import dev.jangada.protocol.v1.SubmitJobResponse;
 import dev.jangada.protocol.v1.TransferLeadershipRequest;
 import dev.jangada.protocol.v1.TransferLeadershipResponse;
 import dev.jangada.protocol.v1.UploadArtifactResponse;
+import dev.jangada.protocol.v1.UploadsResponse;
 import dev.jangada.protocol.v1.WriteMode;
 import dev.jangada.security.Identity;
 import dev.jangada.security.Role;
@@ -171,10 +177,12 @@ public final class ClientService extends ClientGrpc.ClientImplBase {
             throws MalformedMessageException {
         WorkerOptionLimits.check(job);
         JobSpec spec = SpecCodec.decode(job);
+        checkPriority(spec.origin().priority());
         // A known token creates no job, so it does not matter that the artifacts of its job may have been deleted.
         boolean isKnown =
                 queries.readApplied(leader, at -> jobOf(at.state(), token).isPresent());
-        return requireArtifacts(isKnown ? List.of() : spec.artifacts())
+        return requireArtifacts(
+                        isKnown ? List.of() : spec.artifacts(), spec.origin().submitter())
                 .thenCompose(stored -> leader.submit(new Command.SubmitJob(token, spec)))
                 .thenApply(this::submitted);
     }
@@ -188,6 +196,11 @@ public final class ClientService extends ClientGrpc.ClientImplBase {
             JobRequest.Builder job = queries.readApplied(
                     leader, at -> SpecCodec.encode(at.job(id).spec()).toBuilder());
             checkRerun(id, job.build(), request.getOverwrite());
+            if (request.getPriority() != JobPriority.JOB_PRIORITY_UNSPECIFIED) {
+                job.setPriorityValue(request.getPriorityValue());
+            } else if (job.getPriority() == JobPriority.URGENT) {
+                job.setPriority(JobPriority.HIGH); // An operator made one run urgent, not every later one.
+            }
             // The first job's permission to overwrite does not extend to whatever is at its output by now.
             if (job.getOutput().hasFiles()) {
                 job.getOutputBuilder().getFilesBuilder().setOverwrite(request.getOverwrite());
@@ -241,13 +254,13 @@ public final class ClientService extends ClientGrpc.ClientImplBase {
         return Errors.detailOf(refusal).map(ErrorDetail::getCode).equals(Optional.of(ErrorCode.MISSING_ARTIFACT))
                 ? Errors.exception(
                         ErrorCode.WRONG_STATE,
-                        "the masters delete the jars of a job an hour after it ends, so submit " + id
-                                + " again with jangada run")
+                        "the masters delete the jars of a job an hour after it ends, or sooner to make room, so submit "
+                                + id + " again with jangada run")
                 : refusal;
     }
 
-    private CompletableFuture<Void> requireArtifacts(List<String> digests) {
-        return artifacts.missing(digests).thenAccept(missing -> {
+    private CompletableFuture<Void> requireArtifacts(List<String> digests, String submitter) {
+        return artifacts.missing(digests, Optional.of(submitter)).thenAccept(missing -> {
             if (!missing.isEmpty()) {
                 throw Errors.exception(
                         ErrorCode.MISSING_ARTIFACT,
@@ -360,12 +373,37 @@ public final class ClientService extends ClientGrpc.ClientImplBase {
     }
 
     @Override
+    public void setJobPriority(SetJobPriorityRequest request, StreamObserver<JobResponse> call) {
+        Responses.answer(guard, call, () -> {
+            LeaderSession leader = guard.leader(request.getHeader());
+            JobId id = ownedJob(leader, request.getJob());
+            if (request.getPriority() == JobPriority.JOB_PRIORITY_UNSPECIFIED) {
+                throw new MalformedMessageException("the request names no priority: set LOW, NORMAL, HIGH or URGENT");
+            }
+            Priority priority = SpecCodec.decode(request.getPriority());
+            checkPriority(priority);
+            return leader.submit(new Command.SetPriority(id, priority))
+                    .thenApply(Responses::accepted)
+                    .thenApply(decided -> queries.readApplied(leader, at -> at.jobResponse(id)));
+        });
+    }
+
+    private static void checkPriority(Priority priority) {
+        if (priority == Priority.URGENT) {
+            Authorization.requireOperator(
+                    Authorization.caller(), "set the priority urgent, which takes slots from other users");
+        }
+    }
+
+    @Override
     public void resumeJob(ResumeJobRequest request, StreamObserver<JobResponse> call) {
         Responses.answer(guard, call, () -> {
             LeaderSession leader = guard.leader(request.getHeader());
             JobId id = ownedJob(leader, request.getJob());
             ResumeRequest changes = ResumeCodec.decode(request.getChanges());
-            return requireArtifacts(changes.artifacts())
+            String submitter =
+                    queries.readApplied(leader, at -> at.job(id).spec().origin().submitter());
+            return requireArtifacts(changes.artifacts(), submitter)
                     .thenCompose(stored -> leader.submit(new Command.ResumeJob(id, changes)))
                     .thenApply(Responses::accepted)
                     .thenApply(decided -> queries.readApplied(leader, at -> at.jobResponse(id)));
@@ -479,7 +517,7 @@ public final class ClientService extends ClientGrpc.ClientImplBase {
         Responses.answer(guard, call, () -> {
             guard.leader(request.getHeader());
             return artifacts
-                    .missing(request.getDigestsList())
+                    .missing(request.getDigestsList(), Optional.empty())
                     .thenApply(missing -> FindMissingArtifactsResponse.newBuilder()
                             .addAllDigests(missing)
                             .build());
@@ -490,6 +528,28 @@ public final class ClientService extends ClientGrpc.ClientImplBase {
     public StreamObserver<ArtifactChunk> uploadArtifact(StreamObserver<UploadArtifactResponse> call) {
         return artifacts.upload(
                 (ServerCallStreamObserver<UploadArtifactResponse>) call, guard::leader, artifacts::replicate);
+    }
+
+    @Override
+    public void listUploads(ListUploadsRequest request, StreamObserver<UploadsResponse> call) {
+        Responses.answer(guard, call, () -> {
+            guard.leader(request.getHeader());
+            return CompletableFuture.completedFuture(artifacts.list(callerUnlessOperator()));
+        });
+    }
+
+    @Override
+    public void removeUploads(RemoveUploadsRequest request, StreamObserver<UploadsResponse> call) {
+        Responses.answer(guard, call, () -> {
+            guard.leader(request.getHeader());
+            return artifacts.remove(request.getDigest(), callerUnlessOperator());
+        });
+    }
+
+    private static Optional<String> callerUnlessOperator() {
+        return Authorization.caller()
+                .filter(user -> user.role() != Role.OPERATE)
+                .map(Identity::name);
     }
 
     @Override

@@ -12,9 +12,12 @@ import dev.jangada.protocol.v1.FindMissingArtifactsResponse;
 import dev.jangada.protocol.v1.HandshakeMessage;
 import dev.jangada.protocol.v1.MasterInfo;
 import dev.jangada.protocol.v1.PeerGrpc;
+import dev.jangada.protocol.v1.RemoveUploadsRequest;
 import dev.jangada.protocol.v1.UploadArtifactResponse;
+import dev.jangada.protocol.v1.UploadsResponse;
 import io.grpc.stub.ServerCallStreamObserver;
 import io.grpc.stub.StreamObserver;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
@@ -61,8 +64,18 @@ public final class PeerService extends PeerGrpc.PeerImplBase {
         Responses.answer(guard, call, () -> {
             guard.checkCluster(request.getHeader().getClusterId());
             return CompletableFuture.completedFuture(FindMissingArtifactsResponse.newBuilder()
-                    .addAllDigests(artifacts.missingLocally(request.getDigestsList()))
+                    .addAllDigests(artifacts.missingLocally(
+                            request.getDigestsList(),
+                            request.hasSubmitter() ? Optional.of(request.getSubmitter()) : Optional.empty()))
                     .build());
+        });
+    }
+
+    @Override
+    public void removeArtifacts(RemoveUploadsRequest request, StreamObserver<UploadsResponse> call) {
+        Responses.answer(guard, call, () -> {
+            guard.checkCluster(request.getHeader().getClusterId());
+            return CompletableFuture.completedFuture(artifacts.removeLocally(request));
         });
     }
 
@@ -71,6 +84,6 @@ public final class PeerService extends PeerGrpc.PeerImplBase {
         return artifacts.upload(
                 (ServerCallStreamObserver<UploadArtifactResponse>) call,
                 header -> guard.checkCluster(header.getClusterId()),
-                digest -> CompletableFuture.completedFuture(1));
+                (digest, user) -> CompletableFuture.completedFuture(1));
     }
 }

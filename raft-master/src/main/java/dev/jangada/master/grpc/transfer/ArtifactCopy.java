@@ -14,26 +14,28 @@ import java.util.concurrent.CompletableFuture;
 
 /** Streams one artifact to another master, with flow control. */
 final class ArtifactCopy implements ClientResponseObserver<ArtifactChunk, UploadArtifactResponse> {
-    private final RequestHeader header;
-    private final String digest;
-    private final long length;
+    private final ArtifactChunk first;
     private final InputStream bytes;
     private final CompletableFuture<UploadArtifactResponse> done = new CompletableFuture<>();
     private boolean isBegun;
     private boolean isSent;
 
-    private ArtifactCopy(RequestHeader header, String digest, long length, InputStream bytes) {
-        this.length = length;
-        this.header = header;
-        this.digest = digest;
+    private ArtifactCopy(ArtifactChunk first, InputStream bytes) {
+        this.first = first;
         this.bytes = bytes;
     }
 
     /** Starts the copy. The future completes when the other master has stored the artifact durably. */
     static CompletableFuture<UploadArtifactResponse> begin(
-            PeerGrpc.PeerStub peer, RequestHeader header, String digest, ArtifactRepository disk) {
+            PeerGrpc.PeerStub peer, RequestHeader header, String digest, String user, ArtifactRepository disk) {
         try {
-            ArtifactCopy copy = new ArtifactCopy(header, digest, disk.length(digest), disk.open(digest));
+            ArtifactChunk first = ArtifactChunk.newBuilder()
+                    .setHeader(header)
+                    .setDigest(digest)
+                    .setLength(disk.length(digest))
+                    .setUser(user)
+                    .build();
+            ArtifactCopy copy = new ArtifactCopy(first, disk.open(digest));
             peer.storeArtifact(copy);
             return copy.done.whenComplete((stored, failure) -> copy.close());
         } catch (IOException e) {
@@ -53,7 +55,7 @@ final class ArtifactCopy implements ClientResponseObserver<ArtifactChunk, Upload
                 ArtifactChunk.Builder chunk = ArtifactChunk.newBuilder().setBytes(ByteString.copyFrom(piece));
                 if (!isBegun) {
                     isBegun = true;
-                    chunk.setHeader(header).setDigest(digest).setLength(length);
+                    chunk.mergeFrom(first);
                 }
                 if (piece.length > 0) {
                     call.onNext(chunk.build());

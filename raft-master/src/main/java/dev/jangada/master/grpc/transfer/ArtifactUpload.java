@@ -1,6 +1,9 @@
 package dev.jangada.master.grpc.transfer;
 
+import dev.jangada.core.Limits;
 import dev.jangada.master.artifact.ArtifactRepository;
+import dev.jangada.master.artifact.UploadSpace;
+import dev.jangada.master.grpc.Authorization;
 import dev.jangada.master.grpc.RequestGuard;
 import dev.jangada.master.grpc.Responses;
 import dev.jangada.protocol.Errors;
@@ -8,13 +11,14 @@ import dev.jangada.protocol.v1.ArtifactChunk;
 import dev.jangada.protocol.v1.ErrorCode;
 import dev.jangada.protocol.v1.RequestHeader;
 import dev.jangada.protocol.v1.UploadArtifactResponse;
+import dev.jangada.security.Identity;
 import io.grpc.stub.ServerCallStreamObserver;
 import io.grpc.stub.StreamObserver;
 import java.io.IOException;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.BiFunction;
 import java.util.function.Consumer;
-import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -22,15 +26,14 @@ import org.jspecify.annotations.Nullable;
  * the previous one is written.
  */
 final class ArtifactUpload implements StreamObserver<ArtifactChunk> {
-    private static final int UPLOADS_MAX = 32;
-
     private final RequestGuard guard;
     private final ArtifactRepository disk;
-    private final AtomicInteger uploads;
+    private final UploadSpace space;
     private final ServerCallStreamObserver<UploadArtifactResponse> call;
     private final Consumer<RequestHeader> check;
-    private final Function<String, CompletableFuture<Integer>> then;
+    private final BiFunction<String, String, CompletableFuture<Integer>> then;
     private String digest = "";
+    private String user = "";
     private ArtifactRepository.@Nullable Incoming incoming;
     private boolean isOpen;
     private boolean isOver;
@@ -38,13 +41,13 @@ final class ArtifactUpload implements StreamObserver<ArtifactChunk> {
     ArtifactUpload(
             RequestGuard guard,
             ArtifactRepository disk,
-            AtomicInteger uploads,
+            UploadSpace space,
             ServerCallStreamObserver<UploadArtifactResponse> call,
             Consumer<RequestHeader> check,
-            Function<String, CompletableFuture<Integer>> then) {
+            BiFunction<String, String, CompletableFuture<Integer>> then) {
         this.guard = guard;
         this.disk = disk;
-        this.uploads = uploads;
+        this.space = space;
         this.call = call;
         this.check = check;
         this.then = then;
@@ -77,15 +80,14 @@ final class ArtifactUpload implements StreamObserver<ArtifactChunk> {
                     "an artifact must have 1 to " + ArtifactRepository.LENGTH_MAX + " bytes, but this one has " + length
                             + ": omit libraries that the cluster provides from the jar");
         }
-        if (uploads.incrementAndGet() > UPLOADS_MAX) {
-            uploads.decrementAndGet();
-            throw Errors.exception(
-                    ErrorCode.OVERLOADED,
-                    "this master is already receiving " + UPLOADS_MAX + " artifacts: try again later");
-        }
+        user = Authorization.caller()
+                .filter(Identity::isPerson)
+                .map(Identity::name)
+                .orElse(Limits.truncate(first.getUser(), Limits.REASON_LENGTH));
         isOpen = true;
         if (!disk.holds(digest)) {
-            incoming = disk.receive(digest, length);
+            incoming = space.receive(
+                    digest, length, Optional.of(user), first.getHeader().getSeenIndex());
         }
     }
 
@@ -114,7 +116,7 @@ final class ArtifactUpload implements StreamObserver<ArtifactChunk> {
         Responses.answer(
                 guard,
                 call,
-                () -> then.apply(digest)
+                () -> then.apply(digest, user)
                         .thenApply(copies -> UploadArtifactResponse.newBuilder()
                                 .setDigest(digest)
                                 .setCopies(copies)
@@ -130,9 +132,6 @@ final class ArtifactUpload implements StreamObserver<ArtifactChunk> {
     }
 
     private void close() {
-        if (isOpen && !isOver) {
-            uploads.decrementAndGet();
-        }
         isOver = true;
         if (incoming != null) {
             incoming.close();

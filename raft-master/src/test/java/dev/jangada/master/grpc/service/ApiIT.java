@@ -8,7 +8,9 @@ import com.google.protobuf.ByteString;
 import dev.jangada.master.FakeReplicatedCore;
 import dev.jangada.master.FakeWorker;
 import dev.jangada.master.NoOpWorker;
+import dev.jangada.master.artifact.ArtifactLimits;
 import dev.jangada.master.artifact.ArtifactRepository;
+import dev.jangada.master.artifact.UploadSpace;
 import dev.jangada.master.grpc.ApiServer;
 import dev.jangada.master.grpc.Authorization;
 import dev.jangada.master.grpc.RequestGuard;
@@ -46,6 +48,7 @@ import dev.jangada.protocol.v1.MasterInfo;
 import dev.jangada.protocol.v1.OutputTarget;
 import dev.jangada.protocol.v1.RequestHeader;
 import dev.jangada.protocol.v1.RerunJobRequest;
+import dev.jangada.protocol.v1.Resources;
 import dev.jangada.protocol.v1.ResultOutput;
 import dev.jangada.protocol.v1.SubmitJobRequest;
 import dev.jangada.protocol.v1.SubmitJobResponse;
@@ -95,7 +98,14 @@ class ApiIT {
     private final RequestGuard gate = new RequestGuard("test", core, seat, new RefusalCounter());
     private final MasterInfo.Builder self = MasterInfo.newBuilder().setId("m1").setRole("LEADER");
     private final PeerCalls peers = new PeerCalls("test", core, request -> self.build(), Security.NONE);
-    private final ArtifactTransfers artifacts = new ArtifactTransfers(gate, new FakeArtifactRepository(), peers);
+    private final ArtifactRepository store = new FakeArtifactRepository();
+    private final UploadSpace space = new UploadSpace(
+            core,
+            store,
+            ArtifactLimits.beside(0),
+            () -> Resources.newBuilder().setDiskFreeBytes(1L << 40).build(),
+            System::nanoTime);
+    private final ArtifactTransfers artifacts = new ArtifactTransfers(gate, store, space, peers);
     private final MembershipChanges changes = new MembershipChanges(core, new FakeMasterGroup(), peers, () -> {});
     private final WorkerService workers = new WorkerService(gate, artifacts, peers);
     private ApiServer server;

@@ -7,6 +7,7 @@ import java.io.FileNotFoundException;
 import java.io.IOException;
 import java.io.InputStream;
 import java.util.Map;
+import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 
 /** Stores artifacts in memory without verifying their digests. */
@@ -50,6 +51,18 @@ final class FakeArtifactRepository implements ArtifactRepository {
     @Override
     public InputStream open(String digest) throws IOException {
         return new ByteArrayInputStream(bytes(digest));
+    }
+
+    @Override
+    public Map<String, Long> lengths() {
+        Map<String, Long> lengths = new TreeMap<>();
+        artifacts.forEach((digest, bytes) -> lengths.put(digest, (long) bytes.length));
+        return lengths;
+    }
+
+    @Override
+    public void delete(String digest) {
+        artifacts.remove(digest);
     }
 
     private byte[] bytes(String digest) throws IOException {

@@ -270,10 +270,12 @@ class ConsoleIT {
                                 .replace("{worker}", "w1")
                                 .replace("{to}", cluster.leader());
                 String method = verb.getKey().toUpperCase(Locale.ROOT);
-                String query = method.equals("POST") && url.endsWith("masters") ? "?remove=m9" : "";
+                String query = method.equals("POST") && url.endsWith("masters")
+                        ? "?remove=m9"
+                        : url.endsWith("priority") ? "?priority=HIGH" : "";
                 HttpResponse<String> answer = OPERATOR.send(method, url + query, "X-Jangada-Request", "test");
                 // These depend on the state of the job or on a warehouse. JobViewsIT uses them.
-                boolean mayRefuse = url.matches(".*/(threads|output|pause|resume|rerun|data/none)");
+                boolean mayRefuse = url.matches(".*/(threads|output|pause|priority|resume|rerun|data/none)");
                 assertFits(
                         api,
                         verb.getValue(),

@@ -143,7 +143,7 @@ class IncidentsIT {
         OperatorSession.soon().until(() -> hog.status().attempts().live() == 4);
         JobHandle late = cluster.client().submit(IncidentJobs.pause(cluster, "report", 1, 0));
         String why = "is waiting for a slot: all slots are busy: 4 of 4. Slots in use: " + hog.id() + " (backfill";
-        wakeUp(why, "jangada jobs cancel " + hog.id());
+        wakeUp(why, "jangada jobs priority " + late.id() + " urgent");
         allAgree("job-waits", 0, why, "JangadaJobWaiting", Map.of());
         assertThat(OPERATOR.jangada("why", late.id()).out()).contains(why);
         assertThat(OPERATOR.jangada("top", "--once").out()).contains("backfill", "report", "2/2", "-03:00");

@@ -551,10 +551,14 @@ final class JobExecutor implements ChildProcess.Owner {
         }
         if (killedFor != null) {
             return Outcomes.released(
-                    victim,
-                    killedFor.equals(victim)
-                            ? "killed: it did not stop within " + Executor.STOP_GRACE_MILLIS + " ms"
-                            : "its executor was ended because " + AttemptNames.text(killedFor) + " did not stop");
+                            victim,
+                            killedFor.equals(victim)
+                                    ? "killed: it did not stop within " + Executor.STOP_GRACE_MILLIS + " ms"
+                                    : "its executor was ended because " + AttemptNames.text(killedFor)
+                                            + " did not stop")
+                    .toBuilder()
+                    .setExecutorKilled(true)
+                    .build();
         }
         Optional<FailureKind> kind = blame.kind(victim);
         if (kind.isEmpty()) {
