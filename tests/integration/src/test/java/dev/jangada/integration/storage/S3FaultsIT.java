@@ -90,6 +90,21 @@ class S3FaultsIT extends StorageFaults {
     }
 
     @Test
+    void conflictingWritesCostNoAttempt() throws IOException {
+        Map<String, Integer> writes = new ConcurrentHashMap<>();
+        GATEWAY.follow((request, server) ->
+                request.startsWith("PUT") && !request.contains("?") && writes.merge(request, 1, Integer::sum) <= 3
+                        ? S3Gateway.error(request, 409, "ConditionalRequestConflict", "")
+                        : server.call());
+        JobHandle job = submit("wordcount", "conflicts");
+        job.await(Timeouts.LONG);
+
+        assertOutput("wordcount", "conflicts");
+        assertThat(writes).isNotEmpty();
+        assertThat(job.status().attempts().failed()).isZero();
+    }
+
+    @Test
     void jobWaitsForASlowWarehouseAndFailsOnAnUnavailableOne() {
         Warehouse warehouse = Warehouse.at(path("home"));
         AtomicInteger requests = new AtomicInteger();

@@ -92,6 +92,7 @@ public final class S3Clients {
                 .maxAttempts(TRIES)
                 .circuitBreakerEnabled(false) // It would stop all retries once many requests are throttled.
                 .retryOnExceptionOrCauseInstanceOf(XMLStreamException.class) // A truncated response.
+                .retryOnException(S3Errors::isTransient)
                 .treatAsThrottling(S3Errors::isThrottling)
                 .backoffStrategy(reported(StorageRetries.Cause.FAILED, FIRST_PAUSE))
                 .throttlingBackoffStrategy(reported(StorageRetries.Cause.THROTTLED, FIRST_THROTTLED_PAUSE))

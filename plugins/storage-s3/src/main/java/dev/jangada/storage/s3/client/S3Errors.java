@@ -23,16 +23,32 @@ public final class S3Errors {
     private static final Set<String> CREDENTIALS =
             Set.of("InvalidAccessKeyId", "SignatureDoesNotMatch", "ExpiredToken", "InvalidToken");
 
+    /** The errors below status 500 after which the same request may succeed. */
+    private static final Set<String> TRANSIENT =
+            Set.of("ConditionalRequestConflict", "OperationAborted", "RequestTimeout", "IncompleteBody", "BadDigest");
+
     private S3Errors() {}
+
+    /**
+     * Returns whether the request met a concurrent one, or did not arrive whole and in time. Also checks the status,
+     * because a HEAD response has no error code.
+     */
+    static boolean isTransient(Throwable e) {
+        return e instanceof AwsServiceException answer
+                && (TRANSIENT.contains(code(answer))
+                        || answer.statusCode() == HttpURLConnection.HTTP_CLIENT_TIMEOUT
+                        || (answer.statusCode() == HttpURLConnection.HTTP_CONFLICT
+                                && code(answer).isEmpty()));
+    }
 
     /** Returns whether the object, upload or bucket does not exist. */
     public static boolean isAbsent(SdkException e) {
         return status(e) == HttpURLConnection.HTTP_NOT_FOUND;
     }
 
-    /** Returns whether a conditional write failed because the object exists or is being written concurrently. */
+    /** Returns whether a conditional write failed because of its condition. Some stores report that as a conflict. */
     static boolean isWriteRefused(SdkException e) {
-        return isConditionFailed(e) || status(e) == HttpURLConnection.HTTP_CONFLICT;
+        return isConditionFailed(e) || (status(e) == HttpURLConnection.HTTP_CONFLICT && !TRANSIENT.contains(code(e)));
     }
 
     static boolean isConditionFailed(SdkException e) {
@@ -83,7 +99,10 @@ public final class S3Errors {
             return StorageException.full(
                     tried + ": the store responded with " + answer(e) + "; free some space there.", e);
         }
-        if (status >= FIRST_SERVER_ERROR || status == TOO_MANY_REQUESTS || status == HttpURLConnection.HTTP_CONFLICT) {
+        if (status >= FIRST_SERVER_ERROR
+                || status == TOO_MANY_REQUESTS
+                || status == HttpURLConnection.HTTP_CONFLICT
+                || isTransient(e)) {
             return StorageException.temporary(
                     tried + ": the store keeps responding with " + answer(e) + "; try again later.", e);
         }

@@ -32,6 +32,7 @@ class S3ErrorsTest {
             403 | InvalidObjectState           |           | false | it is archived; restore it
             503 | SlowDown                     |           | true  | keeps responding with 503 SlowDown 'because'
             409 | ConditionalRequestConflict   |           | true  | try again later
+            400 | RequestTimeout               |           | true  | try again later
             400 | Strange                      |           | false | 400 Strange 'because'; look up this error
             """)
     void errorResponsesBecomeMessages(int status, String code, String region, boolean isRetryable, String words) {

@@ -17,11 +17,14 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import software.amazon.awssdk.core.SdkGlobalTime;
 import software.amazon.awssdk.services.s3.S3Client;
 
@@ -58,6 +61,39 @@ class S3NetworkIT {
         assertThat(ParallelRequests.each(List.of(PATH), 1, storage::list).get(0))
                 .hasSize(1);
         assertThat(retries).containsExactly(StorageRetries.Cause.THROTTLED);
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "409, ConditionalRequestConflict",
+        "409, OperationAborted",
+        "408, RequestTimeout",
+        "400, IncompleteBody",
+        "400, BadDigest",
+        "500, InternalError"
+    })
+    void everyKindOfRequestIsRepeatedAfterARetryableAnswer(int status, String code) throws IOException {
+        // The answer to a HEAD request has no code, so its status 400 cannot be told from a permanent error.
+        AtomicInteger answers = new AtomicInteger();
+        gateway.follow((request, server) ->
+                !(status == 400 && request.startsWith("HEAD")) && answers.incrementAndGet() % 2 == 1
+                        ? S3Gateway.error(request, status, code, "")
+                        : server.call());
+        S3Objects objects = new S3Objects(client);
+        S3Uploads uploads = new S3Uploads(objects);
+        S3Location small = S3Location.of(TestStore.path("retryable/" + code + "/small"));
+        S3Location large = S3Location.of(TestStore.path("retryable/" + code + "/large"));
+        byte[] bytes = TEXT.getBytes(UTF_8);
+
+        objects.putOnce(small, bytes);
+        uploads.complete(uploads.begin(large, "mark"), "mark", bytes, null);
+        uploads.abort(uploads.begin(large, "mark"));
+        assertThat(objects.get(large).orElseThrow()).isEqualTo(bytes);
+        assertThat(objects.mark(large)).contains("mark");
+        assertThat(objects.list(small, "retryable/" + code + "/")).hasSize(2);
+        objects.delete(small);
+        objects.delete(large);
+        assertThat(retries).hasSize(answers.get() / 2).containsOnly(StorageRetries.Cause.FAILED);
     }
 
     @Test
