@@ -6,7 +6,7 @@ spec:
   minAvailable: {{ sub (len .Values.masters.members) 1 }}
   selector:
     matchLabels: {app: {{ $name }}-master}
-{{- /* Each master has its own StatefulSet. One shared StatefulSet would bring a master that has lost its disk back under its old id. */}}
+{{- /* Each master has its own StatefulSet. With a shared one, a single master could not get its own secret, start with --join or be removed. */}}
 {{- range $id, $master := .Values.masters.members }}
 ---
 apiVersion: v1

@@ -35,19 +35,17 @@ function Replace({ old }) {
   const [text, setText] = useState('');
   const [, id, raft, api, http] = /^([\w.-]+)=([^/\s]+)\/([^/\s]+)(?:\/([^/\s]+))?$/.exec(text.trim()) ?? [];
   const replace = async (say) => {
-    if (!id || live.status.masters.some((master) => master.id === id && (id === old || master.apiAddress !== api))) {
-      throw new Error('name a master with a new id, as ID=RAFT/API/HTTP');
-    }
-    await change({ 'add.id': id, 'add.raftAddress': raft, 'add.apiAddress': api, 'add.httpAddress': http }, say);
-    await change({ remove: old }, say);
+    if (!id) throw new Error('name the new master as ID=RAFT/API/HTTP');
+    await change({ 'add.id': id, 'add.raftAddress': raft, 'add.apiAddress': api, 'add.httpAddress': http, replaces: old }, say);
+    if (id !== old) await change({ remove: old }, say);
     location.assign(to('masters'));
   };
   return html`
     <${Card} title="Replace ${old}">
-      <p>Start a master with a new id, an empty directory and <code>--join</code>. It is added, and then ${old} is removed; jobs keep running.</p>
+      <p>Start a master with an empty directory and <code>--join</code>. It may have the id and the addresses of ${old}. Jobs keep running.</p>
       <div class="row">
         <${Field} label="New master: ID=RAFT/API/HTTP" name="successor" size="56" change=${setText} />
-        <${Action} label="Replace" question="Replace ${old}? It cannot rejoin afterwards." act=${replace} />
+        <${Action} label="Replace" question="Replace ${old}? Its directory cannot be used afterwards." act=${replace} />
       </div>
       <${Command} text="jangada masters replace ${old} ${id ? text : 'NEW=RAFT/API/HTTP'}" />
     <//>`;

@@ -27,6 +27,7 @@ import dev.jangada.master.replication.MasterStartException;
 import dev.jangada.master.replication.MasterStartException.Reason;
 import dev.jangada.protocol.RefusalCounter;
 import dev.jangada.protocol.ResourceUse;
+import dev.jangada.security.FileErrors;
 import io.grpc.BindableService;
 import io.grpc.ServerMethodDefinition;
 import io.grpc.ServerServiceDefinition;
@@ -235,7 +236,7 @@ public final class Master implements AutoCloseable {
         } catch (IOException e) {
             throw new MasterStartException(
                     Reason.DIRECTORY_UNUSABLE,
-                    "artifacts cannot be stored in " + configuration.directory() + " (" + e.getMessage()
+                    "artifacts cannot be stored in " + configuration.directory() + " (" + FileErrors.reason(e)
                             + "): check its permissions and its free space",
                     e);
         }

@@ -146,7 +146,8 @@ public record MasterConfiguration(
                 .ifPresent(who -> problems.add("its certificate belongs to " + who
                         + ": issue its own with jangada security issue master " + self.id()));
         Set<String> addresses = new HashSet<>();
-        for (MasterAddress master : group()) {
+        // The list of a successor may still have the master whose addresses it takes over.
+        for (MasterAddress master : mode == StartMode.BOOTSTRAP ? group() : List.of(self)) {
             for (String address : List.of(master.raftAddress(), master.apiAddress(), master.httpAddress())) {
                 if (!address.isEmpty() && !address.endsWith(":0") && !addresses.add(address)) {
                     problems.add("address " + address + " is given twice: every port needs its own");

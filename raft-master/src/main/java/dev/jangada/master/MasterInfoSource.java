@@ -63,6 +63,8 @@ final class MasterInfoSource implements Function<DescribeRequest, MasterInfo> {
                 name -> raft.getOrDefault(name, () -> 0).getAsDouble();
         MasterInfo.Builder info = MasterInfo.newBuilder()
                 .setId(self.id())
+                .setMemberId(replica.memberId())
+                .setJoining(here.masters().isEmpty())
                 .setRole(here.role().name())
                 .setApiAddress(self.apiAddress())
                 .setRaftAddress(self.raftAddress())

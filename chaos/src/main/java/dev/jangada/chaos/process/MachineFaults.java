@@ -28,12 +28,13 @@ final class MachineFaults {
     List<Variant> variants() {
         return List.of(
                 new Variant(CORRUPT, "map-output", this::corruptMapOutput),
-                new Variant(POWER_CUT, "all-masters", (random, roles) -> cutPower(cluster.masters())),
+                new Variant(POWER_CUT, "all-masters", (random, roles) -> cutPower(cluster.masters(), false)),
+                new Variant(POWER_CUT, "torn-write", (random, roles) -> cutPower(cluster.masters(), true)),
                 new Variant(
                         POWER_CUT,
                         "one-node",
                         (random, roles) -> cutPower(
-                                Roles.pick(disks.nodes(), random).stream().toList())));
+                                Roles.pick(disks.nodes(), random).stream().toList(), false)));
     }
 
     /** Flips a bit in a map output, which must then be recomputed. */
@@ -52,8 +53,12 @@ final class MachineFaults {
                 .hittingIfCostly());
     }
 
-    /** Kills the nodes and discards the data that they have not synced. */
-    private Optional<Injection> cutPower(List<String> victims) throws IOException {
+    /**
+     * Kills the nodes and discards the data that they have not synced.
+     *
+     * @param tearsLog whether half an entry remains at the end of each master's log
+     */
+    private Optional<Injection> cutPower(List<String> victims, boolean tearsLog) throws IOException {
         if (disks.nodes().isEmpty()) {
             return Optional.empty();
         }
@@ -61,9 +66,14 @@ final class MachineFaults {
             disks.of(node).cutPower();
         }
         victims.forEach(cluster::kill);
-        return Optional.of(new Injection("power cut on " + String.join(", ", victims), Impact.on(victims), () -> {
+        String description =
+                "power cut on " + String.join(", ", victims) + (tearsLog ? ", in the middle of a write" : "");
+        return Optional.of(new Injection(description, Impact.on(victims), () -> {
             for (String node : victims) {
                 disks.of(node).remount();
+                if (tearsLog) {
+                    NodeFiles.tearLog(cluster.home(node));
+                }
                 cluster.launch(node);
             }
         }));

@@ -5,6 +5,7 @@ import dev.jangada.cli.terminal.ExitCode;
 import dev.jangada.cli.terminal.Terminal;
 import dev.jangada.master.ratis.storage.QuorumRecovery;
 import dev.jangada.master.replication.MasterStartException;
+import dev.jangada.security.FileErrors;
 import java.io.IOException;
 import java.nio.file.Path;
 
@@ -38,7 +39,7 @@ final class MasterRecoveryCommand {
         } catch (IOException e) {
             throw new CommandException(
                     ExitCode.FAILED,
-                    "the recovery in " + directory + " did not complete (" + e.getMessage()
+                    "the recovery in " + directory + " did not complete (" + FileErrors.reason(e)
                             + "): the master will not start until you repeat the recovery successfully",
                     e);
         }

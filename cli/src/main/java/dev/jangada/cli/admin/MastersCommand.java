@@ -163,8 +163,9 @@ public final class MastersCommand {
 
     @Command(
             name = "replace",
-            description = "Add a master that was started with --join, then remove the old one. Safe to repeat"
-                    + " if interrupted.")
+            description =
+                    "Replace a master with one that was started with --join. The new master may have the id and the addresses of the old one."
+                            + " Safe to repeat if interrupted.")
     void replace(
             @Parameters(paramLabel = "OLD", description = "id of the master to remove") String old,
             @Parameters(

@@ -54,7 +54,7 @@ final class MembershipChange {
     }
 
     void add(NewMaster master) {
-        follow(() -> client.addMaster(master));
+        follow(() -> client.addMaster(master, ""));
         showMasters();
     }
 
@@ -64,18 +64,10 @@ final class MembershipChange {
     }
 
     void replace(String old, NewMaster master) {
-        if (old.equals(master.getId())) {
-            throw CommandException.usage(
-                    "the new master needs a different id: a master that lost its disk must not rejoin under its old id");
+        follow(() -> client.addMaster(master, old));
+        if (!old.equals(master.getId())) {
+            follow(() -> client.removeMaster(old));
         }
-        List<String> members = members();
-        if (!members.contains(old) && !members.contains(master.getId())) {
-            throw new CommandException(
-                    ExitCode.FAILED,
-                    "there is no master " + old + " to replace: the masters are " + String.join(", ", members));
-        }
-        follow(() -> client.addMaster(master));
-        follow(() -> client.removeMaster(old));
         showMasters();
     }
 

@@ -1,5 +1,10 @@
 package dev.jangada.cli.cluster;
 
+import static java.nio.file.StandardOpenOption.CREATE;
+import static java.nio.file.StandardOpenOption.SYNC;
+import static java.nio.file.StandardOpenOption.TRUNCATE_EXISTING;
+
+import dev.jangada.security.FileErrors;
 import dev.jangada.storage.StorageException;
 import dev.jangada.storage.support.JsonFile;
 import java.io.IOException;
@@ -36,10 +41,10 @@ final class ClusterFile {
     static void write(Path directory, ClusterLayout layout) {
         Path temporary = directory.resolve(NAME + ".new");
         try {
-            Files.write(temporary, FILE.encode(layout));
+            Files.write(temporary, FILE.encode(layout), CREATE, TRUNCATE_EXISTING, SYNC);
             Files.move(temporary, directory.resolve(NAME), StandardCopyOption.ATOMIC_MOVE);
         } catch (IOException e) {
-            throw new LocalClusterException("cannot write " + directory.resolve(NAME) + ": " + e.getMessage(), e);
+            throw new LocalClusterException("cannot write " + directory.resolve(NAME) + ": " + FileErrors.reason(e), e);
         }
     }
 }

@@ -10,6 +10,7 @@ import dev.jangada.protocol.v1.GetStatusRequest;
 import dev.jangada.protocol.v1.ListMastersResponse;
 import dev.jangada.protocol.v1.MasterInfo;
 import dev.jangada.protocol.v1.WorkerInfo;
+import dev.jangada.security.FileErrors;
 import dev.jangada.worker.ExecutorSettings;
 import dev.jangada.worker.local.PrivateDirectories;
 import java.io.IOException;
@@ -113,7 +114,7 @@ public final class LocalCluster {
                 }
             }
         } catch (IOException e) {
-            throw new LocalClusterException("cannot use the directory " + directory + ": " + e.getMessage(), e);
+            throw new LocalClusterException("cannot use the directory " + directory + ": " + FileErrors.reason(e), e);
         }
         List<Integer> ports;
         try {

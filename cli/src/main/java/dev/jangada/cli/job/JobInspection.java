@@ -18,6 +18,7 @@ import dev.jangada.protocol.v1.ProfileFrame;
 import dev.jangada.protocol.v1.ProfileResponse;
 import dev.jangada.protocol.v1.StepSummary;
 import dev.jangada.protocol.v1.ThreadDumpResponse;
+import dev.jangada.security.FileErrors;
 import io.grpc.MethodDescriptor;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -58,7 +59,8 @@ final class JobInspection {
         try {
             Files.writeString(file, ReportPage.of(job, page, this::call));
         } catch (IOException e) {
-            throw new CommandException(ExitCode.FAILED, "cannot write the report " + file + ": " + e, e);
+            throw new CommandException(
+                    ExitCode.FAILED, "cannot write the report " + file + ": " + FileErrors.reason(e), e);
         }
         terminal.printMessage("wrote the report " + file);
     }

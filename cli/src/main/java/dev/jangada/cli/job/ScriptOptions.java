@@ -10,6 +10,7 @@ import dev.jangada.scripts.ScriptPlan;
 import dev.jangada.scripts.streaming.BuiltInReducers;
 import dev.jangada.scripts.streaming.StreamingJob;
 import dev.jangada.scripts.streaming.StreamingOptions;
+import dev.jangada.security.FileErrors;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -187,7 +188,7 @@ final class ScriptOptions {
         try {
             parsed = ScriptPlan.parse(Files.readAllBytes(Objects.requireNonNull(plan)));
         } catch (IOException e) {
-            throw new CommandException(ExitCode.USAGE, "cannot read the plan " + plan + ": " + e, e);
+            throw new CommandException(ExitCode.USAGE, "cannot read the plan " + plan + ": " + FileErrors.reason(e), e);
         }
         Map<String, List<String>> known = new TreeMap<>();
         parsed.dataSets().forEach(name -> schemas.apply(name).ifPresent(both -> known.put(name, both)));
@@ -258,7 +259,7 @@ final class ScriptOptions {
         try {
             InterpreterLine.of(file).ifPresent(line -> InterpreterLine.checkEnding(name, line));
         } catch (IOException e) {
-            throw new CommandException(ExitCode.USAGE, "cannot read " + file + ": " + e, e);
+            throw new CommandException(ExitCode.USAGE, "cannot read " + file + ": " + FileErrors.reason(e), e);
         } catch (dev.jangada.pipe.CommandException e) {
             throw new CommandException(ExitCode.USAGE, String.valueOf(e.getMessage()), e);
         }

@@ -1,6 +1,7 @@
 package dev.jangada.security;
 
 import java.io.IOException;
+import java.nio.channels.FileChannel;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.Files;
@@ -32,7 +33,7 @@ public record PemFiles(String authorities, String chain, String key) {
         }
     }
 
-    /** Atomically replaces {@code file}. The file and any new directories are accessible only to their owner. */
+    /** Atomically and durably replaces {@code file}. The file and any new directories are accessible only to their owner. */
     public static void write(Path file, String text) {
         Path directory = Objects.requireNonNull(file.toAbsolutePath().getParent());
         try {
@@ -43,8 +44,12 @@ public record PemFiles(String authorities, String chain, String key) {
             Path draft = Files.createTempFile(directory, ".", ".new");
             Files.writeString(draft, text, StandardOpenOption.SYNC);
             Files.move(draft, file, StandardCopyOption.ATOMIC_MOVE);
+            try (FileChannel names = FileChannel.open(directory)) {
+                names.force(true);
+            }
         } catch (IOException e) {
-            throw new CredentialsException(file + " cannot be written (" + e + "): choose another directory", e);
+            throw new CredentialsException(
+                    file + " cannot be written (" + FileErrors.reason(e) + "): choose another directory", e);
         }
     }
 

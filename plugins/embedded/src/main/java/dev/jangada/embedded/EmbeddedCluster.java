@@ -7,6 +7,7 @@ import dev.jangada.master.Master;
 import dev.jangada.master.MasterConfiguration;
 import dev.jangada.master.replication.Leadership.MasterAddress;
 import dev.jangada.master.replication.MasterStartException;
+import dev.jangada.security.FileErrors;
 import dev.jangada.security.Security;
 import dev.jangada.storage.local.ProcessLocks;
 import dev.jangada.worker.Worker;
@@ -146,7 +147,7 @@ public final class EmbeddedCluster implements EmbeddedClusterProvider.RunningClu
                     Files.readString(state.resolve(ID_FILE)).strip(), state.toAbsolutePath(), null));
         } catch (IOException e) {
             throw new EmbeddedStartException(
-                    "cannot use the state directory " + state + " (" + e + "): choose another", e);
+                    "cannot use the state directory " + state + " (" + FileErrors.reason(e) + "): choose another", e);
         }
     }
 
@@ -156,14 +157,18 @@ public final class EmbeddedCluster implements EmbeddedClusterProvider.RunningClu
     }
 
     private static void createState(Path state) throws IOException {
+        Path draft = state.resolve(ID_FILE + ".new");
         try (Stream<Path> entries = Files.list(Files.createDirectories(state))) {
-            if (entries.findAny().isPresent()) {
+            if (entries.anyMatch(entry -> !entry.equals(draft))) {
                 throw new EmbeddedStartException(
                         state + " contains other files: choose a new or empty state directory", null);
             }
         }
         Files.setPosixFilePermissions(state, PosixFilePermissions.fromString("rwx------"));
-        Files.writeString(state.resolve(ID_FILE), newId(), StandardOpenOption.CREATE_NEW, StandardOpenOption.SYNC);
+        // A crash must not leave an empty or partial id.
+        Files.deleteIfExists(draft);
+        Files.writeString(draft, newId(), StandardOpenOption.CREATE_NEW, StandardOpenOption.SYNC);
+        Files.move(draft, state.resolve(ID_FILE));
     }
 
     private static String newId() {
@@ -197,7 +202,9 @@ public final class EmbeddedCluster implements EmbeddedClusterProvider.RunningClu
             return ProcessDirectory.take(place);
         } catch (IOException e) {
             throw new EmbeddedStartException(
-                    "the embedded cluster can't keep temporary files in " + place + " (" + e + "): " + DISK_ADVICE, e);
+                    "the embedded cluster can't keep temporary files in " + place + " (" + FileErrors.reason(e) + "): "
+                            + DISK_ADVICE,
+                    e);
         }
     }
 

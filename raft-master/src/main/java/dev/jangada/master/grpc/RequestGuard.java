@@ -82,6 +82,17 @@ public final class RequestGuard {
         }
     }
 
+    /**
+     * Throws if the caller belongs to another cluster, or if this master is not a member. A successor may have the
+     * address of the master that it replaces, so callers would otherwise take its empty state for that of the cluster.
+     */
+    public void checkMember(String callersCluster) {
+        checkCluster(callersCluster);
+        if (core.leadership().masters().isEmpty()) {
+            throw Errors.exception(notLeader());
+        }
+    }
+
     public ErrorDetail wrongCluster(String callers) {
         return Errors.detail(
                 ErrorCode.WRONG_CLUSTER,
@@ -137,6 +148,15 @@ public final class RequestGuard {
     /** Returns the error for a master that cannot serve: either another master is the leader, or no leader is ready. */
     public ErrorDetail notLeader() {
         Leadership here = core.leadership();
+        if (here.masters().isEmpty()) {
+            return Errors.detail(
+                            ErrorCode.NOT_READY,
+                            "master " + here.self()
+                                    + " is not a member of the cluster: add it with 'jangada masters add' or 'jangada masters replace'")
+                    .toBuilder()
+                    .setLeaderAddress(core.contact().orElse(""))
+                    .build();
+        }
         Optional<MasterAddress> leader = here.leader();
         if (leader.isPresent() && !leader.get().id().equals(here.self())) {
             return ErrorDetail.newBuilder()

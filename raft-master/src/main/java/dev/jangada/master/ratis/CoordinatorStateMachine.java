@@ -1,14 +1,17 @@
 package dev.jangada.master.ratis;
 
-import dev.jangada.master.ratis.storage.OfflineLog;
+import dev.jangada.master.ratis.storage.CommitMark;
+import dev.jangada.master.ratis.storage.DurableFiles;
 import dev.jangada.master.ratis.storage.Snapshots;
 import dev.jangada.master.replication.AppliedBatch;
 import dev.jangada.master.replication.AppliedCore;
 import dev.jangada.master.replication.FatalErrorHandler;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.channels.ClosedByInterruptException;
 import java.nio.file.Path;
 import java.util.Collection;
+import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.LongSupplier;
 import org.apache.ratis.proto.RaftProtos.LogEntryProto;
@@ -27,6 +30,7 @@ import org.apache.ratis.statemachine.StateMachineStorage;
 import org.apache.ratis.statemachine.TransactionContext;
 import org.apache.ratis.statemachine.impl.BaseStateMachine;
 import org.apache.ratis.util.LifeCycle;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -34,7 +38,7 @@ import org.slf4j.LoggerFactory;
  * Adapts the coordinator core to the Ratis state machine interface.
  *
  * <p>{@link #applyTransaction}, {@link #takeSnapshot} and {@link #reinitialize} run on the Ratis apply thread.
- * Notifications arrive on several threads, some under Ratis locks, and must never block.
+ * Notifications arrive on several threads, some under Ratis locks, and must never wait for another thread.
  */
 final class CoordinatorStateMachine extends BaseStateMachine {
     private static final Logger LOG = LoggerFactory.getLogger(CoordinatorStateMachine.class);
@@ -48,6 +52,8 @@ final class CoordinatorStateMachine extends BaseStateMachine {
     private final Path directory;
     private final LongSupplier outageMillis;
     private final FatalErrorHandler fatal;
+    private final CommitMark commitMark = new CommitMark();
+    private volatile @Nullable Path voteDirectory;
     private volatile boolean dismissed;
 
     /**
@@ -89,8 +95,8 @@ final class CoordinatorStateMachine extends BaseStateMachine {
         getLifeCycle().startAndTransition(() -> {
             snapshots.open(storage);
             restoreLatest();
-            new OfflineLog(storage.getStorageDir().getRoot().toPath())
-                    .deleteObsoleteSegment(getLastAppliedTermIndex().getIndex());
+            commitMark.open(storage.getStorageDir().getRoot().toPath());
+            voteDirectory = storage.getStorageDir().getCurrentDir().toPath();
         });
     }
 
@@ -113,7 +119,11 @@ final class CoordinatorStateMachine extends BaseStateMachine {
      */
     @Override
     public void pause() {
-        snapshots.pause();
+        try {
+            snapshots.pause();
+        } catch (IOException e) {
+            throw storageLost("could not store the snapshot from its leader", e);
+        }
         getLifeCycle().transition(LifeCycle.State.PAUSING);
         getLifeCycle().transition(LifeCycle.State.PAUSED);
     }
@@ -171,6 +181,7 @@ final class CoordinatorStateMachine extends BaseStateMachine {
             throw e;
         }
         updateLastAppliedTermIndex(place);
+        commitMark.advance(place.getIndex());
         if (outcome.proposer().isEmpty()) {
             LOG.error("skipped an unreadable log entry master={} entry={}", masterId, place);
         }
@@ -193,7 +204,7 @@ final class CoordinatorStateMachine extends BaseStateMachine {
      * </ol>
      */
     @Override
-    public void notifyLogFailed(Throwable cause, LogEntryProto entry) {
+    public void notifyLogFailed(Throwable cause, @Nullable LogEntryProto entry) {
         if (cause instanceof ClosedByInterruptException) {
             return; // the log is being closed
         }
@@ -201,7 +212,9 @@ final class CoordinatorStateMachine extends BaseStateMachine {
                 FatalErrorHandler.STORAGE_LOST,
                 StorageFailures.message(
                         masterId,
-                        "could not write log entry " + entry.getIndex() + " of term " + entry.getTerm(),
+                        entry == null
+                                ? "could not close a log segment"
+                                : "could not write log entry " + entry.getIndex() + " of term " + entry.getTerm(),
                         directory,
                         cause),
                 cause);
@@ -211,6 +224,7 @@ final class CoordinatorStateMachine extends BaseStateMachine {
     public void notifyTermIndexUpdated(long term, long index) {
         super.notifyTermIndexUpdated(term, index);
         core.passed(new AppliedCore.LogPosition(term, index));
+        commitMark.advance(index);
     }
 
     @Override
@@ -223,6 +237,7 @@ final class CoordinatorStateMachine extends BaseStateMachine {
     public void close() throws IOException {
         super.close();
         snapshots.awaitWritten();
+        commitMark.close();
     }
 
     @Override
@@ -253,9 +268,29 @@ final class CoordinatorStateMachine extends BaseStateMachine {
 
     @Override
     public void notifyLeaderChanged(RaftGroupMemberId member, RaftPeerId newLeader) {
-        if (!newLeader.toString().equals(masterId)) {
+        if (newLeader.equals(member.getPeerId())) {
+            // A leader that lost its own vote in a power cut could be elected again in the same term, and write other
+            // entries at the same positions.
+            syncVote();
+        } else {
             leadership.lost();
         }
+    }
+
+    /** Makes the term and the vote that Ratis has written durable. Ends the process if that fails. */
+    void syncVote() {
+        try {
+            DurableFiles.sync(Objects.requireNonNull(voteDirectory, "not initialized"));
+        } catch (ClosedByInterruptException e) {
+            throw new UncheckedIOException(e); // the replica is being closed
+        } catch (IOException e) {
+            throw storageLost("could not store its vote", e);
+        }
+    }
+
+    private UncheckedIOException storageLost(String what, IOException cause) {
+        fatal.end(FatalErrorHandler.STORAGE_LOST, StorageFailures.message(masterId, what, directory, cause), cause);
+        return new UncheckedIOException(cause);
     }
 
     @Override

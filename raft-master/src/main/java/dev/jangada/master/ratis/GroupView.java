@@ -10,6 +10,7 @@ import java.util.Optional;
 import org.apache.ratis.protocol.RaftPeer;
 import org.apache.ratis.protocol.RaftPeerId;
 import org.apache.ratis.server.DivisionInfo;
+import org.apache.ratis.server.RaftConfiguration;
 import org.apache.ratis.server.RaftServer;
 
 /** Reports this replica's current view of the Raft group. Thread-safe. */
@@ -43,7 +44,7 @@ final class GroupView {
         Optional<MasterAddress> leader = leaderId == null
                 ? Optional.empty()
                 : masters.stream()
-                        .filter(master -> master.id().equals(leaderId.toString()))
+                        .filter(master -> master.id().equals(RaftPeers.master(leaderId)))
                         .findFirst();
         long term = info.getCurrentTerm();
         return new Leadership(
@@ -63,8 +64,13 @@ final class GroupView {
                 masters);
     }
 
+    /** Returns no masters unless this one is among them. A master that is catching up knows only former members. */
     private List<MasterAddress> masters() {
-        return division.getRaftConf().getCurrentPeers().stream()
+        RaftConfiguration group = division.getRaftConf();
+        if (group.getPeer(division.getId()) == null) {
+            return List.of();
+        }
+        return group.getCurrentPeers().stream()
                 .map(this::masterOf)
                 .sorted((a, b) -> a.id().compareTo(b.id()))
                 .toList();

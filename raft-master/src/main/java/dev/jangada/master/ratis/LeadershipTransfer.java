@@ -6,6 +6,7 @@ import java.io.IOException;
 import java.util.Comparator;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
@@ -59,17 +60,18 @@ final class LeadershipTransfer {
     CompletableFuture<String> transfer(String to) {
         RoleInfoProto role = division.getInfo().getRoleInfoProto();
         if (!role.hasLeaderInfo()) {
-            return CompletableFuture.failedFuture(new NotLeadingException(
-                    "master " + division.getId() + " is not the leader and cannot transfer leadership"));
+            return CompletableFuture.failedFuture(new NotLeadingException("master " + RaftPeers.master(division.getId())
+                    + " is not the leader and cannot transfer leadership"));
         }
-        List<RaftPeerId> candidates = to.isEmpty() ? byFreshness(role) : List.of(RaftPeers.id(to));
+        List<RaftPeerId> candidates = to.isEmpty()
+                ? byFreshness(role)
+                : RaftPeers.member(division.getRaftConf().getCurrentPeers(), to).stream()
+                        .toList();
         if (candidates.isEmpty()) {
             return CompletableFuture.failedFuture(
-                    new IllegalStateException("no other master is responding, so none can take over"));
-        }
-        if (!to.isEmpty() && division.getRaftConf().getPeer(candidates.get(0)) == null) {
-            return CompletableFuture.failedFuture(
-                    new IllegalArgumentException("there is no master '" + to + "' in this cluster"));
+                    to.isEmpty()
+                            ? new IllegalStateException("no other master is responding, so none can take over")
+                            : new IllegalArgumentException("there is no master '" + to + "' in this cluster"));
         }
         return tryEach(candidates, 0);
     }
@@ -84,17 +86,30 @@ final class LeadershipTransfer {
 
     private CompletableFuture<String> tryEach(List<RaftPeerId> candidates, int next) {
         RaftPeerId candidate = candidates.get(next);
-        CompletableFuture<String> attempt = send(candidate).thenCompose(reply -> outcome(candidate, reply));
+        CompletableFuture<String> attempt =
+                send(candidate).handle((reply, failure) -> outcome(candidate, reply, failure));
         return next + 1 == candidates.size()
                 ? attempt
                 : attempt.exceptionallyCompose(failure -> tryEach(candidates, next + 1));
     }
 
-    private static CompletableFuture<String> outcome(RaftPeerId candidate, RaftClientReply reply) {
-        return reply.isSuccess()
-                ? CompletableFuture.completedFuture(candidate.toString())
-                : CompletableFuture.failedFuture(new NotLeadingException(
-                        "leadership was not transferred to " + candidate + ": " + reply.getException()));
+    /** Returns the new leader's id, or throws with a message for the operator. Ratis gives its reason only as text. */
+    private static String outcome(RaftPeerId candidate, @Nullable RaftClientReply reply, @Nullable Throwable failure) {
+        String master = RaftPeers.master(candidate);
+        if (reply != null && reply.isSuccess()) {
+            return master;
+        }
+        String reason = String.valueOf(reply != null ? reply.getException() : failure);
+        LOG.info("leadership was not transferred to={} reason={}", candidate, reason);
+        String message;
+        if (reason.contains("TIMED_OUT") || reason.contains("TimeoutException")) {
+            message = "master " + master + " did not take over in time, so it may be slow, stopped or behind";
+        } else if (reason.contains("reconfiguration in progress") || reason.contains(": a previous ")) {
+            message = "a membership change or another transfer is in progress";
+        } else {
+            message = "master " + master + " was not elected";
+        }
+        throw new CompletionException(new NotLeadingException(message));
     }
 
     /** Steps down without naming a successor. Does not wait. */

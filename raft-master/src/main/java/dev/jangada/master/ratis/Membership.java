@@ -2,25 +2,35 @@ package dev.jangada.master.ratis;
 
 import dev.jangada.master.ratis.config.RaftPeers;
 import dev.jangada.master.replication.Leadership.MasterAddress;
+import dev.jangada.master.replication.MemberIds;
 import dev.jangada.master.replication.NotLeadingException;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicLong;
 import org.apache.ratis.proto.RaftProtos.RoleInfoProto;
 import org.apache.ratis.protocol.ClientId;
 import org.apache.ratis.protocol.RaftPeer;
 import org.apache.ratis.protocol.SetConfigurationRequest;
+import org.apache.ratis.protocol.exceptions.ReconfigurationInProgressException;
+import org.apache.ratis.protocol.exceptions.ReconfigurationTimeoutException;
+import org.apache.ratis.protocol.exceptions.SetConfigurationException;
 import org.apache.ratis.server.RaftServer;
+import org.apache.ratis.util.JavaUtils;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Adds and removes members of the Raft group, one at a time, on the leader. A change is rejected if the configuration
  * has changed since it was requested. Thread-safe.
  */
 final class Membership {
+    private static final Logger LOG = LoggerFactory.getLogger(Membership.class);
     /** A new master may have to fetch a large snapshot. Ratis gives up much earlier on one that makes no progress. */
     private static final long TIMEOUT_MILLIS = 600_000;
 
@@ -48,14 +58,14 @@ final class Membership {
     }
 
     /** Completes once the new master has caught up and is a member. */
-    CompletableFuture<Void> add(MasterAddress master) {
+    CompletableFuture<Void> add(MasterAddress master, String memberId) {
         List<RaftPeer> current = current();
-        if (current.stream().anyMatch(peer -> peer.getId().toString().equals(master.id()))) {
+        if (RaftPeers.member(current, master.id()).isPresent()) {
             return CompletableFuture.failedFuture(
                     new IllegalArgumentException("master '" + master.id() + "' is already in this cluster"));
         }
         List<RaftPeer> next = new ArrayList<>(current);
-        next.add(RaftPeers.peer(master));
+        next.add(RaftPeers.peer(master, memberId));
         return change(current, next);
     }
 
@@ -63,7 +73,7 @@ final class Membership {
     CompletableFuture<Void> remove(String id) {
         List<RaftPeer> current = current();
         List<RaftPeer> next = current.stream()
-                .filter(peer -> !peer.getId().toString().equals(id))
+                .filter(peer -> !RaftPeers.master(peer.getId()).equals(id))
                 .toList();
         if (next.size() == current.size()) {
             return CompletableFuture.failedFuture(
@@ -84,11 +94,12 @@ final class Membership {
         }
         List<String> members =
                 current().stream().map(peer -> peer.getId().toString()).toList();
-        List<String> responding = new ArrayList<>(List.of(division.getId().toString()));
+        List<String> responding = new ArrayList<>(List.of(RaftPeers.master(division.getId())));
         role.getLeaderInfo().getFollowerInfoList().stream()
                 .filter(follower -> follower.getLastRpcElapsedTimeMs() < SILENT_MILLIS)
                 .map(follower -> follower.getId().getId().toStringUtf8())
                 .filter(members::contains)
+                .map(MemberIds::master)
                 .forEach(responding::add);
         return responding;
     }
@@ -121,14 +132,31 @@ final class Membership {
         try {
             return server.setConfigurationAsync(request)
                     .orTimeout(TIMEOUT_MILLIS, TimeUnit.MILLISECONDS)
-                    .thenComposeAsync(
-                            reply -> reply.isSuccess()
-                                    ? CompletableFuture.completedFuture(null)
-                                    : CompletableFuture.failedFuture(new NotLeadingException(
-                                            "the group of masters was not changed: " + reply.getException())),
+                    .handleAsync(
+                            (reply, failure) -> {
+                                if (failure != null || !reply.isSuccess()) {
+                                    throw new CompletionException(
+                                            explain(failure != null ? failure : reply.getException()));
+                                }
+                                return null;
+                            },
                             executor);
         } catch (IOException | RuntimeException e) {
-            return CompletableFuture.failedFuture(e);
+            return CompletableFuture.failedFuture(explain(e));
         }
+    }
+
+    /** Converts a failure of Ratis to a message for the operator. */
+    private NotLeadingException explain(Throwable failure) {
+        LOG.warn("Raft did not change the members master={} reason={}", division.getId(), failure.toString());
+        Throwable cause = JavaUtils.unwrapCompletionException(failure);
+        if (cause instanceof ReconfigurationTimeoutException || cause instanceof TimeoutException) {
+            return new NotLeadingException(
+                    "a master did not catch up in time (check that it runs, and that the leader can reach its Raft port)");
+        }
+        if (cause instanceof ReconfigurationInProgressException || cause instanceof SetConfigurationException) {
+            return new NotLeadingException("another membership change came first");
+        }
+        return new NotLeadingException("the leader changed or stopped in the meantime");
     }
 }

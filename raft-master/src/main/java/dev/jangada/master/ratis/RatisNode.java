@@ -20,18 +20,21 @@ import dev.jangada.master.replication.LeadershipListener;
 import dev.jangada.master.replication.LogClock;
 import dev.jangada.master.replication.MasterGroup;
 import dev.jangada.master.replication.MasterStartException;
+import dev.jangada.master.replication.MemberIds;
 import dev.jangada.master.replication.NodeClocks;
 import dev.jangada.master.replication.NotLeadingException;
 import dev.jangada.master.replication.ReplicatedCore;
 import dev.jangada.master.replication.StateDigest;
 import java.io.IOException;
 import java.util.List;
+import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Function;
 import org.apache.ratis.protocol.ClientId;
@@ -71,6 +74,8 @@ public final class RatisNode implements ReplicatedCore, MasterGroup, AutoCloseab
     private final DataDirectory directory;
     private final RaftGroupId groupId;
     private final RaftPeerId selfId;
+    private final List<String> contacts;
+    private final AtomicInteger contactsGiven = new AtomicInteger();
     private final ClientId localClient = ClientId.randomId();
     private final AtomicLong callIds = new AtomicLong();
     private final ExecutorService replies;
@@ -121,7 +126,8 @@ public final class RatisNode implements ReplicatedCore, MasterGroup, AutoCloseab
         String master = self.id();
         String cluster = directory.identity().clusterId();
         this.groupId = RaftPeers.groupId(cluster, directory.identity().generation());
-        this.selfId = RaftPeers.id(master);
+        this.selfId = RaftPeers.id(directory.identity().memberId());
+        this.contacts = configuration.contacts();
         this.replies = Executors.newSingleThreadExecutor(DaemonThreads.named(master + "-replies"));
         this.callbacks = Executors.newSingleThreadExecutor(DaemonThreads.named(master + "-leadership"));
         this.administration = Executors.newCachedThreadPool(DaemonThreads.named(master + "-administration"));
@@ -136,11 +142,8 @@ public final class RatisNode implements ReplicatedCore, MasterGroup, AutoCloseab
                 new Snapshots(cluster, configuration.knownFormat()),
                 proposals,
                 tracker,
-                new CoordinatorStateMachine.ProcessContext(
-                        configuration.directory(),
-                        () -> leaderContact.silentMillis(System.nanoTime()),
-                        configuration.fatal()));
-        RaftPort port = new RaftPort(selfId, configuration.security(), configuration.refusals());
+                processContext(configuration));
+        RaftPort port = new RaftPort(selfId, configuration.security(), configuration.refusals(), machine::syncVote);
         RaftServer started = null;
         try {
             started = RaftServer.newBuilder()
@@ -177,6 +180,11 @@ public final class RatisNode implements ReplicatedCore, MasterGroup, AutoCloseab
         LOG.info("replica started cluster={} master={} raft={}", cluster, master, self.raftAddress());
     }
 
+    private CoordinatorStateMachine.ProcessContext processContext(RatisConfiguration configuration) {
+        return new CoordinatorStateMachine.ProcessContext(
+                configuration.directory(), () -> leaderContact.silentMillis(System.nanoTime()), configuration.fatal());
+    }
+
     private void stopHalfStarted(@Nullable RaftServer started) {
         replies.shutdownNow();
         callbacks.shutdownNow();
@@ -209,7 +217,7 @@ public final class RatisNode implements ReplicatedCore, MasterGroup, AutoCloseab
             long number = callIds.incrementAndGet();
             byte[] entry = LogEntryCodec.encode(
                             core.read(ClusterState::format),
-                            new LogEntryCodec.Origin(clusterId(), term, logMillis(), selfId.toString(), number),
+                            new LogEntryCodec.Origin(clusterId(), term, logMillis(), RaftPeers.master(selfId), number),
                             batch)
                     .toByteArray();
             if (entry.length > BATCH_BYTES_MAX) {
@@ -404,8 +412,33 @@ public final class RatisNode implements ReplicatedCore, MasterGroup, AutoCloseab
     }
 
     @Override
-    public CompletableFuture<Void> addMaster(MasterAddress master) {
-        return membership.add(master);
+    public CompletableFuture<Void> addMaster(MasterAddress master, String memberId) {
+        return membership.add(master, memberId);
+    }
+
+    @Override
+    public boolean hasMember(String memberId) {
+        return division.getRaftConf().getPeer(RaftPeers.id(memberId)) != null;
+    }
+
+    @Override
+    public boolean hasMet(String id, String apiAddress) {
+        return directory.knownPeers().all().stream()
+                .anyMatch(known -> MemberIds.master(known.master()).equals(id)
+                        && known.api().equals(apiAddress));
+    }
+
+    /** {@inheritDoc} The masters take turns, because some may be down. */
+    @Override
+    public Optional<String> contact() {
+        return contacts.isEmpty()
+                ? Optional.empty()
+                : Optional.of(contacts.get(Math.floorMod(contactsGiven.getAndIncrement(), contacts.size())));
+    }
+
+    /** Returns this master's {@linkplain MemberIds member id}. */
+    public String memberId() {
+        return selfId.toString();
     }
 
     @Override

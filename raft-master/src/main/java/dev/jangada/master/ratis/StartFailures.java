@@ -1,9 +1,12 @@
 package dev.jangada.master.ratis;
 
 import dev.jangada.master.ratis.config.RatisConfiguration;
+import dev.jangada.master.ratis.storage.DataDirectory;
 import dev.jangada.master.ratis.storage.SnapshotDamagedException;
 import dev.jangada.master.replication.MasterStartException;
 import dev.jangada.master.replication.MasterStartException.Reason;
+import dev.jangada.security.FileErrors;
+import java.io.IOException;
 import java.net.BindException;
 import org.jspecify.annotations.Nullable;
 
@@ -29,13 +32,7 @@ final class StartFailures {
         if (damaged != null) {
             return new MasterStartException(Reason.STORAGE_DAMAGED, String.valueOf(damaged.getMessage()), failure);
         }
-        return new MasterStartException(
-                Reason.STORAGE_DAMAGED,
-                "the log of master " + configuration.self().id() + " in " + configuration.directory()
-                        + " cannot be used (" + rootMessage(failure)
-                        + "): if the disk is full, free some space; otherwise remove this master from its "
-                        + "cluster and add a new one with another id and an empty directory",
-                failure);
+        return DataDirectory.unusableLog(configuration, rootMessage(failure), failure);
     }
 
     private static boolean bindFailed(Throwable failure) {
@@ -54,8 +51,8 @@ final class StartFailures {
         for (Throwable cause = failure; cause != null; cause = cause.getCause()) {
             root = cause;
         }
-        String message = root.getMessage();
-        return message == null ? root.getClass().getSimpleName() : message;
+        String message = root instanceof IOException io ? FileErrors.reason(io) : root.getMessage();
+        return message == null ? "no reason was given" : message;
     }
 
     private static <T extends Throwable> @Nullable T find(Throwable failure, Class<T> type) {

@@ -15,7 +15,7 @@ import java.util.Optional;
  * @param appliedIndex the last log index applied locally
  * @param commitIndex the last log index known to be committed
  * @param alive whether the replica is running; if not, the process must exit
- * @param masters all members of the group
+ * @param masters all members of the group; empty if this master is not one of them
  */
 public record Leadership(
         String self,

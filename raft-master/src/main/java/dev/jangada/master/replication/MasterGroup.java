@@ -9,10 +9,17 @@ public interface MasterGroup {
     /**
      * Adds a master that was started with an empty log. It votes only after it has caught up.
      *
+     * @param memberId the {@linkplain MemberIds member id} that the master has chosen
      * @return a future that completes when it is a member, or fails with {@link NotLeadingException} if the change
      *     failed or its outcome is unknown
      */
-    CompletableFuture<Void> addMaster(MasterAddress master);
+    CompletableFuture<Void> addMaster(MasterAddress master, String memberId);
+
+    /** Returns whether the group has a member with this {@linkplain MemberIds member id}. */
+    boolean hasMember(String memberId);
+
+    /** Returns whether this master has ever met a master with this id at this API address. */
+    boolean hasMet(String id, String apiAddress);
 
     /**
      * Removes a master, whether or not it is running. Its process then exits on its own.

@@ -4,6 +4,10 @@ import org.jspecify.annotations.Nullable;
 
 /** Thrown when a master cannot start. The message tells the operator what is wrong and how to fix it. */
 public final class MasterStartException extends Exception {
+    /** The advice for a master whose directory can no longer be used. */
+    public static final String REPLACE =
+            "replace this master: start it with --join on an empty directory, and run 'jangada masters replace'";
+
     private static final long serialVersionUID = 1L;
 
     private final Reason reason;

@@ -9,7 +9,7 @@ import java.util.Optional;
  * the log format.
  *
  * @param cluster the cluster's id
- * @param master the sender's id
+ * @param master the sender's {@linkplain MemberIds member id}
  * @param api the sender's API address, as {@code host:port}
  * @param disk the random id of its data directory, or an empty string if that is not initialized
  * @param boot how many times it has started on that disk
@@ -52,7 +52,7 @@ public record PeerHandshake(
     /**
      * One master's record of another.
      *
-     * @param master the other master's id
+     * @param master the other master's member id
      * @param api its API address
      * @param disk its disk id
      * @param boot its boot count on that disk

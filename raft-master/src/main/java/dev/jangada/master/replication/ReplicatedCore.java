@@ -4,6 +4,7 @@ import dev.jangada.core.command.Command;
 import dev.jangada.core.policy.FormatUpgrade;
 import dev.jangada.core.state.ClusterState;
 import java.util.List;
+import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
@@ -68,4 +69,9 @@ public interface ReplicatedCore {
      * Transfers leadership to {@code to}, or to any other master if it is empty. Completes with the new leader's id.
      */
     CompletableFuture<String> transferLeadership(String to);
+
+    /** Returns the API address of another configured master, for the callers of a master that has not joined yet. */
+    default Optional<String> contact() {
+        return Optional.empty();
+    }
 }

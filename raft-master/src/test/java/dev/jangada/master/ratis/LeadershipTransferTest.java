@@ -11,6 +11,7 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Function;
 import org.apache.ratis.proto.RaftProtos.LeaderInfoProto;
@@ -118,5 +119,21 @@ class LeadershipTransferTest {
         Sent first = next();
         first.answer.complete(reply(first, true));
         assertThat(told.get(Timeouts.SHORT.toSeconds(), TimeUnit.SECONDS)).isNotSameAs(Thread.currentThread());
+    }
+
+    @Test
+    void slowMasterIsReportedInPlainWords() throws Exception {
+        CompletableFuture<String> told = transfer()
+                .transfer("")
+                .exceptionally(failure -> failure.getCause().getMessage());
+        next().answer.completeExceptionally(new TimeoutException());
+        Sent second = next();
+        second.answer.complete(RaftClientReply.newBuilder()
+                .setRequest(second.request)
+                .setException(
+                        new TransferLeadershipException("m1@group-1: Failed to transfer leadership: TIMED_OUT(3s)"))
+                .build());
+        assertThat(told.get(Timeouts.SHORT.toSeconds(), TimeUnit.SECONDS))
+                .isEqualTo("master m2 did not take over in time, so it may be slow, stopped or behind");
     }
 }

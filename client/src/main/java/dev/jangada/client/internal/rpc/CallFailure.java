@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
  * @param kind whether and where to retry
  * @param contact what the call reached
  * @param text the master's response or the transport error, for the user
- * @param hint the leader that the master named, if any
+ * @param hint the master to try next, if this one named any
  * @param refusal the exception to throw if the failure is final, or if the search ends with this failure
  */
 record CallFailure(
@@ -47,6 +47,8 @@ record CallFailure(
     enum Kind {
         /** This master is unreachable or not the leader. Try another one. */
         ELSEWHERE,
+        /** This master is not a member yet. Try the master that it names, which need not be the leader. */
+        REFERRED,
         /** This master is the leader but is overloaded. Retry after a pause. */
         LATER,
         /** The request was refused. Do not retry. */
@@ -78,8 +80,14 @@ record CallFailure(
                 : detail.getMessage();
         Contact contact = detail.getOutcomeUnknown() ? Contact.UNKNOWN : Contact.REFUSED;
         return switch (detail.getCode()) {
-            case NOT_LEADER, NOT_READY ->
-                new CallFailure(Kind.ELSEWHERE, contact, text, hintOf(detail), Optional.empty());
+            case NOT_LEADER -> new CallFailure(Kind.ELSEWHERE, contact, text, hintOf(detail), Optional.empty());
+            case NOT_READY ->
+                new CallFailure(
+                        hintOf(detail).isPresent() ? Kind.REFERRED : Kind.ELSEWHERE,
+                        contact,
+                        text,
+                        hintOf(detail),
+                        Optional.empty());
             case UNAUTHENTICATED -> authenticationFailure(text);
             case OVERLOADED ->
                 new CallFailure(Kind.LATER, contact, text, Optional.empty(), refusal(detail.getCode(), text, error));

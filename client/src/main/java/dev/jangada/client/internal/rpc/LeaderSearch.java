@@ -173,8 +173,11 @@ final class LeaderSearch {
         return hints().anyMatch(master -> has(master, Contact.NONE));
     }
 
+    /** Returns the leaders that the masters have named. */
     private Stream<HostPort> hints() {
-        return responses.values().stream().flatMap(response -> response.hint().stream());
+        return responses.values().stream()
+                .filter(response -> response.kind() != CallFailure.Kind.REFERRED)
+                .flatMap(response -> response.hint().stream());
     }
 
     private boolean has(HostPort master, Contact contact) {

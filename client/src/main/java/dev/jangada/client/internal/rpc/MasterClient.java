@@ -340,9 +340,13 @@ public final class MasterClient implements AutoCloseable {
                 .getLeaderId();
     }
 
-    /** Starts adding a master, or reports the progress. Repeat the call until the response says that it is done. */
-    public ChangeMastersResponse addMaster(NewMaster master) {
-        return change(ChangeMastersRequest.newBuilder().setAdd(master));
+    /**
+     * Starts adding a master, or reports the progress. Repeat the call until the response says that it is done.
+     *
+     * @param replaces a master to remove first if it has the id or an address of the new one, or empty
+     */
+    public ChangeMastersResponse addMaster(NewMaster master, String replaces) {
+        return change(ChangeMastersRequest.newBuilder().setAdd(master).setReplaces(replaces));
     }
 
     /** Starts removing a master, or reports the progress. Repeat the call until the response says that it is done. */

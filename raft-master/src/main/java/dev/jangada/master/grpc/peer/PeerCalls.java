@@ -219,7 +219,7 @@ public final class PeerCalls implements AutoCloseable {
      */
     private boolean isFrom(MasterAddress asked, MasterInfo answer) {
         if (answer.getId().equals(asked.id())) {
-            return true;
+            return !answer.getJoining(); // An empty successor does not stand in for the master that it will replace.
         }
         channel(asked).enterIdle();
         return false;

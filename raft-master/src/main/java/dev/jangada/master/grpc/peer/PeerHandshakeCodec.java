@@ -12,7 +12,7 @@ import java.util.regex.Pattern;
 
 /** Converts a {@link PeerHandshake} to and from protobuf. */
 public final class PeerHandshakeCodec {
-    private static final Pattern WORD = Pattern.compile("[A-Za-z0-9][A-Za-z0-9._-]{0,99}");
+    private static final Pattern WORD = Pattern.compile("[A-Za-z0-9][A-Za-z0-9._-]{0,99}(\\+[0-9a-f]{8})?");
     private static final Pattern ADDRESS = Pattern.compile("[!-~]{1,260}");
     private static final int KNOWN_MAX = 1_000;
 

@@ -479,16 +479,17 @@ public final class ClientService extends ClientGrpc.ClientImplBase {
                     + Authorization.caller().map(who -> " by " + who.name()).orElse("") + " to transfer leadership to "
                     + (to.isEmpty() ? "another master" : to) + ".";
             return session.record(new ClusterEvent(EventKind.OPERATION, "master/" + self, asked, false))
-                    .thenComposeAsync(recorded -> guard.core().transferLeadership(to))
-                    .handle((leader, failure) -> {
-                        if (failure != null) {
-                            throw Errors.exception(
-                                    ErrorCode.WRONG_STATE, "leadership was not transferred: " + failure.getMessage());
-                        }
-                        return TransferLeadershipResponse.newBuilder()
-                                .setLeaderId(leader)
-                                .build();
-                    });
+                    .thenComposeAsync(recorded -> guard.core()
+                            .transferLeadership(to)
+                            .exceptionally(failure -> {
+                                throw Errors.exception(
+                                        ErrorCode.WRONG_STATE,
+                                        "leadership was not transferred: " + MembershipChanges.reason(failure)
+                                                + "; check 'jangada masters list', and then try again or name another master");
+                            }))
+                    .thenApply(leader -> TransferLeadershipResponse.newBuilder()
+                            .setLeaderId(leader)
+                            .build());
         });
     }
 
@@ -497,7 +498,7 @@ public final class ClientService extends ClientGrpc.ClientImplBase {
         Responses.answer(guard, call, () -> {
             LeaderSession leader = guard.leader(request.getHeader());
             CompletableFuture<MembershipChanges.Progress> change = switch (request.getChangeCase()) {
-                case ADD -> changes.add(MasterCodec.decode(request.getAdd()));
+                case ADD -> changes.add(MasterCodec.decode(request.getAdd()), request.getReplaces());
                 case REMOVE -> changes.remove(request.getRemove());
                 case CHANGE_NOT_SET ->
                     throw new MalformedMessageException("a membership change must add or remove one master");

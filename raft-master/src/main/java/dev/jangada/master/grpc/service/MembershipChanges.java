@@ -10,10 +10,9 @@ import dev.jangada.protocol.v1.ErrorCode;
 import dev.jangada.protocol.v1.MasterInfo;
 import io.grpc.StatusRuntimeException;
 import java.time.Duration;
-import java.util.HashSet;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import org.jspecify.annotations.Nullable;
@@ -36,6 +35,7 @@ public final class MembershipChanges {
     private final PeerCalls peers;
     private final Runnable whenChanged;
     private @Nullable RunningChange running;
+    private volatile String lastRemoved = "";
 
     /**
      * Creates the handler for membership changes.
@@ -59,47 +59,99 @@ public final class MembershipChanges {
 
     private record RunningChange(String name, CompletableFuture<Void> change) {}
 
-    /** Starts adding a master, or reports the progress of adding it. Must be called on the leader. */
-    CompletableFuture<Progress> add(MasterAddress added) {
+    /**
+     * Starts adding a master, or reports the progress of adding it. Must be called on the leader.
+     *
+     * @param replaces the id of the master that it replaces, or empty. That master is removed first if it has the id or an
+     *     address of the new one. Otherwise the caller removes it afterwards.
+     */
+    CompletableFuture<Progress> add(MasterAddress added, String replaces) {
         Leadership here = core.leadership();
-        Optional<MasterAddress> present = find(here, added.id());
-        String name = "add " + added.id();
-        synchronized (this) {
-            RunningChange current = running;
-            if (current != null && current.name().equals(name)) {
-                return progressOf(current, added, here);
-            }
-            if (present.isPresent()) {
-                return present.get().equals(added)
-                        ? done("master " + added.id() + " is a member")
-                        : refused("master " + added.id() + " already exists, at "
-                                + present.get().raftAddress() + ": give the new master a different id");
-            }
+        RunningChange current = unsettled();
+        if (current != null && current.name().equals("add " + added.id())) {
+            return progressOf(current, added, here);
         }
-        Set<String> taken = new HashSet<>();
-        here.masters().forEach(master -> taken.addAll(List.of(master.raftAddress(), master.apiAddress())));
-        if (taken.contains(added.raftAddress()) || taken.contains(added.apiAddress())) {
-            return refused("another master already uses an address of " + added.id()
-                    + ": give the new master different ports");
+        if (current != null && current.name().equals("remove " + replaces)) {
+            return makeRoom(replaces);
+        }
+        // An earlier request of this replacement may have removed the old master already, perhaps on another leader.
+        boolean isRepeated = find(here, added.id()).isPresent()
+                || replaces.equals(lastRemoved)
+                || group.hasMet(replaces, added.apiAddress());
+        if (!replaces.isEmpty() && find(here, replaces).isEmpty() && !isRepeated) {
+            return refused("there is no master " + replaces + " to replace: the masters are "
+                    + String.join(", ", ids(here)) + "; to add " + added.id() + " to them, use 'jangada masters add'");
+        }
+        for (MasterAddress master : here.masters()) {
+            if (collide(master, added) && !master.equals(added) && !master.id().equals(replaces)) {
+                return collision(master, added);
+            }
         }
         return peers.describe(added, PROBE_TIMEOUT)
                 .handle((self, failure) -> failure == null
                         ? checkCandidate(added, self, core.knownFormats().own())
                         : rethrowRefusal(failure))
-                .thenCompose(ready -> ready
-                        ? begin(name, () -> group.addMaster(added))
-                                .thenApply(begun -> new Progress(false, "master " + added.id() + " is catching up"))
-                        : CompletableFuture.completedFuture(new Progress(
-                                false,
-                                "no master answers at " + added.apiAddress() + " yet: start " + added.id()
-                                        + " there, with --join on an empty directory")));
+                .thenCompose(memberId -> admit(added, memberId, replaces));
+    }
+
+    /** Takes the next step for a new master. {@code memberId} is empty if it does not answer. */
+    private CompletableFuture<Progress> admit(MasterAddress added, Optional<String> memberId, String replaces) {
+        List<MasterAddress> masters = core.leadership().masters();
+        // If a master replaces its namesake, only the member id tells whether the listed one is the old or the new one.
+        if (masters.contains(added)
+                && memberId.map(group::hasMember).orElse(!added.id().equals(replaces))) {
+            return done("master " + added.id() + " is a member");
+        }
+        if (memberId.isEmpty()) {
+            return CompletableFuture.completedFuture(new Progress(
+                    false,
+                    "no master answers at " + added.apiAddress() + " yet: start " + added.id()
+                            + " there, with --join on an empty directory"));
+        }
+        for (MasterAddress master : masters) {
+            if (collide(master, added)) {
+                // Removing the member that has just answered would lose a healthy disk.
+                boolean isSuccessor = master.id().equals(replaces) && !group.hasMember(memberId.get());
+                return isSuccessor ? makeRoom(replaces) : collision(master, added);
+            }
+        }
+        return begin("add " + added.id(), () -> group.addMaster(added, memberId.get()))
+                .thenApply(begun -> new Progress(false, "master " + added.id() + " is catching up"));
+    }
+
+    /** Returns the change that is running or has failed, or null. A change that has succeeded shows in the group. */
+    private synchronized @Nullable RunningChange unsettled() {
+        RunningChange current = running;
+        boolean hasSucceeded = current != null
+                && current.change().isDone()
+                && !current.change().isCompletedExceptionally();
+        return hasSucceeded ? null : current;
+    }
+
+    private CompletableFuture<Progress> makeRoom(String replaced) {
+        return remove(replaced).thenApply(removal -> new Progress(false, removal.state()));
+    }
+
+    private static boolean collide(MasterAddress master, MasterAddress added) {
+        return master.id().equals(added.id())
+                || !Collections.disjoint(
+                        List.of(master.raftAddress(), master.apiAddress()),
+                        List.of(added.raftAddress(), added.apiAddress()));
+    }
+
+    private static CompletableFuture<Progress> collision(MasterAddress master, MasterAddress added) {
+        return refused((master.id().equals(added.id())
+                        ? "master " + master.id() + " already exists, at " + master.raftAddress()
+                        : "master " + master.id() + " already uses an address of " + added.id())
+                + ": if the new master takes its place, start it with --join on an empty directory and use"
+                + " 'jangada masters replace " + master.id() + " ...'; otherwise give it another id and other ports");
     }
 
     /**
-     * Checks that a master can be added. It must support this leader's newest log format, even if the log does not use
+     * Checks that a master can be added, and returns its member id. It must support this leader's newest log format, even if the log does not use
      * that format yet, so that a format upgrade cannot overtake it while it joins.
      */
-    private static boolean checkCandidate(MasterAddress added, MasterInfo self, int format) {
+    private static Optional<String> checkCandidate(MasterAddress added, MasterInfo self, int format) {
         if (!self.getId().equals(added.id())) {
             throw Errors.exception(
                     ErrorCode.INVALID,
@@ -112,17 +164,17 @@ public final class MembershipChanges {
                     "master " + added.id() + " is too old a version (it does not know log format " + format
                             + "): run the same version as the cluster's leader");
         }
-        return true;
+        return Optional.of(self.getMemberId());
     }
 
-    private static boolean rethrowRefusal(Throwable failure) {
+    private static Optional<String> rethrowRefusal(Throwable failure) {
         Throwable cause =
                 failure instanceof CompletionException && failure.getCause() != null ? failure.getCause() : failure;
         if (cause instanceof StatusRuntimeException status
                 && Errors.detailOf(status).isPresent()) {
             throw status;
         }
-        return false;
+        return Optional.empty();
     }
 
     private CompletableFuture<Progress> progressOf(RunningChange current, MasterAddress added, Leadership here) {
@@ -180,6 +232,7 @@ public final class MembershipChanges {
                                     ? "master " + id + " has transferred leadership to " + leader
                                     : "master " + id + " is the leader, and no other master has taken over yet"));
         }
+        lastRemoved = id;
         return begin(name, () -> group.removeMaster(id))
                 .thenApply(begun -> new Progress(false, "the other masters are removing master " + id));
     }
@@ -241,7 +294,7 @@ public final class MembershipChanges {
         });
     }
 
-    private static String reason(Throwable failure) {
+    static String reason(Throwable failure) {
         Throwable cause =
                 failure instanceof CompletionException && failure.getCause() != null ? failure.getCause() : failure;
         return String.valueOf(cause.getMessage());

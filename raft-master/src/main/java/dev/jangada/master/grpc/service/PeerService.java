@@ -62,7 +62,7 @@ public final class PeerService extends PeerGrpc.PeerImplBase {
     public void findMissingArtifacts(
             FindMissingArtifactsRequest request, StreamObserver<FindMissingArtifactsResponse> call) {
         Responses.answer(guard, call, () -> {
-            guard.checkCluster(request.getHeader().getClusterId());
+            guard.checkMember(request.getHeader().getClusterId());
             return CompletableFuture.completedFuture(FindMissingArtifactsResponse.newBuilder()
                     .addAllDigests(artifacts.missingLocally(
                             request.getDigestsList(),
@@ -83,7 +83,7 @@ public final class PeerService extends PeerGrpc.PeerImplBase {
     public StreamObserver<ArtifactChunk> storeArtifact(StreamObserver<UploadArtifactResponse> call) {
         return artifacts.upload(
                 (ServerCallStreamObserver<UploadArtifactResponse>) call,
-                header -> guard.checkCluster(header.getClusterId()),
+                header -> guard.checkMember(header.getClusterId()),
                 (digest, user) -> CompletableFuture.completedFuture(1));
     }
 }

@@ -105,7 +105,7 @@ public final class StateQueries {
     }
 
     CompletableFuture<ListMastersResponse> masters(ListMastersRequest request) {
-        guard.checkCluster(request.getHeader().getClusterId());
+        guard.checkMember(request.getHeader().getClusterId());
         if (request.getCheckPorts()) {
             return peers.survey(false).thenCombine(peers.checkRaftPorts(), this::masterList);
         }
@@ -134,7 +134,7 @@ public final class StateQueries {
     /** Passes the state to {@code reader}: after a read barrier, or at once if the header accepts any master. */
     public <T> CompletableFuture<T> read(RequestHeader header, Function<ReadContext, T> reader) {
         if (header.getAnyMaster()) {
-            guard.checkCluster(header.getClusterId());
+            guard.checkMember(header.getClusterId());
             ResponseHeader.Builder stale = guard.header().toBuilder().setStale(true);
             return CompletableFuture.completedFuture(guard.core()
                     .read(state -> reader.apply(new ReadContext(

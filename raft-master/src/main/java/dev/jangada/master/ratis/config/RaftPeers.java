@@ -1,8 +1,11 @@
 package dev.jangada.master.ratis.config;
 
 import dev.jangada.master.replication.Leadership.MasterAddress;
+import dev.jangada.master.replication.MemberIds;
 import java.nio.charset.StandardCharsets;
+import java.util.Collection;
 import java.util.List;
+import java.util.Optional;
 import java.util.UUID;
 import org.apache.ratis.protocol.RaftGroup;
 import org.apache.ratis.protocol.RaftGroupId;
@@ -23,8 +26,9 @@ import org.jspecify.annotations.Nullable;
 public final class RaftPeers {
     private RaftPeers() {}
 
-    public static RaftPeer peer(MasterAddress master) {
-        RaftPeer.Builder peer = RaftPeer.newBuilder().setId(master.id()).setAddress(master.raftAddress());
+    /** Returns the peer for a master with this {@linkplain MemberIds member id}. */
+    public static RaftPeer peer(MasterAddress master, String memberId) {
+        RaftPeer.Builder peer = RaftPeer.newBuilder().setId(memberId).setAddress(master.raftAddress());
         if (!master.apiAddress().isEmpty()) {
             peer.setClientAddress(master.apiAddress());
         }
@@ -36,7 +40,7 @@ public final class RaftPeers {
 
     public static MasterAddress master(RaftPeer peer) {
         return new MasterAddress(
-                peer.getId().toString(),
+                master(peer.getId()),
                 orEmpty(peer.getAddress()),
                 orEmpty(peer.getClientAddress()),
                 orEmpty(peer.getDataStreamAddress()));
@@ -52,11 +56,25 @@ public final class RaftPeers {
     }
 
     public static RaftGroup group(RaftGroupId id, List<MasterAddress> masters) {
-        return RaftGroup.valueOf(id, masters.stream().map(RaftPeers::peer).toList());
+        return RaftGroup.valueOf(
+                id, masters.stream().map(founder -> peer(founder, founder.id())).toList());
     }
 
-    public static RaftPeerId id(String master) {
-        return RaftPeerId.valueOf(master);
+    public static RaftPeerId id(String memberId) {
+        return RaftPeerId.valueOf(memberId);
+    }
+
+    /** Returns the id of a member's master. */
+    public static String master(RaftPeerId member) {
+        return MemberIds.master(member.toString());
+    }
+
+    /** Returns the member that has this master's id. */
+    public static Optional<RaftPeerId> member(Collection<RaftPeer> members, String master) {
+        return members.stream()
+                .map(RaftPeer::getId)
+                .filter(id -> master(id).equals(master))
+                .findFirst();
     }
 
     private static String orEmpty(@Nullable String address) {

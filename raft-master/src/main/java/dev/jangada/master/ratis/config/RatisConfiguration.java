@@ -86,7 +86,7 @@ public record RatisConfiguration(
         for (MasterAddress founder : founders) {
             check("master id", founder.id());
             HostAndPort.parse(founder.raftAddress());
-            if (!ids.add(founder.id()) || !addresses.add(founder.raftAddress())) {
+            if (!ids.add(founder.id()) || (!addresses.add(founder.raftAddress()) && mode == StartMode.BOOTSTRAP)) {
                 throw new IllegalArgumentException(
                         "each master of a group needs its own id and raft address; given twice: " + founder);
             }
@@ -126,6 +126,14 @@ public record RatisConfiguration(
         } catch (NoSuchAlgorithmException e) {
             throw new IllegalStateException("every JVM supports SHA-256", e);
         }
+    }
+
+    /** Returns the API addresses of the other listed masters. */
+    public List<String> contacts() {
+        return founders.stream()
+                .map(MasterAddress::apiAddress)
+                .filter(address -> !address.isEmpty() && !address.equals(self.apiAddress()))
+                .toList();
     }
 
     private static void check(String what, String id) {

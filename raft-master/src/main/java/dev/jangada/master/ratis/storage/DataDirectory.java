@@ -7,7 +7,9 @@ import dev.jangada.master.replication.HandshakeClient;
 import dev.jangada.master.replication.Leadership.MasterAddress;
 import dev.jangada.master.replication.MasterStartException;
 import dev.jangada.master.replication.MasterStartException.Reason;
+import dev.jangada.master.replication.MemberIds;
 import dev.jangada.master.replication.PeerHandshake;
+import dev.jangada.security.FileErrors;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.channels.FileLock;
@@ -73,12 +75,15 @@ public final class DataDirectory {
             MasterIdentity identity =
                     hasIdentity ? recognized(directory, configuration) : created(directory, configuration, handshakes);
             refuseRemoved(directory, identity);
+            refuseHalfRecovered(directory, identity);
             if (identity.formed() && !hasLog(directory, identity)) {
                 throw new MasterStartException(
                         Reason.STORAGE_MISSING,
                         "the log of master " + identity.masterId() + " is missing from " + directory
-                                + ", and a master must not lose its votes: remove it from the cluster, and "
-                                + "add a new master with another id and an empty directory");
+                                + ", and a master must not lose its votes; " + MasterStartException.REPLACE);
+            }
+            if (hasLog(directory, identity)) {
+                repairLog(configuration, groupDirectory(directory, identity, identity.generation()));
             }
             DataDirectory opened =
                     new DataDirectory(directory, lockFile, identity.atNextBoot(), KnownPeers.in(directory));
@@ -92,10 +97,42 @@ public final class DataDirectory {
         } catch (IOException e) {
             release(lockFile);
             throw new MasterStartException(
-                    Reason.DIRECTORY_UNUSABLE, "the directory " + directory + " cannot be used: " + e, e);
+                    Reason.DIRECTORY_UNUSABLE,
+                    "the directory " + directory + " cannot be used (" + FileErrors.reason(e)
+                            + "): check its permissions and its disk",
+                    e);
         } catch (MasterStartException e) {
             release(lockFile);
             throw e;
+        }
+    }
+
+    private static void repairLog(RatisConfiguration configuration, Path group) throws MasterStartException {
+        try {
+            OfflineLog log = new OfflineLog(group);
+            log.repair();
+            log.refuseShortLog();
+        } catch (IOException | RuntimeException e) {
+            throw unusableLog(configuration, String.valueOf(e.getMessage()), e);
+        }
+    }
+
+    /** Returns the refusal of a master whose log cannot be read or written. */
+    public static MasterStartException unusableLog(RatisConfiguration configuration, String why, Exception cause) {
+        return new MasterStartException(
+                Reason.STORAGE_DAMAGED,
+                "the log of master " + configuration.self().id() + " in " + configuration.directory()
+                        + " cannot be used (" + why
+                        + "): if the disk is full, free some space; otherwise " + MasterStartException.REPLACE,
+                cause);
+    }
+
+    private static void refuseHalfRecovered(Path directory, MasterIdentity identity) throws MasterStartException {
+        if (Files.exists(groupDirectory(directory, identity, identity.generation() + 1))) {
+            throw new MasterStartException(
+                    Reason.STORAGE_MISSING,
+                    "the recovery of master " + identity.masterId() + " was interrupted: run 'jangada masters recover"
+                            + " --directory " + directory + " --accept-data-loss' again");
         }
     }
 
@@ -104,8 +141,8 @@ public final class DataDirectory {
             throw new MasterStartException(
                     Reason.REMOVED,
                     "master " + identity.masterId() + " was removed from cluster " + identity.clusterId()
-                            + " and cannot rejoin: add a new master with another id and an empty directory; "
-                            + directory + " can be deleted");
+                            + " and cannot rejoin with this directory: delete " + directory
+                            + ", and start it with --join to add it again");
         }
     }
 
@@ -125,7 +162,10 @@ public final class DataDirectory {
         } catch (IOException e) {
             release(lockFile);
             throw new MasterStartException(
-                    Reason.DIRECTORY_UNUSABLE, "the directory " + directory + " cannot be used: " + e, e);
+                    Reason.DIRECTORY_UNUSABLE,
+                    "the directory " + directory + " cannot be used (" + FileErrors.reason(e)
+                            + "): check its permissions and its disk",
+                    e);
         } catch (MasterStartException e) {
             release(lockFile);
             throw e;
@@ -134,9 +174,9 @@ public final class DataDirectory {
 
     private void handshakeWithPeers(RatisConfiguration configuration, HandshakeClient handshakes)
             throws IOException, MasterStartException {
-        Set<String> others = others(configuration);
+        Set<String> others = new TreeSet<>(configuration.contacts());
         knownPeers.all().stream()
-                .filter(known -> !known.master().equals(identity.masterId()))
+                .filter(known -> !known.master().equals(identity.memberId()))
                 .forEach(known -> others.add(known.api()));
         if (others.isEmpty()) {
             return;
@@ -170,15 +210,6 @@ public final class DataDirectory {
         }
     }
 
-    private static Set<String> others(RatisConfiguration configuration) {
-        Set<String> others = new TreeSet<>();
-        configuration.founders().stream()
-                .filter(master -> !master.id().equals(configuration.self().id()))
-                .filter(master -> !master.apiAddress().isEmpty())
-                .forEach(master -> others.add(master.apiAddress()));
-        return others;
-    }
-
     /**
      * Returns the index of the last log entry. If the log is unreadable, returns the maximum, so that Ratis reports the
      * real error.
@@ -197,7 +228,7 @@ public final class DataDirectory {
         MasterIdentity self = identity;
         return new PeerHandshake(
                 self.clusterId(),
-                self.masterId(),
+                self.memberId(),
                 apiAddress.isEmpty() ? "-" : apiAddress,
                 self.disk(),
                 self.boot(),
@@ -268,12 +299,15 @@ public final class DataDirectory {
         }
         List<MasterAddress> founders =
                 configuration.mode() == StartMode.BOOTSTRAP ? configuration.founders() : List.of();
+        String master = configuration.self().id();
+        String disk = MasterIdentity.newDisk();
         MasterIdentity identity = new MasterIdentity(
                 cluster,
-                configuration.self().id(),
+                master,
+                configuration.mode() == StartMode.BOOTSTRAP ? master : MemberIds.joining(master, disk),
                 false,
                 false,
-                MasterIdentity.newDisk(),
+                disk,
                 0,
                 generation(cluster, configuration, handshakes),
                 Instant.now(),
@@ -283,13 +317,13 @@ public final class DataDirectory {
     }
 
     /**
-     * Returns the cluster's generation as reported by the other masters. Fails if any of them already knows this
-     * master's id.
+     * Returns the cluster's generation as reported by the other masters. Fails if this master is a founder that
+     * any of them already knows.
      */
     private static long generation(String cluster, RatisConfiguration configuration, HandshakeClient handshakes)
             throws MasterStartException {
         boolean founds = configuration.mode() == StartMode.BOOTSTRAP;
-        Set<String> others = others(configuration);
+        Set<String> others = new TreeSet<>(configuration.contacts());
         if (others.isEmpty()) {
             return 0;
         }

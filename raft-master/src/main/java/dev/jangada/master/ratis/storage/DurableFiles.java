@@ -10,9 +10,10 @@ import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.Objects;
+import java.util.stream.Stream;
 
 /** Writes files atomically and durably: write a temporary file, sync it, rename it, and sync the directory. */
-final class DurableFiles {
+public final class DurableFiles {
     private DurableFiles() {}
 
     /** Atomically replaces {@code file} with {@code content}. {@code temporary} must be in the same directory. */
@@ -54,9 +55,18 @@ final class DurableFiles {
     }
 
     /** Syncs a file's content, or a directory's entries. */
-    static void sync(Path fileOrDirectory) throws IOException {
+    public static void sync(Path fileOrDirectory) throws IOException {
         try (FileChannel channel = FileChannel.open(fileOrDirectory, StandardOpenOption.READ)) {
             channel.force(true);
+        }
+    }
+
+    /** Syncs a directory and everything in it. */
+    static void syncTree(Path directory) throws IOException {
+        try (Stream<Path> paths = Files.walk(directory)) {
+            for (Path path : paths.toList()) {
+                sync(path);
+            }
         }
     }
 }

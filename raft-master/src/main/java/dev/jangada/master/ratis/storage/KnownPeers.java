@@ -12,7 +12,7 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * The persistent record of the other masters, in the file {@code peers}. Each line has a master's id, API
+ * The persistent record of the other masters, in the file {@code peers}. Each line has a master's member id, API
  * address, disk id, boot count, log index and start id. Guarded by this object's lock.
  */
 public final class KnownPeers {
@@ -63,7 +63,8 @@ public final class KnownPeers {
         }
     }
 
-    synchronized List<KnownPeer> all() {
+    /** Returns the records of all masters that this one has met, including former members. */
+    public synchronized List<KnownPeer> all() {
         return List.copyOf(known.values());
     }
 

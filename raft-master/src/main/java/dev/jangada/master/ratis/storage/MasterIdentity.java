@@ -3,6 +3,7 @@ package dev.jangada.master.ratis.storage;
 import dev.jangada.master.replication.Leadership.MasterAddress;
 import dev.jangada.master.replication.MasterStartException;
 import dev.jangada.master.replication.MasterStartException.Reason;
+import dev.jangada.master.replication.MemberIds;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
@@ -22,6 +23,7 @@ import java.util.UUID;
  *
  * @param clusterId the cluster's id
  * @param masterId the master's id
+ * @param memberId its id in the Raft group; see {@link MemberIds}
  * @param formed false until the log has been created for the first time
  * @param removed whether the master was removed from its cluster
  * @param disk a random id chosen when the directory was created
@@ -33,6 +35,7 @@ import java.util.UUID;
 public record MasterIdentity(
         String clusterId,
         String masterId,
+        String memberId,
         boolean formed,
         boolean removed,
         String disk,
@@ -50,21 +53,24 @@ public record MasterIdentity(
     }
 
     MasterIdentity whenFormed() {
-        return new MasterIdentity(clusterId, masterId, true, removed, disk, boot, generation, created, founders);
+        return new MasterIdentity(
+                clusterId, masterId, memberId, true, removed, disk, boot, generation, created, founders);
     }
 
     MasterIdentity whenRemoved() {
-        return new MasterIdentity(clusterId, masterId, formed, true, disk, boot, generation, created, founders);
+        return new MasterIdentity(
+                clusterId, masterId, memberId, formed, true, disk, boot, generation, created, founders);
     }
 
     /** Returns this identity with the boot count incremented. */
     MasterIdentity atNextBoot() {
-        return new MasterIdentity(clusterId, masterId, formed, removed, disk, boot + 1, generation, created, founders);
+        return new MasterIdentity(
+                clusterId, masterId, memberId, formed, removed, disk, boot + 1, generation, created, founders);
     }
 
     /** Returns this identity for a recovered generation, which has no founders. */
     MasterIdentity inGeneration(long next) {
-        return new MasterIdentity(clusterId, masterId, true, removed, disk, boot, next, created, List.of());
+        return new MasterIdentity(clusterId, masterId, memberId, true, removed, disk, boot, next, created, List.of());
     }
 
     /** Returns a new random disk id. */
@@ -80,6 +86,7 @@ public record MasterIdentity(
                 .append(clusterId)
                 .append("\nmaster: ")
                 .append(masterId)
+                .append(memberId.equals(masterId) ? "" : "\nmember: " + memberId)
                 .append("\nformed: ")
                 .append(formed)
                 .append(removed ? "\nremoved: true" : "")
@@ -139,6 +146,7 @@ public record MasterIdentity(
             return new MasterIdentity(
                     value(file, values, "cluster"),
                     value(file, values, "master"),
+                    values.getOrDefault("member", value(file, values, "master")),
                     Boolean.parseBoolean(value(file, values, "formed")),
                     Boolean.parseBoolean(values.getOrDefault("removed", "false")),
                     value(file, values, "disk"),
@@ -172,8 +180,7 @@ public record MasterIdentity(
     private static MasterStartException damaged(Path file, String how) {
         return new MasterStartException(
                 Reason.STORAGE_DAMAGED,
-                file + " is damaged (" + how + "): restore it, or remove this master from its cluster and add a new one"
-                        + " with an empty directory");
+                file + " is damaged (" + how + "): restore it, or " + MasterStartException.REPLACE);
     }
 
     private static String orDash(String value) {

@@ -15,15 +15,15 @@ import org.apache.ratis.server.RaftServerConfigKeys.Log.CorruptionPolicy;
 import org.apache.ratis.server.protocol.TermIndex;
 import org.apache.ratis.server.raftlog.segmented.LogSegment;
 import org.apache.ratis.server.raftlog.segmented.LogSegmentPath;
+import org.apache.ratis.util.FileUtils;
 import org.apache.ratis.util.SizeInBytes;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Reads the Ratis log and snapshots of a master that is not running. */
+/** Reads and repairs the Ratis log and snapshots of a master that is not running. */
 public final class OfflineLog {
     private static final Logger LOG = LoggerFactory.getLogger(OfflineLog.class);
 
-    private static final Pattern OPEN_SEGMENT = Pattern.compile("log_inprogress_(\\d+)");
     private static final Pattern SNAPSHOT = Pattern.compile("snapshot\\.(\\d+)_(\\d+)");
     private static final SizeInBytes ENTRY_MAX = SizeInBytes.valueOf(64L << 20);
 
@@ -51,16 +51,91 @@ public final class OfflineLog {
         return last[0];
     }
 
-    /** Reads all entries, and fails at the first corrupt one. */
-    void read(Consumer<LogEntryProto> reader) throws IOException {
-        for (LogSegmentPath segment : segments()) {
-            read(segment, reader);
+    /**
+     * Completes or undoes the changes that a crash has interrupted, and syncs the result.
+     *
+     * @throws IOException if the log is damaged in a way that no crash explains
+     */
+    void repair() throws IOException {
+        repairSnapshotDirectory();
+        long snapshot = lastSnapshot().getIndex();
+        long committed = CommitMark.read(group);
+        List<LogSegmentPath> segments = segments();
+        finishTruncation(segments, snapshot, committed);
+        if (!segments.isEmpty()) {
+            long end = repairLast(segments.get(segments.size() - 1), committed);
+            finishPurge(segments(), end, snapshot);
         }
+        // Ratis treats all that it reads at its start as durable. Without the sync:
+        //  1. The process is killed after it has written entry 10, and before it has synced it.
+        //  2. It restarts, reads entry 10 from the page cache, and acknowledges it.
+        //  3. The power fails, and the entry is lost.
+        DurableFiles.syncTree(group);
     }
 
     /**
-     * Deletes the open segment if it ends before the snapshot. Otherwise a follower could never catch up after this
-     * sequence:
+     * Fails if entries that this master has applied are gone. A log that is cut between two entries, or that lacks its
+     * last segment, looks valid otherwise.
+     */
+    void refuseShortLog() throws IOException {
+        long last = last().getIndex();
+        long committed = CommitMark.read(group);
+        if (last < committed) {
+            throw new IOException("it ends with entry " + last + ", but this master has applied entry " + committed);
+        }
+    }
+
+    /** To install a snapshot, Ratis renames {@code sm} to {@code sm.tmpTIME}, and then a directory in {@code tmp} to {@code sm}. */
+    private void repairSnapshotDirectory() throws IOException {
+        List<Path> replaced = new ArrayList<>();
+        try (DirectoryStream<Path> files = Files.newDirectoryStream(group, "sm.tmp*")) {
+            files.forEach(replaced::add);
+        }
+        replaced.sort(Comparator.reverseOrder());
+        for (Path old : replaced) {
+            if (Files.exists(group.resolve("sm"))) {
+                FileUtils.deleteFully(old);
+            } else {
+                Files.move(old, group.resolve("sm"));
+            }
+        }
+        FileUtils.deleteFully(group.resolve("tmp"));
+    }
+
+    /**
+     * Deletes an open segment that follows a gap of uncommitted entries. When Ratis removes the entries of a deposed
+     * leader, it deletes the closed segments before the open one.
+     */
+    private static void finishTruncation(List<LogSegmentPath> segments, long snapshot, long committed)
+            throws IOException {
+        int last = segments.size() - 1;
+        if (last < 0 || !isOpen(segments.get(last)) || committed == CommitMark.NONE) {
+            return;
+        }
+        long before = Math.max(snapshot, last == 0 ? -1 : namedEnd(segments.get(last - 1)));
+        if (first(segments.get(last)) > before + 1 && committed <= before) {
+            delete(segments.remove(last), "a crash interrupted its removal");
+        }
+    }
+
+    /** Repairs the last segment, and returns the index of its last entry. */
+    private static long repairLast(LogSegmentPath segment, long committed) throws IOException {
+        if (isOpen(segment)) {
+            TornTail.repair(segment.getPath(), first(segment), committed);
+        }
+        long end = first(segment) + read(segment, entry -> {}) - 1;
+        // Ratis truncates a closed segment before it renames it. It would later look for the file under the new name.
+        if (!isOpen(segment) && end < namedEnd(segment) && end >= Math.max(first(segment), committed)) {
+            Files.move(segment.getPath(), segment.getPath().resolveSibling("log_" + first(segment) + "-" + end));
+        }
+        return end;
+    }
+
+    /**
+     * Deletes the segments before a gap that the snapshot covers. Ratis purges the newest segment first, so a crash can
+     * leave such a gap, with which Ratis does not start.
+     *
+     * <p>The gap may also be at the end. Otherwise a follower could never catch up after this sequence:
      *
      * <ol>
      *   <li>Its log ends at entry 50, and it installs the leader's snapshot at entry 400.
@@ -69,22 +144,40 @@ public final class OfflineLog {
      *       401.
      * </ol>
      */
-    public void deleteObsoleteSegment(long snapshotIndex) throws IOException {
-        for (LogSegmentPath segment : segments()) {
-            Matcher open = OPEN_SEGMENT.matcher(segment.getPath().getFileName().toString());
-            if (open.matches()) {
-                deleteObsoleteSegment(segment, Long.parseLong(open.group(1)) - 1, snapshotIndex);
+    private static void finishPurge(List<LogSegmentPath> segments, long end, long snapshot) throws IOException {
+        int obsolete = end < snapshot ? segments.size() : 0;
+        for (int i = obsolete + 1; i < segments.size() && first(segments.get(i)) <= snapshot + 1; i++) {
+            if (first(segments.get(i)) > namedEnd(segments.get(i - 1)) + 1) {
+                obsolete = i;
             }
+        }
+        for (LogSegmentPath segment : segments.subList(0, obsolete)) {
+            delete(segment, "the snapshot covers it");
         }
     }
 
-    private static void deleteObsoleteSegment(LogSegmentPath open, long before, long snapshotIndex) throws IOException {
-        long[] last = {before};
-        read(open, entry -> last[0] = entry.getIndex());
-        if (last[0] < snapshotIndex) {
-            LOG.info("deleting the log up to entry {}, which the snapshot at {} covers", last[0], snapshotIndex);
-            Files.delete(open.getPath());
-            DurableFiles.syncParent(open.getPath());
+    private static void delete(LogSegmentPath segment, String why) throws IOException {
+        LOG.info("deleting the log segment {}: {}", segment.getPath(), why);
+        Files.delete(segment.getPath());
+    }
+
+    private static boolean isOpen(LogSegmentPath segment) {
+        return segment.getPath().getFileName().toString().startsWith("log_inprogress_");
+    }
+
+    private static long first(LogSegmentPath segment) {
+        return Long.parseLong(segment.getPath().getFileName().toString().replaceAll("^\\D+|-.*", ""));
+    }
+
+    /** Returns the last number in the name, which is the index of the last entry of a closed segment. */
+    private static long namedEnd(LogSegmentPath segment) {
+        return Long.parseLong(segment.getPath().getFileName().toString().replaceAll(".*\\D", ""));
+    }
+
+    /** Reads all entries, and fails at the first corrupt one. */
+    void read(Consumer<LogEntryProto> reader) throws IOException {
+        for (LogSegmentPath segment : segments()) {
+            read(segment, reader);
         }
     }
 

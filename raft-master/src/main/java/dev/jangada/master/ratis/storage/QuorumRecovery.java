@@ -3,6 +3,7 @@ package dev.jangada.master.ratis.storage;
 import dev.jangada.core.Generations;
 import dev.jangada.master.replication.MasterStartException;
 import dev.jangada.master.replication.MasterStartException.Reason;
+import dev.jangada.master.replication.MemberIds;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
@@ -59,7 +60,7 @@ public final class QuorumRecovery implements AutoCloseable {
     }
 
     /**
-     * Locks a master's directory and reads its whole log, without changing anything.
+     * Locks a master's directory and reads its whole log. It changes only what a crash has left incomplete.
      *
      * @throws MasterStartException if the master is running or its directory cannot be recovered
      */
@@ -77,6 +78,7 @@ public final class QuorumRecovery implements AutoCloseable {
             }
             LogEntryProto[] configuration = {configurationFile(log)};
             OfflineLog stopped = new OfflineLog(log);
+            stopped.repair();
             stopped.read(entry -> {
                 LogEntryProto before = configuration[0];
                 if (entry.hasConfigurationEntry() && (before == null || before.getIndex() <= entry.getIndex())) {
@@ -113,10 +115,11 @@ public final class QuorumRecovery implements AutoCloseable {
             peers.addAll(configuration.getConfigurationEntry().getOldPeersList());
         }
         for (RaftPeerProto peer : peers) {
-            if (peer.getId().toStringUtf8().equals(data.identity().masterId())) {
+            String member = peer.getId().toStringUtf8();
+            if (member.equals(data.identity().memberId())) {
                 self = peer;
-            } else if (!others.contains(peer.getId().toStringUtf8())) {
-                others.add(peer.getId().toStringUtf8());
+            } else if (!others.contains(MemberIds.master(member))) {
+                others.add(MemberIds.master(member));
             }
         }
         if (self == null) {
@@ -174,6 +177,9 @@ public final class QuorumRecovery implements AutoCloseable {
         replace(current.resolve("raft-meta.conf"), alone.toByteArray());
         String meta = "term=" + Generations.termBefore(generation) + "\nvotedFor=\n";
         replace(current.resolve("raft-meta"), meta.getBytes(StandardCharsets.ISO_8859_1));
+        // The operator has accepted the loss of all entries after the last one, even if this master had applied them.
+        Files.deleteIfExists(to.resolve(CommitMark.FILE));
+        DurableFiles.sync(to);
         directory.beginGeneration(generation);
     }
 

@@ -8,6 +8,7 @@ import dev.jangada.core.state.ClusterState;
 import dev.jangada.master.codec.MalformedMessageException;
 import dev.jangada.master.codec.StateCodec;
 import dev.jangada.master.replication.AppliedCore;
+import dev.jangada.master.replication.MasterStartException;
 import dev.jangada.protocol.v1.SavedState;
 import dev.jangada.protocol.v1.SnapshotFile;
 import java.io.File;
@@ -147,8 +148,7 @@ public final class Snapshots {
             throw new SnapshotDamagedException(
                     "the log begins at entry " + first + ", and the snapshot that should hold"
                             + " the entries from " + next + " on is missing from " + directory()
-                            + ": remove this master from its cluster, and add a new one with another id and an empty"
-                            + " directory");
+                            + "; " + MasterStartException.REPLACE);
         }
     }
 
@@ -220,8 +220,8 @@ public final class Snapshots {
     }
 
     private static SnapshotDamagedException damaged(Path file, String how) {
-        return new SnapshotDamagedException("the snapshot " + file + " is damaged (" + how
-                + "): remove this master from its cluster, and add a new one with another id and an empty directory");
+        return new SnapshotDamagedException(
+                "the snapshot " + file + " is damaged (" + how + "); " + MasterStartException.REPLACE);
     }
 
     /**
@@ -274,8 +274,21 @@ public final class Snapshots {
         }
     }
 
-    /** Waits for a running write, and blocks new ones until {@link #resume}. */
-    public void pause() {
+    /**
+     * Prepares the installation of the leader's snapshot. Syncs it, waits for a running write, and blocks new ones until
+     * {@link #resume}.
+     *
+     * <p>Ratis does not sync the snapshot. Without this:
+     *
+     * <ol>
+     *   <li>A follower renames the snapshot into place, and deletes its own snapshots and its log.
+     *   <li>The power fails, and the snapshot is empty. The follower has lost its whole state.
+     * </ol>
+     */
+    public void pause() throws IOException {
+        if (raftStorage != null) {
+            DurableFiles.syncTree(raftStorage.getStorageDir().getTmpDir().toPath());
+        }
         synchronized (this) {
             isPaused = true;
         }
@@ -367,26 +380,8 @@ public final class Snapshots {
         return (int) crc.getValue();
     }
 
-    /**
-     * Syncs a snapshot that was installed from the leader. Ratis renames it into place without syncing it.
-     *
-     * <p>Without this:
-     *
-     * <ol>
-     *   <li>A follower installs the snapshot and discards its log.
-     *   <li>It acknowledges later entries, which are synced.
-     *   <li>The power fails, and the snapshot is empty or missing. The follower has lost the state that those entries
-     *       build on.
-     * </ol>
-     */
+    /** Makes it durable that the leader's snapshot was renamed into place. */
     public void syncInstalled() throws IOException {
-        Path directory = directory();
-        try (DirectoryStream<Path> files = Files.newDirectoryStream(directory)) {
-            for (Path file : files) {
-                DurableFiles.sync(file);
-            }
-        }
-        DurableFiles.sync(directory);
-        DurableFiles.syncParent(directory);
+        DurableFiles.syncParent(directory());
     }
 }

@@ -2,6 +2,7 @@ package dev.jangada.master.ratis.storage;
 
 import dev.jangada.master.replication.MasterStartException;
 import dev.jangada.master.replication.MasterStartException.Reason;
+import dev.jangada.master.replication.MemberIds;
 import dev.jangada.master.replication.PeerHandshake;
 import dev.jangada.master.replication.PeerHandshake.KnownPeer;
 import java.util.Optional;
@@ -21,8 +22,7 @@ import java.util.Optional;
  * cluster could otherwise never start after a power failure.
  */
 public final class StaleDiskCheck {
-    private static final String REMEDY =
-            ": replace it with a new master that has another id and an " + "empty directory (jangada masters replace)";
+    private static final String REMEDY = "; " + MasterStartException.REPLACE;
 
     private StaleDiskCheck() {}
 
@@ -66,13 +66,15 @@ public final class StaleDiskCheck {
         return disk.isEmpty() && isOld ? oldCopy(self, memory.get(), other) : disk;
     }
 
-    /** Checks a master whose directory is still empty. */
+    /** Checks a master whose directory is still empty. One that joins may have any id, because it is a new member. */
     static void beforeFirstStart(PeerHandshake self, boolean founds, PeerHandshake other) throws MasterStartException {
-        if (other.known(self.master()).isPresent()) {
+        if (founds
+                && other.known().stream()
+                        .anyMatch(known -> MemberIds.master(known.master()).equals(self.master()))) {
             throw new MasterStartException(
                     Reason.DISK_LOST,
                     "master " + other.master() + " knows a master " + self.master() + " of cluster " + self.cluster()
-                            + " with another disk, so that disk was lost, and an empty master must not reuse its id"
+                            + " with another disk, so that disk was lost, and an empty master must not be bootstrapped in its place"
                             + REMEDY);
         }
         if (founds && other.generation() > 0) {
@@ -98,7 +100,7 @@ public final class StaleDiskCheck {
                         "cluster " + self.cluster() + " was recovered without master " + self.master() + " (master "
                                 + other.master() + " is in generation " + other.generation() + ", this one in "
                                 + self.generation()
-                                + "): add a new master with another id and an empty directory (jangada masters add)"));
+                                + "): start it with --join on an empty directory, and run 'jangada masters add'"));
     }
 
     private static Optional<MasterStartException> disk(PeerHandshake self, KnownPeer memory, PeerHandshake other) {

@@ -49,9 +49,16 @@ public final class RaftPort implements GrpcServices.Customizer {
     private final RaftPeerId self;
     private final Security security;
     private final RefusalCounter refusals;
+    private final DurableVotes votes;
     private final AtomicAppends appends = new AtomicAppends();
 
-    public RaftPort(RaftPeerId self, Security security, RefusalCounter refusals) {
+    /**
+     * Creates the customizer.
+     *
+     * @param syncVote makes this master's vote durable, or throws
+     */
+    public RaftPort(RaftPeerId self, Security security, RefusalCounter refusals, Runnable syncVote) {
+        this.votes = new DurableVotes(syncVote);
         this.security = security;
         this.refusals = refusals;
         this.self = self;
@@ -86,6 +93,7 @@ public final class RaftPort implements GrpcServices.Customizer {
         security.credentials().ifPresent(own -> builder.sslContext(serverContext(own)));
         return builder.channelFactory(this::listener)
                 .handshakeTimeout(HANDSHAKE_SECONDS, TimeUnit.SECONDS)
+                .intercept(votes)
                 .intercept(appends)
                 .intercept(new CommitIndexLimiter())
                 .intercept(new MisroutedMessageFilter(self))

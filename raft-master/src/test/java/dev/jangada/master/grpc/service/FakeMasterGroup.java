@@ -13,7 +13,7 @@ final class FakeMasterGroup implements MasterGroup {
     CompletableFuture<Void> change = new CompletableFuture<>();
 
     @Override
-    public CompletableFuture<Void> addMaster(MasterAddress master) {
+    public CompletableFuture<Void> addMaster(MasterAddress master, String memberId) {
         asked.add("add " + master.id());
         return change;
     }
@@ -27,5 +27,15 @@ final class FakeMasterGroup implements MasterGroup {
     @Override
     public List<String> responding() {
         return responding;
+    }
+
+    @Override
+    public boolean hasMember(String memberId) {
+        return responding.contains(memberId);
+    }
+
+    @Override
+    public boolean hasMet(String id, String apiAddress) {
+        return false;
     }
 }

@@ -50,7 +50,7 @@ class MembershipChangesTest {
 
     @Test
     void newMasterIsWaitedForUntilItAnswers() throws Exception {
-        MembershipChanges.Progress progress = of(changes.add(NEW));
+        MembershipChanges.Progress progress = of(changes.add(NEW, ""));
         assertThat(progress.done()).isFalse();
         assertThat(progress.state()).contains("no master answers at 127.0.0.1:2 yet", "--join");
         assertThat(group.asked).isEmpty();
@@ -58,13 +58,24 @@ class MembershipChangesTest {
 
     @Test
     void newMasterNeedsAnIdAndAddressesOfItsOwn() throws Exception {
-        assertThat(of(changes.add(FakeReplicatedCore.SELF)).done()).isTrue();
+        assertThat(of(changes.add(FakeReplicatedCore.SELF, "")).done()).isTrue();
         MasterAddress self = FakeReplicatedCore.SELF;
-        assertThatThrownBy(() -> of(changes.add(new MasterAddress("m1", "127.0.0.1:9", "127.0.0.1:9", ""))))
+        assertThatThrownBy(() -> of(changes.add(new MasterAddress("m1", "127.0.0.1:9", "127.0.0.1:9", ""), "")))
                 .isInstanceOf(ExecutionException.class)
                 .hasMessageContaining("master m1 already exists");
-        assertThatThrownBy(() -> of(changes.add(new MasterAddress("m4", self.raftAddress(), "127.0.0.1:9", ""))))
-                .hasMessageContaining("another master already uses an address of m4");
+        assertThatThrownBy(() -> of(changes.add(new MasterAddress("m4", self.raftAddress(), "127.0.0.1:9", ""), "")))
+                .hasMessageContaining("master m1 already uses an address of m4");
+    }
+
+    @Test
+    void predecessorIsNotRemovedBeforeItsSuccessorAnswers() throws Exception {
+        core.join(GONE);
+        for (String id : List.of("m2", "m4")) {
+            MasterAddress successor = new MasterAddress(id, GONE.raftAddress(), GONE.apiAddress(), "");
+            assertThat(of(changes.add(successor, "m2")).state()).contains("no master answers");
+        }
+        assertThatThrownBy(() -> of(changes.add(NEW, "m9"))).hasMessageContaining("there is no master m9 to replace");
+        assertThat(group.asked).isEmpty();
     }
 
     @Test

@@ -16,10 +16,12 @@ import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
+import org.apache.ratis.thirdparty.com.google.protobuf.CodedInputStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -106,6 +108,8 @@ public class RatisRecoveryIT {
             Path log = log(group.node(behind));
             group.crash(behind);
             Map<Path, byte[]> before = segments(log);
+            Path mark = log.resolveSibling(CommitMark.FILE);
+            before.put(mark, Files.readAllBytes(mark));
             group.registerMany("many", 400);
             Path leading = log(group.leader());
             await().atMost(Timeouts.SHORT).until(() -> LogSegments.firstIndex(leading) > 100);
@@ -122,6 +126,49 @@ public class RatisRecoveryIT {
             group.register("after");
             group.awaitEqualStates();
             assertThat(group.fatal.ends()).isEmpty();
+        }
+    }
+
+    @Test
+    void allMastersStartAfterAPowerCutInTheMiddleOfAnEntry() throws Exception {
+        try (TestGroup group = TestGroup.started(base, 3, RaftTuning.cluster())) {
+            group.registerMany("w", 20);
+            group.awaitEqualStates();
+            Map<String, Path> logs = new HashMap<>();
+            group.masters.forEach(master -> logs.put(master.id(), log(group.node(master.id()))));
+            logs.keySet().forEach(group::crash);
+            for (Path log : logs.values()) {
+                tear(log);
+            }
+            for (String master : logs.keySet()) {
+                group.start(master, StartMode.RESTART);
+            }
+            group.register("after");
+            group.awaitEqualStates();
+            int workers = group.leader().read(state -> state.workers().size());
+            assertThat(workers).isEqualTo(21);
+            for (Path log : logs.values()) {
+                await().until(() -> CommitMark.read(log.resolve("..")) > 0);
+            }
+            assertThat(group.fatal.ends()).isEmpty();
+        }
+    }
+
+    /** Writes the first 41 bytes of an entry after the last one, and leaves zeros after them. */
+    static void tear(Path log) throws IOException {
+        for (Map.Entry<Path, byte[]> segment : segments(log).entrySet()) {
+            if (segment.getKey().getFileName().toString().startsWith("log_inprogress_")) {
+                byte[] bytes = Arrays.copyOf(segment.getValue(), segment.getValue().length + 4096);
+                CodedInputStream in = CodedInputStream.newInstance(bytes);
+                in.skipRawBytes(8);
+                int end = 8;
+                for (int length = in.readRawVarint32(); length > 0; length = in.readRawVarint32()) {
+                    in.skipRawBytes(length + Integer.BYTES);
+                    end = in.getTotalBytesRead();
+                }
+                Arrays.fill(bytes, end, end + 41, (byte) 100);
+                Files.write(segment.getKey(), bytes);
+            }
         }
     }
 
@@ -175,7 +222,9 @@ public class RatisRecoveryIT {
             group.crash(lost);
             RatisNode joined = group.start("m4", StartMode.JOIN);
             assertThat(joined.leadership().leader()).isEmpty();
-            group.leader().addMaster(group.address("m4")).get(Timeouts.SHORT.toSeconds(), TimeUnit.SECONDS);
+            group.leader()
+                    .addMaster(group.address("m4"), joined.memberId())
+                    .get(Timeouts.SHORT.toSeconds(), TimeUnit.SECONDS);
             group.leader().removeMaster(lost).get(Timeouts.SHORT.toSeconds(), TimeUnit.SECONDS);
             group.awaitEqualStates();
             assertThat(group.leader().leadership().masters())
@@ -186,6 +235,51 @@ public class RatisRecoveryIT {
             group.start("m4", StartMode.RESTART);
             group.register("after");
             group.awaitEqualStates();
+            assertThat(group.fatal.ends()).isEmpty();
+        }
+    }
+
+    /** The successor has the id and the addresses of the lost master, so the others keep sending to it. */
+    @Test
+    void emptySuccessorNeitherVotesNorAcknowledgesForItsPredecessor() throws Exception {
+        try (TestGroup group = TestGroup.started(base, 3, RaftTuning.cluster())) {
+            group.register("w0");
+            group.awaitEqualStates();
+            String survivor = group.leader().leadership().self();
+            List<String> followers = group.followers();
+            String lost = followers.get(0);
+            followers.forEach(group::crash);
+            Files.move(group.directory(lost), base.resolve("lost"));
+            RatisNode successor = group.start(lost, StartMode.JOIN);
+            group.crash(survivor);
+            RatisNode alone = group.start(survivor, StartMode.RESTART);
+            await().atMost(Timeouts.SHORT)
+                    .until(() -> alone.metrics()
+                                    .all()
+                                    .getOrDefault("ratis.leader_election.electionCount", () -> 0)
+                                    .getAsDouble()
+                            >= 2);
+            assertThat(alone.leadership().leader()).isEmpty();
+            assertThat(successor.leadership().masters()).isEmpty();
+            assertThat(successor.leadership().term()).isZero();
+
+            group.start(followers.get(1), StartMode.RESTART);
+            group.register("w1");
+            assertThat(successor.lastIndex()).isEqualTo(-1);
+            group.leader().removeMaster(lost).get(Timeouts.SHORT.toSeconds(), TimeUnit.SECONDS);
+            group.leader()
+                    .addMaster(group.address(lost), successor.memberId())
+                    .get(Timeouts.SHORT.toSeconds(), TimeUnit.SECONDS);
+            group.awaitEqualStates();
+            assertThat(successor.leadership().masters()).isEqualTo(group.masters);
+
+            group.close();
+            try (QuorumRecovery recovery = QuorumRecovery.prepare(group.directory(lost))) {
+                assertThat(recovery.others()).containsExactlyInAnyOrder(survivor, followers.get(1));
+                recovery.run();
+            }
+            group.start(lost, StartMode.RESTART);
+            group.register("w2");
             assertThat(group.fatal.ends()).isEmpty();
         }
     }

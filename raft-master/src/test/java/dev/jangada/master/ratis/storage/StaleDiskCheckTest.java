@@ -81,11 +81,11 @@ class StaleDiskCheckTest {
 
     @Test
     @Tag("scenario:master-empty-disk")
-    void emptyDiskUnderAKnownIdIsRefusedAndUnderANewOneIsNot() {
+    void emptyDiskUnderAKnownIdMayJoinButNotBootstrap() {
         PeerHandshake nobody = self("", 0, 0, -1);
         assertThatCode(() -> StaleDiskCheck.beforeFirstStart(nobody, true, other(0)))
                 .doesNotThrowAnyException();
-        assertThatCode(() -> StaleDiskCheck.beforeFirstStart(nobody, false, other(2)))
+        assertThatCode(() -> StaleDiskCheck.beforeFirstStart(nobody, false, other(2, MEMORY)))
                 .doesNotThrowAnyException();
         assertThat(catchThrowableOfType(
                                 MasterStartException.class,

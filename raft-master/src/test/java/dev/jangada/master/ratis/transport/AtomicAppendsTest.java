@@ -54,7 +54,7 @@ class AtomicAppendsTest {
                 .onMessage(message);
     }
 
-    private static final class NoCall<Q, R> extends ServerCall<Q, R> {
+    static class NoCall<Q, R> extends ServerCall<Q, R> {
         @Override
         public void request(int messages) {}
 

@@ -51,7 +51,7 @@ class MasterCorruptionIT {
         assertThat(group.exitCode("m3")).as(group.log("m3")).isEqualTo(ExitCode.FAILED);
         assertThat(group.log("m3").lines().reduce((a, b) -> b).orElseThrow())
                 .contains(words)
-                .contains("remove this master from its cluster")
+                .contains("replace this master")
                 .doesNotContain("Exception");
     }
 

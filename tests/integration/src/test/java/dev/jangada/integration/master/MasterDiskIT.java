@@ -25,7 +25,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("processes")
 @Tag("nightly")
 class MasterDiskIT {
-    private static final String REMEDY = "replace it with a new master that has another id and an empty directory";
+    private static final String REMEDY = "replace this master: start it with --join on an empty directory";
 
     @TempDir(cleanup = CleanupMode.ON_SUCCESS)
     private Path directory;

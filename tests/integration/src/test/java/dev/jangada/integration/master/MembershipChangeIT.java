@@ -32,12 +32,16 @@ class MembershipChangeIT {
     private Path directory;
 
     private static TestTerminal masters(ServerGroup group, int code, String... words) {
+        return mastersAt(group.api(), code, words);
+    }
+
+    private static TestTerminal mastersAt(String addresses, int code, String... words) {
         TestTerminal console = new TestTerminal();
         String[] line = new String[words.length + 3];
         line[0] = "masters";
         System.arraycopy(words, 0, line, 1, words.length);
         line[words.length + 1] = "--masters";
-        line[words.length + 2] = group.api();
+        line[words.length + 2] = addresses;
         assertThat(console.run(line)).as(console.err()).isEqualTo(code);
         return console;
     }
@@ -89,6 +93,60 @@ class MembershipChangeIT {
     }
 
     @Test
+    void lostMasterIsReplacedOnItsOwnPorts() {
+        try (ServerGroup group = ServerGroup.founded(directory.resolve("servers"), 3, 1)) {
+            group.awaitEqual("m1", "m2", "m3");
+            String successor = group.node("m1").api();
+
+            // As in a StatefulSet, the successor has the same id. The client knows no other master.
+            group.kill("m1");
+            group.home("m1", directory.resolve("empty"));
+            group.start("m1", "--join");
+            group.awaitServing("m1");
+            assertThat(mastersAt(successor, ExitCode.SUCCEEDED, "list").out())
+                    .containsPattern("m1 +UNREACHABLE")
+                    .contains("m2", "m3");
+            assertThat(mastersAt(successor, ExitCode.FAILED, "add", group.words("m1"))
+                            .err())
+                    .contains("jangada masters replace m1");
+            assertThat(mastersAt(successor, ExitCode.SUCCEEDED, "replace", "m1", group.words("m1"))
+                            .out())
+                    .contains("the masters are m1, m2, m3");
+            assertThat(masters(group, ExitCode.SUCCEEDED, "replace", "m1", group.words("m1"))
+                            .err())
+                    .doesNotContain("removing");
+            group.awaitEqual("m1", "m2", "m3");
+            masters(group, ExitCode.SUCCEEDED, "transfer", "m1");
+
+            // This successor has a new id, and its first replacement was interrupted after the removal.
+            group.kill("m1");
+            group.takeAddresses("m4", "m1");
+            group.start("m4", "--join");
+            group.awaitServing("m4");
+            masters(group, ExitCode.SUCCEEDED, "remove", "m1");
+            assertThat(masters(group, ExitCode.SUCCEEDED, "replace", "m1", group.words("m4"))
+                            .out())
+                    .contains("the masters are m2, m3, m4");
+            group.awaitEqual("m2", "m3", "m4");
+
+            group.kill("m4");
+            group.home("m1", directory.resolve("empty-again"));
+            group.start("m1", "--join");
+            group.awaitServing("m1");
+            assertThat(masters(group, ExitCode.SUCCEEDED, "replace", "m4", group.words("m1"))
+                            .out())
+                    .contains("the masters are m1, m2, m3");
+            group.awaitEqual("m1", "m2", "m3");
+
+            String slow = group.leader().equals("m3") ? "m2" : "m3";
+            group.signal(slow, "STOP");
+            assertThat(mastersAt(successor, ExitCode.FAILED, "transfer", slow).err())
+                    .contains("master " + slow + " did not take over in time", "try again")
+                    .doesNotContain("Exception", "TIMED_OUT");
+        }
+    }
+
+    @Test
     @Tag("nightly")
     void unsafeChangesAreRefusedAndRepeatedOnesAreAccepted() {
         try (ServerGroup group = ServerGroup.founded(directory.resolve("servers"), 3, 1)) {
@@ -96,9 +154,9 @@ class MembershipChangeIT {
             assertThat(masters(group, ExitCode.FAILED, "replace", "m9", group.words("m4"))
                             .err())
                     .contains("there is no master m9 to replace: the masters are m1, m2, m3");
-            assertThat(masters(group, ExitCode.USAGE, "replace", "m3", group.words("m3"))
+            assertThat(masters(group, ExitCode.SUCCEEDED, "replace", "m3", group.words("m3"))
                             .err())
-                    .contains("a different id");
+                    .contains("m3 is a member");
             String leader = group.leader();
             String dead = leader.equals("m3") ? "m2" : "m3";
             String other = List.of("m1", "m2", "m3").stream()

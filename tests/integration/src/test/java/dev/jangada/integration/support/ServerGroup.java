@@ -78,6 +78,12 @@ public final class ServerGroup implements AutoCloseable {
         return nodes.stream().filter(node -> node.id().equals(id)).findFirst().orElseThrow();
     }
 
+    /** Gives a master that has not started yet the addresses of another. */
+    public void takeAddresses(String id, String of) {
+        MasterNode other = node(of);
+        nodes.set(nodes.indexOf(node(id)), new MasterNode(id, other.raft(), other.api(), other.http()));
+    }
+
     /** Returns a master's id and addresses in the form of {@code masters add} and {@code --group}. */
     public String words(String id) {
         MasterNode node = node(id);

@@ -1,0 +1,40 @@
+package dev.jangada.master.ratis.transport;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.ArrayList;
+import java.util.List;
+import org.apache.ratis.proto.RaftProtos.RaftRpcReplyProto;
+import org.apache.ratis.proto.RaftProtos.RequestVoteReplyProto;
+import org.apache.ratis.proto.RaftProtos.RequestVoteRequestProto;
+import org.apache.ratis.thirdparty.io.grpc.Metadata;
+import org.apache.ratis.thirdparty.io.grpc.ServerCall;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class DurableVotesTest {
+    @ParameterizedTest
+    @CsvSource({"false, true, sync send", "false, false, send", "true, true, send"})
+    void grantedVoteIsSyncedBeforeItIsSent(boolean isPreVote, boolean isGranted, String expected) {
+        List<String> steps = new ArrayList<>();
+        ServerCall<Object, Object> network = new AtomicAppendsTest.NoCall<>() {
+            @Override
+            public void sendMessage(Object message) {
+                steps.add("send");
+            }
+        };
+        new DurableVotes(() -> steps.add("sync"))
+                .interceptCall(network, new Metadata(), (call, headers) -> new ServerCall.Listener<Object>() {
+                    @Override
+                    public void onMessage(Object request) {
+                        call.sendMessage(RequestVoteReplyProto.newBuilder()
+                                .setServerReply(RaftRpcReplyProto.newBuilder().setSuccess(isGranted))
+                                .build());
+                    }
+                })
+                .onMessage(RequestVoteRequestProto.newBuilder()
+                        .setPreVote(isPreVote)
+                        .build());
+        assertThat(String.join(" ", steps)).isEqualTo(expected);
+    }
+}
