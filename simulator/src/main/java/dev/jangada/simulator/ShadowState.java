@@ -534,7 +534,7 @@ final class ShadowState {
             if (event.failure().kind() == Failure.Kind.TIMED_OUT) {
                 sim.cover(Coverage.ATTEMPT_TIMED_OUT);
             }
-            if (event.failure().kind() != Failure.Kind.FETCH) {
+            if (event.failure().kind() != Failure.Kind.FETCH && event.failure().kind() != Failure.Kind.UNSHARED) {
                 step.failures.merge(event.attempt().task(), 1, Integer::sum);
             }
         }

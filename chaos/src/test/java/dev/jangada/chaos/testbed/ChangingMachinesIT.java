@@ -180,4 +180,58 @@ class ChangingMachinesIT {
         assertThat(worker("w2").epoch()).isEqualTo(before.epoch());
         assertThat(client.workers()).allMatch(worker -> worker.reason().isEmpty(), "gets tasks");
     }
+
+    @Test
+    void workerWithoutTheMountIsNamedAndJobsRunOnTheOther() throws Exception {
+        String shared = cluster.data().toString();
+        Healing fault = cluster.unmount("w1");
+        faults.add(fault);
+
+        JobStatus status = awaitOutput(client.submit(job("unmounted", 10)), "unmounted", 10);
+
+        assertThat(status.attempts().failed()).isZero();
+        awaitStatus("DEGRADED", "Worker w1 cannot use " + shared + " (", "Mount");
+        assertThat(cluster.host("w1").shell("ls -A " + shared)).isEmpty();
+
+        // The spare executor that this job would get was started without the mount.
+        heal();
+        awaitOutput(client.submit(job("remounted", 10).attempts(1)), "remounted", 10);
+    }
+
+    @Test
+    void jobSurvivesAWorkerThatLosesItsMount() throws IOException {
+        JobHandle job = runToGate(job("lost-mount", 10).withoutSpeculation().attempts(1), "w2");
+
+        faults.add(cluster.unmount("w2"));
+        Files.delete(gate());
+
+        awaitOutput(job, "lost-mount", 10);
+        awaitStatus("Worker w2 cannot use " + cluster.data());
+        assertThat(cluster.host("w2").shell("ls -A " + cluster.data())).isEmpty();
+    }
+
+    @Test
+    void outputsBehindASlowLinkAreComputedAgainAndTheLinkIsNamed() throws IOException {
+        JobHandle job = runToGate(job("slow", 20_000).withoutSpeculation(), "w2");
+
+        cluster.bed().slowLink("w2", 2_000);
+        Files.delete(gate());
+
+        awaitStatus("DEGRADED", "The network link of worker w2 is slow");
+        awaitOutput(job, "slow", 20_000);
+        assertThat(output("jobs explain " + job.id()))
+                .contains("on worker w2", "link is slow")
+                .doesNotContainPattern("reduce/\\S+ on w1\\S* is slow");
+        assertThat(worker("w2").reason()).doesNotContain("fenced");
+    }
+
+    @Test
+    void jobSurvivesAWorkerWhoseMountBecomesReadOnly() throws IOException {
+        cluster.host("w2").shell("mount -o remount,bind,ro " + cluster.data());
+        faults.add(() -> cluster.host("w2").shell("mount -o remount,bind,rw " + cluster.data()));
+
+        awaitOutput(client.submit(job("read-only", 10).attempts(1)), "read-only", 10);
+
+        awaitStatus("Worker w2 cannot use " + cluster.data() + " (it is not writable there)");
+    }
 }

@@ -178,7 +178,7 @@ class SharedPathsIT {
 
     @Test
     @Tag("nightly")
-    void outputOnAWorkerThatJoinedAfterTheSubmitIsReported() throws Exception {
+    void workerThatJoinsAfterTheSubmitDoesNotWriteToItsOwnDisk() throws Exception {
         try (TestBedCluster late =
                         TestBedCluster.create(directory.resolve("b"), new LocalCluster.Size(1, 1, 2, "process"));
                 Jangada jangada = Jangada.connect(late.masterAddresses())) {
@@ -196,7 +196,8 @@ class SharedPathsIT {
             late.launch("w1");
 
             assertThat(run.get().exitCode()).as(run.get().output()).isEqualTo(1);
-            assertThat(run.get().output()).contains("not on this host", "w1 on host w1 sees a directory /tmp/out");
+            assertThat(run.get().output()).contains("w1", "cannot use /tmp", "Mount");
+            assertThat(late.host("w1").file("/tmp/out")).doesNotExist();
         }
     }
 }

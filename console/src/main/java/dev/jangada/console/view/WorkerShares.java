@@ -73,7 +73,7 @@ final class WorkerShares {
             share.runMillis += own.runMillis();
             share.usage = share.usage.plus(own.statistics().usage());
             AttemptSpan total = all.orElseThrow();
-            if (total.count() > own.count()) {
+            if (total.count() > own.count() && !own.hasWaitedForInput()) {
                 double othersMillis = total.runMillis() - own.runMillis();
                 double byTasks = (double) own.count() / (total.count() - own.count());
                 double byRecords = (double) own.records() / Math.max(1, total.records() - own.records());
@@ -86,12 +86,13 @@ final class WorkerShares {
                 .forEach(span -> addUnsuccessful(span, spans));
     }
 
-    /** An attempt that lost the race against another attempt of its task would have needed at least its time so far. */
+    /** A map attempt that lost the race against another attempt of its task would have needed at least its time so far. */
     private void addUnsuccessful(AttemptSpan span, List<AttemptSpan> stage) {
         Share share = shares.computeIfAbsent(span.worker(), first -> new Share());
         share.unsuccessful += span.count();
         stage.stream()
                 .filter(winner -> span.state() == AttemptState.STOPPED
+                        && span.kind() == TaskKind.MAP
                         && winner.state() == AttemptState.COMMITTED
                         && winner.count() + span.count() == 2
                         && winner.task() == span.task()

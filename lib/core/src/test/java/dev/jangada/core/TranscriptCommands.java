@@ -195,7 +195,8 @@ final class TranscriptCommands {
                         value(words, "principal", ""),
                         value(words, "role", "").equals("operate"),
                         Long.parseLong(value(words, "fingerprint", "0")),
-                        Priority.valueOf(value(words, "priority", "NORMAL")))));
+                        Priority.valueOf(value(words, "priority", "NORMAL")),
+                        JobOrigin.Paths.UNKNOWN)));
     }
 
     private static AttemptStatistics statistics(List<String> words) {

@@ -49,6 +49,9 @@ public final class Transport {
      */
     public static final int MAX_LEADER_MESSAGE_BYTES = 128 << 20;
 
+    /** The padding with which a worker times its link. It takes a second at 2 Mbit/s. */
+    public static final int LINK_SAMPLE_BYTES = 256 << 10;
+
     /**
      * Allows for one lost packet. Netty's default of 30 s would keep a channel stuck at the address of a removed
      * container.

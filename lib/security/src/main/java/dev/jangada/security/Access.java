@@ -78,7 +78,7 @@ public final class Access {
                 "Client/TransferLeadership",
                 "Client/ChangeMasters",
                 "Client/Revoke");
-        allow(EnumSet.of(Role.WORKER), "Worker/Session");
+        allow(EnumSet.of(Role.WORKER), "Worker/Session", "Worker/MeasureLink");
         allow(EnumSet.of(Role.WORKER, Role.MASTER), "Worker/FetchArtifact");
         allow(
                 EnumSet.of(Role.MASTER),

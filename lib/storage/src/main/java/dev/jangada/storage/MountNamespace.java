@@ -3,6 +3,7 @@ package dev.jangada.storage;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Arrays;
 
 /**
  * Identifies the mount namespace of this process. A sandbox has its own namespace but sees its worker's files, so it
@@ -13,6 +14,15 @@ public final class MountNamespace {
     public static final String PROPERTY = "jangada.mounts";
 
     private MountNamespace() {}
+
+    /** Returns a value that changes when a file system is mounted or unmounted. It is constant except on Linux. */
+    public static int version() {
+        try {
+            return Arrays.hashCode(Files.readAllBytes(Path.of("/proc/self/mountinfo")));
+        } catch (IOException e) {
+            return 0;
+        }
+    }
 
     /** Returns the name of the namespace, or an empty string if the system has none. */
     public static String name() {

@@ -228,6 +228,7 @@ public final class AttemptCodec {
             case FETCH_ERROR_KIND_UNSPECIFIED, FETCH_ERROR_KIND_MISSING, UNRECOGNIZED -> FetchErrorKind.MISSING;
             case FETCH_ERROR_KIND_CORRUPT -> FetchErrorKind.CORRUPT;
             case FETCH_ERROR_KIND_UNREACHABLE -> FetchErrorKind.UNREACHABLE;
+            case FETCH_ERROR_KIND_SLOW_LINK -> FetchErrorKind.SLOW_LINK;
             case FETCH_ERROR_KIND_CUT_OFF -> FetchErrorKind.CUT_OFF;
         };
     }
@@ -237,6 +238,7 @@ public final class AttemptCodec {
             case MISSING -> dev.jangada.protocol.v1.FetchErrorKind.FETCH_ERROR_KIND_MISSING;
             case CORRUPT -> dev.jangada.protocol.v1.FetchErrorKind.FETCH_ERROR_KIND_CORRUPT;
             case UNREACHABLE -> dev.jangada.protocol.v1.FetchErrorKind.FETCH_ERROR_KIND_UNREACHABLE;
+            case SLOW_LINK -> dev.jangada.protocol.v1.FetchErrorKind.FETCH_ERROR_KIND_SLOW_LINK;
             case CUT_OFF -> dev.jangada.protocol.v1.FetchErrorKind.FETCH_ERROR_KIND_CUT_OFF;
         };
     }
@@ -250,6 +252,7 @@ public final class AttemptCodec {
             case FETCH -> FailureKind.FETCH;
             case TIMED_OUT -> FailureKind.TIMED_OUT;
             case EXECUTOR_LOST -> FailureKind.EXECUTOR_LOST;
+            case UNSHARED -> FailureKind.UNSHARED;
         };
     }
 
@@ -262,6 +265,7 @@ public final class AttemptCodec {
             case FETCH -> Failure.Kind.FETCH;
             case TIMED_OUT -> Failure.Kind.TIMED_OUT;
             case EXECUTOR_LOST -> Failure.Kind.EXECUTOR_LOST;
+            case UNSHARED -> Failure.Kind.UNSHARED;
             case FAILURE_KIND_UNSPECIFIED, UNRECOGNIZED ->
                 throw new MalformedMessageException("a failure names no kind");
         };

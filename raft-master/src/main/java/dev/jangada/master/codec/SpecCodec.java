@@ -16,6 +16,7 @@ import dev.jangada.protocol.v1.JobRequest;
 import dev.jangada.protocol.v1.Nothing;
 import dev.jangada.protocol.v1.OutputTarget;
 import dev.jangada.protocol.v1.ResultOutput;
+import dev.jangada.protocol.v1.SharedDirectory;
 import dev.jangada.protocol.v1.WriteMode;
 import java.util.ArrayList;
 import java.util.List;
@@ -38,7 +39,9 @@ public final class SpecCodec {
                 .setOperator(spec.origin().isOperator())
                 .setFingerprint(spec.origin().fingerprint())
                 .setPriority(JobRequests.encode(spec.origin().priority()))
+                .addAllWorkersWithoutPaths(spec.origin().paths().workersWithout())
                 .putAllLabels(spec.origin().labels());
+        spec.origin().paths().directories().forEach(directory -> request.addDirectories(encode(directory)));
         for (JobSpec.Argument argument : spec.arguments()) {
             request.addArguments(Argument.newBuilder().setKey(argument.key()).setValue(argument.value()));
         }
@@ -80,7 +83,24 @@ public final class SpecCodec {
                                 request.getPrincipal(),
                                 request.getOperator(),
                                 request.getFingerprint(),
-                                priority)));
+                                priority,
+                                decodePaths(request))));
+    }
+
+    public static SharedDirectory encode(JobOrigin.Directory directory) {
+        return SharedDirectory.newBuilder()
+                .setPath(directory.path())
+                .setInode(directory.inode())
+                .setWritten(directory.isWritten())
+                .build();
+    }
+
+    private static JobOrigin.Paths decodePaths(JobRequest request) {
+        return new JobOrigin.Paths(
+                request.getDirectoriesList().stream()
+                        .map(each -> new JobOrigin.Directory(each.getPath(), each.getInode(), each.getWritten()))
+                        .toList(),
+                request.getWorkersWithoutPathsList());
     }
 
     public static Priority decode(JobPriority priority) throws MalformedMessageException {

@@ -93,6 +93,9 @@ final class CommandSize {
                 + spec.workerOptions().size()
                 + of(spec.origin().submitter())
                 + of(spec.origin().principal())
+                + spec.origin().paths().texts().stream()
+                        .mapToInt(text -> SMALL + of(text))
+                        .sum()
                 + of(spec.origin().labelText());
         for (JobSpec.Argument argument : spec.arguments()) {
             bytes += of(argument.key()) + of(argument.value());

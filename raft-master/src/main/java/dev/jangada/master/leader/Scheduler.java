@@ -19,6 +19,7 @@ import dev.jangada.core.policy.Placement;
 import dev.jangada.core.policy.QueueDepth;
 import dev.jangada.core.policy.Retention;
 import dev.jangada.core.policy.ShareTracker;
+import dev.jangada.core.policy.SlowLinkRecovery;
 import dev.jangada.core.policy.Speculation;
 import dev.jangada.core.policy.StallDetector;
 import dev.jangada.core.policy.Timeouts;
@@ -179,6 +180,11 @@ final class Scheduler implements WorkerReports.Listener {
                 .filter(release -> !pendingCommands.isEnding(release.attempt()))
                 .limit(MAX_ASSIGNMENTS_PER_ROUND)
                 .forEach(wanted::add);
+        SlowLinkRecovery.commands(state, exclusion, activityTracker).stream()
+                .filter(command -> !(command instanceof Command.ReleaseAttempt release
+                        && pendingCommands.isEnding(release.attempt())))
+                .limit(MAX_ASSIGNMENTS_PER_ROUND)
+                .forEach(wanted::add);
         wanted.addAll(speculate(state));
     }
 
@@ -231,7 +237,8 @@ final class Scheduler implements WorkerReports.Listener {
         if (readyTasks(state) == 0) {
             return List.of();
         }
-        if (!health.availability(state).unavailable().equals(availability.unavailable())) {
+        if (!health.availability(state).unavailable().equals(availability.unavailable())
+                || exclusion.isOutdated(state)) {
             updateExclusion(state);
         }
         List<Placement.FreeCapacity> open = new ArrayList<>();

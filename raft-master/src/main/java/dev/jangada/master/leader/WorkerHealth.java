@@ -3,13 +3,17 @@ package dev.jangada.master.leader;
 import dev.jangada.core.Limits;
 import dev.jangada.core.WorkerId;
 import dev.jangada.core.command.Command;
+import dev.jangada.core.command.JobOrigin.Directory;
 import dev.jangada.core.policy.Availability;
+import dev.jangada.core.policy.DirectoryTable;
 import dev.jangada.core.policy.DiskSpace;
 import dev.jangada.core.policy.Endpoint;
+import dev.jangada.core.policy.LinkSpeeds;
 import dev.jangada.core.policy.LinkTable;
 import dev.jangada.core.policy.StorageOutage;
 import dev.jangada.core.state.ClusterState;
 import dev.jangada.core.state.Worker;
+import dev.jangada.master.codec.SpecCodec;
 import dev.jangada.master.replication.ReplicatedCore;
 import dev.jangada.protocol.ResourceUse;
 import dev.jangada.protocol.v1.LeaderMessage;
@@ -32,7 +36,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Collects the inputs of {@link Availability}: it asks workers to probe their network links and tracks their disk space. The
+ * Collects the inputs of {@link Availability}: it asks workers to probe their network links and shared directories, and tracks their disk space. The
  * result is published in the {@link SoftState}. Owned by the leader loop.
  */
 final class WorkerHealth {
@@ -49,8 +53,11 @@ final class WorkerHealth {
     private final ReplicatedCore core;
     private final SoftState soft;
     private final LongSupplier clock;
+    private final LongSupplier wallClock;
     private final long silenceMillis;
     private final LinkTable links = new LinkTable();
+    private final DirectoryTable directories = new DirectoryTable();
+    private final LinkSpeeds speeds = new LinkSpeeds();
     private final Map<WorkerId, Long> fullDisks = new TreeMap<>();
     private final Map<WorkerId, Long> freeBytes = new TreeMap<>();
     private final Map<WorkerId, List<StorageOutage>> storageOutages = new TreeMap<>();
@@ -67,15 +74,22 @@ final class WorkerHealth {
     private List<Endpoint> masters = List.of();
     private long lastRoundId;
     private boolean isStale;
+    private boolean hasSeveralHosts;
+    private Optional<WorkerId> toMeasure = Optional.empty();
 
-    /** A round of probes. Its targets are cleared once the worker has responded. */
-    private record Round(long id, long startMillis, List<Endpoint> targets) {}
+    /** A round of probes. Its targets and directories are cleared once the worker has responded. */
+    private record Round(long id, long startMillis, List<Endpoint> targets, List<Directory> directories) {
+        boolean isEmpty() {
+            return targets.isEmpty() && directories.isEmpty();
+        }
+    }
 
     WorkerHealth(long term, ReplicatedCore core, SoftState soft, LeaderContext context) {
         this.term = term;
         this.core = core;
         this.soft = soft;
         this.clock = context.clock();
+        this.wallClock = context.wallClock();
         this.silenceMillis = 2 * context.settings().heartbeat().toMillis();
     }
 
@@ -86,7 +100,7 @@ final class WorkerHealth {
     }
 
     private void startProbing(WorkerId worker) {
-        rounds.put(worker, new Round(0, clock.getAsLong() - ROUND_TIMEOUT_MILLIS, List.of()));
+        rounds.put(worker, new Round(0, clock.getAsLong() - ROUND_TIMEOUT_MILLIS, List.of(), List.of()));
     }
 
     /** Records a worker's disk measurement. */
@@ -108,6 +122,11 @@ final class WorkerHealth {
         isStale |= isValid ? staleAddresses.remove(worker) : staleAddresses.add(worker);
     }
 
+    /** Records the speed of a worker's link, in kbit/s. */
+    void measuredLink(WorkerId worker, int speed) {
+        speeds.measured(worker, speed);
+    }
+
     /** Updates the sets of workers and masters. Called about once per second. */
     void update(ClusterState state) {
         rounds.keySet().removeIf(worker -> !isTrusted(state, worker));
@@ -120,6 +139,16 @@ final class WorkerHealth {
             Worker worker = state.worker(id).orElseThrow();
             hostIds.put(Endpoint.of(worker), worker.profile().hostId());
         }
+        // Workers on one host share their mounts and their link.
+        hasSeveralHosts = hostIds.values().stream().distinct().count() > 1;
+        directories.update(state, rounds.keySet(), wallClock.getAsLong());
+        toMeasure = speeds.next(
+                rounds.keySet().stream()
+                        .map(id -> state.worker(id).orElseThrow())
+                        .filter(worker -> hasSeveralHosts
+                                && !LOOPBACK.matcher(worker.profile().address()).matches())
+                        .toList(),
+                clock.getAsLong());
         masters.stream()
                 .filter(master -> !LOOPBACK.matcher(master.address()).matches())
                 .forEach(master -> hostIds.put(master, ""));
@@ -150,6 +179,7 @@ final class WorkerHealth {
             isStale = false;
             soft.decided(Availability.of(state, links.failedLinks(), fullDisks, staleAddresses)
                     .with(DiskSpace.of(state, freeBytes))
+                    .with(directories.outages(clock.getAsLong()), speeds.slow())
                     .with(storageOutages.values().stream().flatMap(List::stream).toList()));
         }
         return soft.availability();
@@ -169,14 +199,23 @@ final class WorkerHealth {
             if (last == null || !session.channel().isReady()) {
                 continue;
             }
-            long interval = last.targets().isEmpty() ? links.intervalMillis(worker) : ROUND_TIMEOUT_MILLIS;
+            if (toMeasure.equals(Optional.of(worker))) {
+                toMeasure = Optional.empty();
+                session.channel()
+                        .send(LeaderMessage.newBuilder()
+                                .setTerm(term)
+                                .setMeasureLink(true)
+                                .build());
+            }
+            long interval = last.isEmpty() ? links.intervalMillis(worker) : ROUND_TIMEOUT_MILLIS;
             if (nowMillis - last.startMillis() >= interval) {
                 // There is no network between workers on one host, so those links are probed only after a failed fetch.
                 String hostId = session.profile().hostId();
                 List<Endpoint> targets = links.nextRound(worker, endpoints, to -> !hostId.equals(hostIds.get(to)));
-                Round round = new Round(++lastRoundId, nowMillis, targets);
+                Round round = new Round(
+                        ++lastRoundId, nowMillis, targets, hasSeveralHosts ? directories.watched() : List.of());
                 rounds.put(worker, round);
-                if (!targets.isEmpty()) {
+                if (!round.isEmpty()) {
                     session.channel().send(request(round));
                 }
             }
@@ -190,6 +229,7 @@ final class WorkerHealth {
                     .setAddress(to.address())
                     .setWorker(to.worker().map(WorkerId::value).orElse("")));
         }
+        round.directories().forEach(directory -> request.addDirectories(SpecCodec.encode(directory)));
         return LeaderMessage.newBuilder().setTerm(term).setProbeRequest(request).build();
     }
 
@@ -199,7 +239,15 @@ final class WorkerHealth {
         if (round == null || round.id() != results.getId() || round.targets().size() != results.getErrorsCount()) {
             return;
         }
-        rounds.put(from, new Round(round.id(), round.startMillis(), List.of()));
+        rounds.put(from, new Round(round.id(), round.startMillis(), List.of(), List.of()));
+        for (int i = 0; i < Math.min(round.directories().size(), results.getDirectoryErrorsCount()); i++) {
+            directories.checked(
+                    from,
+                    round.directories().get(i),
+                    results.getDirectoryErrors(i),
+                    round.startMillis(),
+                    clock.getAsLong());
+        }
         for (int i = 0; i < results.getErrorsCount(); i++) {
             Endpoint to = round.targets().get(i);
             if (results.getErrors(i).isEmpty()) {

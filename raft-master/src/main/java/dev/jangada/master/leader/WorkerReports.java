@@ -150,6 +150,9 @@ final class WorkerReports {
                     worker.worker(), report.getMetrics().getStaleAddress().isEmpty());
             health.probedStorage(worker.worker(), report.getMetrics().getUnreachableStorageList());
         }
+        if (report.getLinkKilobitsPerSecond() != 0) {
+            health.measuredLink(worker.worker(), report.getLinkKilobitsPerSecond());
+        }
         if (report.hasProbeResults()) {
             health.probed(worker.worker(), report.getProbeResults());
         }

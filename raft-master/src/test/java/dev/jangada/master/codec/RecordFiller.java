@@ -76,7 +76,8 @@ final class RecordFiller {
                     "principal " + number,
                     true,
                     7,
-                    Priority.HIGH);
+                    Priority.HIGH,
+                    (JobOrigin.Paths) fill(JobOrigin.Paths.class));
         } else if (raw == Blob.class) {
             return Blob.copyOf(new byte[] {(byte) number, (byte) (number >> 8)});
         } else if (raw.isEnum()) {

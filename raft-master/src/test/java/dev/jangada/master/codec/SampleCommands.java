@@ -46,8 +46,14 @@ public final class SampleCommands {
     static final AttemptId REDUCE_ATTEMPT = new TaskId(JOB, TaskKind.REDUCE, 1).attempt(0);
     static final CounterSet COUNTERS = new CounterSet(new TreeMap<>(Map.of("records", 5L, "lines", -1L)));
     static final PartMetadata PART = new PartMetadata("part-r-00001", 10, 200, 0xFEDCBA98);
-    static final JobOrigin ORIGIN =
-            new JobOrigin("ana", new TreeMap<>(Map.of("team", "ads", "run", "7")), "", false, -7, Priority.HIGH);
+    static final JobOrigin ORIGIN = new JobOrigin(
+            "ana",
+            new TreeMap<>(Map.of("team", "ads", "run", "7")),
+            "",
+            false,
+            -7,
+            Priority.HIGH,
+            new JobOrigin.Paths(List.of(new JobOrigin.Directory("/data", 2, true)), List.of("w2")));
     static final AttemptStatistics STATISTICS = new AttemptStatistics(70, "the", 5_000, new TaskUsage(50, 4, 3, 12));
 
     private SampleCommands() {}

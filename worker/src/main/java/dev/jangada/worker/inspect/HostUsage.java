@@ -25,6 +25,11 @@ public final class HostUsage {
                 metrics.setCpuLoad(Math.min(1, load));
             }
         }
+        return addTraffic(metrics);
+    }
+
+    /** Adds only the bytes that the network interfaces have received and sent. */
+    public static WorkerMetrics.Builder addTraffic(WorkerMetrics.Builder metrics) {
         try {
             long received = 0;
             long sent = 0;

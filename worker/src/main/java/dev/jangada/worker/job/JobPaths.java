@@ -7,10 +7,10 @@ import dev.jangada.protocol.v1.CheckedInputs;
 import dev.jangada.protocol.v1.JobRequest;
 import dev.jangada.protocol.v1.TaskStage;
 import dev.jangada.storage.Storage;
-import dev.jangada.storage.StorageException;
 import dev.jangada.storage.routing.Storages;
 import dev.jangada.storage.upload.InputUpload;
 import dev.jangada.storage.upload.UploadedFiles;
+import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
@@ -44,7 +44,7 @@ public final class JobPaths {
     }
 
     /** Throws if this worker does not share the job's output directory with the planner. */
-    public void checkOutput(JobRuntime job) throws StorageException {
+    public void checkOutput(JobRuntime job) throws IOException {
         Optional<PathFingerprints> planner = isOutputChecked ? Optional.empty() : elsewhere(job);
         if (planner.isPresent()) {
             planner.get().checkOutput(job.context(), job.output());
@@ -52,10 +52,19 @@ public final class JobPaths {
         }
     }
 
+    /** Throws if this worker no longer sees the staging directory. Any worker may lose its mount, even the planner. */
+    public void checkOutputAgain(JobRuntime job) throws IOException {
+        Optional<PathFingerprints> planner = PathFingerprints.in(job.description());
+        if (planner.isPresent()
+                && Storages.isLocal(JobRequests.location(job.request().getOutput()))) {
+            planner.get().checkOutput(job.context(), job.output());
+        }
+    }
+
     /**
      * Throws if this worker does not share the job's inputs with the planner. Called for steps that read the inputs.
      */
-    public void checkInputs(JobRuntime job, JobGraph graph, TaskStage stage) throws StorageException {
+    public void checkInputs(JobRuntime job, JobGraph graph, TaskStage stage) throws IOException {
         Optional<PathFingerprints> planner = areInputsChecked ? Optional.empty() : elsewhere(job);
         // A reduce task does not need the inputs. But if the planner found no files, there is no map task to check
         // them.

@@ -17,6 +17,7 @@ import dev.jangada.storage.StorageException;
 import dev.jangada.storage.fingerprint.InputFingerprint;
 import dev.jangada.storage.routing.Storages;
 import dev.jangada.worker.code.OperatorCode;
+import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.BitSet;
@@ -39,8 +40,7 @@ public record PathFingerprints(PlannerPaths paths) {
     private static final int MAX_DATA_SETS = 64;
 
     private static final int MAX_NAMED_INPUTS = 3;
-    private static final String REMEDY =
-            " Mount one shared file system at the same path on all workers, or drain the worker that lacks it.";
+    private static final String REMEDY = " Mount one shared file system at the same path on all workers.";
 
     /** Computes the fingerprints of inputs that this worker has just listed. */
     public static PathFingerprints of(ExecutorContext context, JobInputs inputs, JobInputs.Listing listing)
@@ -144,16 +144,18 @@ public record PathFingerprints(PlannerPaths paths) {
      * Throws unless this worker sees the staging directory that the planner created. Parts and checkpoints are written
      * there.
      */
-    void checkOutput(ExecutorContext context, JobOutput output) throws StorageException {
+    void checkOutput(ExecutorContext context, JobOutput output) throws IOException {
         if (!output.area().isPrepared()) {
-            throw StorageException.permanent("The output " + output.displayName() + " is not shared: " + planner()
-                    + " created a staging directory beside it, and " + name(context)
-                    + " does not see that directory (or it was deleted)." + REMEDY);
+            throw new UnsharedPathException(
+                    "The output " + output.displayName() + " is not shared: " + planner()
+                            + " created a staging directory beside it, and " + name(context)
+                            + " does not see that directory (or it was deleted)." + REMEDY,
+                    null);
         }
     }
 
     /** Throws unless this worker sees the same files and data set versions as the planner. */
-    void checkInputs(ExecutorContext context, JobInputs inputs) throws StorageException {
+    void checkInputs(ExecutorContext context, JobInputs inputs) throws IOException {
         List<InputPattern> local = inputs.ofFiles().stream()
                 .filter(input -> Storages.isLocal(input.pattern()))
                 .toList();
@@ -178,28 +180,31 @@ public record PathFingerprints(PlannerPaths paths) {
         }
     }
 
-    private StorageException missing(ExecutorContext context, InputPattern input, StorageException cause) {
+    private IOException missing(ExecutorContext context, InputPattern input, StorageException cause) {
         if (cause.retryable()) {
             return cause;
         }
-        return StorageException.permanent(
+        return new UnsharedPathException(
                 "The input " + input.displayName() + " is not shared, or was removed after the job was planned: "
                         + planner() + " read it, and " + name(context) + " cannot." + REMEDY + " The error there: "
                         + cause.getMessage(),
                 cause);
     }
 
-    private StorageException different(ExecutorContext context, List<InputPattern> inputs, InputFingerprint here) {
+    private IOException different(ExecutorContext context, List<InputPattern> inputs, InputFingerprint here) {
         String names = inputs.stream()
                         .limit(MAX_NAMED_INPUTS)
                         .map(InputPattern::displayName)
                         .collect(Collectors.joining(", "))
                 + (inputs.size() > MAX_NAMED_INPUTS ? ", ..." : "");
         String planned = files().describe();
-        return StorageException.permanent("The input " + names
-                + " is not the same on all workers, or changed after the job was planned: " + planner() + " saw "
-                + planned + ", and " + name(context) + " sees " + here.describe()
-                + (planned.equals(here.describe()) ? " with other names, contents or times." : ".") + REMEDY);
+        return new UnsharedPathException(
+                "The input " + names
+                        + " is not the same on all workers, or changed after the job was planned: " + planner()
+                        + " saw "
+                        + planned + ", and " + name(context) + " sees " + here.describe()
+                        + (planned.equals(here.describe()) ? " with other names, contents or times." : ".") + REMEDY,
+                null);
     }
 
     private String planner() {

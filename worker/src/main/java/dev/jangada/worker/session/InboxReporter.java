@@ -1,6 +1,5 @@
 package dev.jangada.worker.session;
 
-import dev.jangada.protocol.v1.Assignment;
 import dev.jangada.protocol.v1.AttemptRef;
 import dev.jangada.protocol.v1.LostOutput;
 import dev.jangada.protocol.v1.Outcome;
@@ -15,19 +14,16 @@ final class InboxReporter implements AttemptListener {
     private final WorkerCore core;
     private final Queue<Runnable> inbox;
     private final Consumer<Outcome> observer;
-    private final Consumer<Assignment> starter;
 
     /**
      * Creates a reporter.
      *
-     * @param starter starts an assignment that was waiting for another attempt to finish; called on the session's
-     *     thread
+     * @param observer receives the outcomes of attempts and uploads, on the session's thread
      */
-    InboxReporter(WorkerCore core, Queue<Runnable> inbox, Consumer<Outcome> observer, Consumer<Assignment> starter) {
+    InboxReporter(WorkerCore core, Queue<Runnable> inbox, Consumer<Outcome> observer) {
         this.core = core;
         this.inbox = inbox;
         this.observer = observer;
-        this.starter = starter;
     }
 
     @Override
@@ -67,11 +63,6 @@ final class InboxReporter implements AttemptListener {
 
     @Override
     public void finished(Outcome outcome) {
-        inbox.add(() -> {
-            if (!core.isUploading(outcome.getAttempt())) {
-                observer.accept(outcome);
-            }
-            core.finished(outcome).forEach(starter);
-        });
+        inbox.add(() -> observer.accept(outcome));
     }
 }

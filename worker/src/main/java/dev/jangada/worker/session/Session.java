@@ -52,6 +52,8 @@ public final class Session implements AutoCloseable {
     private final Map<String, JobDescription> jobs = new LinkedHashMap<>();
     private final InboxReporter reporter;
     private final Telemetry telemetry;
+    private final MountGuard mounts;
+    private final LinkMeter linkMeter;
     private final InstructionRunner instructionRunner = new InstructionRunner();
     private final Thread thread = new Thread(this::run, "session");
     private volatile List<String> masters;
@@ -80,7 +82,9 @@ public final class Session implements AutoCloseable {
                 message -> message.hasHello() ? telemetry.withHealth(message) : telemetry.withMetrics(message));
         this.masters = List.copyOf(configuredMasters);
         this.telemetry = telemetry;
-        this.reporter = new InboxReporter(core, inbox, this::finished, instructionRunner::start);
+        this.reporter = new InboxReporter(core, inbox, this::finished);
+        this.mounts = new MountGuard(telemetry.directories(), inbox::add, this::report);
+        this.linkMeter = new LinkMeter(place.security());
         thread.setDaemon(true);
     }
 
@@ -128,6 +132,7 @@ public final class Session implements AutoCloseable {
         inbox.add(() -> {
             Executor current = executor;
             if (current != null) {
+                core.running().forEach(mounts::stop);
                 core.running().forEach(current::stop);
             }
         });
@@ -248,7 +253,18 @@ public final class Session implements AutoCloseable {
     }
 
     private void finished(Outcome outcome) {
+        if (core.isUploading(outcome.getAttempt())) {
+            core.finished(outcome).forEach(instructionRunner::start);
+        } else {
+            // A stopped attempt must end at once, even if a mount hangs.
+            boolean isWanted = core.holds(outcome.getAttempt());
+            mounts.finished(outcome, isWanted ? jobs.get(outcome.getAttempt().getJob()) : null);
+        }
+    }
+
+    private void report(Outcome outcome) {
         telemetry.finished(outcome, jobs.get(outcome.getAttempt().getJob()));
+        core.finished(outcome).forEach(instructionRunner::start);
     }
 
     private void leave() {
@@ -269,6 +285,14 @@ public final class Session implements AutoCloseable {
         @Override
         public void message(MasterLink from, LeaderMessage message) {
             if (telemetry.answer(message, answer -> inbox.add(() -> from.offer(answer)))) {
+                return;
+            }
+            if (message.getMeasureLink()) {
+                linkMeter.measure(
+                        masters,
+                        speed -> inbox.add(() -> from.offer(WorkerMessage.newBuilder()
+                                .setReport(Report.newBuilder().setLinkKilobitsPerSecond(speed))
+                                .build())));
                 return;
             }
             if (message.hasInspection()) {
@@ -347,11 +371,15 @@ public final class Session implements AutoCloseable {
         }
 
         private void start(Assignment assignment) {
-            current().start(assignment);
+            mounts.start(
+                    assignment.getAttempt(),
+                    jobs.get(assignment.getAttempt().getJob()),
+                    () -> current().start(assignment));
         }
 
         @Override
         public void stop(Instruction.Stop stop) {
+            mounts.stop(stop.attempt());
             current().stop(stop.attempt());
         }
 
@@ -383,6 +411,7 @@ public final class Session implements AutoCloseable {
                     core.token().getWorker(),
                     abandon.epoch());
             jobs.clear();
+            mounts.clear();
             telemetry.watchStorageOf(jobs.values());
             Executor old = executor;
             executor = null;

@@ -13,6 +13,8 @@ import dev.jangada.protocol.v1.LeaderMessage;
 import dev.jangada.protocol.v1.LogAnswer;
 import dev.jangada.protocol.v1.LogQuery;
 import dev.jangada.protocol.v1.Outcome;
+import dev.jangada.protocol.v1.ProbeRequest;
+import dev.jangada.protocol.v1.ProbeResults;
 import dev.jangada.protocol.v1.Report;
 import dev.jangada.protocol.v1.Resources;
 import dev.jangada.protocol.v1.WorkerMessage;
@@ -25,6 +27,8 @@ import dev.jangada.worker.shuffle.LinkProber;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Collection;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
@@ -45,6 +49,7 @@ import org.slf4j.LoggerFactory;
 public final class Telemetry implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(Telemetry.class);
     private static final int WAITING_QUERIES = 16;
+    private static final long DIRECTORY_TIMEOUT_SECONDS = 5;
 
     /** A healthy session loop iterates at least every 10 seconds. */
     private static final Duration STALLED = Duration.ofSeconds(60);
@@ -53,6 +58,7 @@ public final class Telemetry implements AutoCloseable {
     private final Supplier<WorkerMetrics.Builder> others;
     private final RefusalCounter refusals;
     private final LinkProber prober;
+    private final DirectoryChecks directories = new DirectoryChecks();
     private final boolean isEmbedded;
     private final Counter succeeded;
     private final Counter failed;
@@ -229,13 +235,31 @@ public final class Telemetry implements AutoCloseable {
         } else if (message.hasStorageQuery()) {
             storage.answer(message.getStorageQuery(), reply);
         } else if (message.hasProbeRequest()) {
-            prober.probe(
-                    message.getProbeRequest(),
-                    results -> reply.accept(WorkerMessage.newBuilder()
-                            .setReport(Report.newBuilder().setProbeResults(results))
-                            .build()));
+            probe(message.getProbeRequest(), reply);
         }
         return message.hasLogQuery() || message.hasStorageQuery() || message.hasProbeRequest();
+    }
+
+    private void probe(ProbeRequest request, Consumer<WorkerMessage> reply) {
+        List<CompletableFuture<String>> errors = request.getDirectoriesList().stream()
+                .map(each -> directories
+                        .problem(each)
+                        .completeOnTimeout("it does not answer", DIRECTORY_TIMEOUT_SECONDS, TimeUnit.SECONDS))
+                .toList();
+        prober.probe(request, links -> {
+            var unused = CompletableFuture.allOf(errors.toArray(CompletableFuture<?>[]::new))
+                    .thenRun(() -> {
+                        ProbeResults.Builder results = links.toBuilder();
+                        errors.forEach(error -> results.addDirectoryErrors(error.join()));
+                        reply.accept(WorkerMessage.newBuilder()
+                                .setReport(Report.newBuilder().setProbeResults(results))
+                                .build());
+                    });
+        });
+    }
+
+    DirectoryChecks directories() {
+        return directories;
     }
 
     /**

@@ -357,6 +357,11 @@ public final class WorkerCore {
         }
     }
 
+    /** Returns whether an attempt is assigned to this worker and has not been stopped. */
+    boolean holds(AttemptRef attempt) {
+        return held.containsKey(attempt);
+    }
+
     /** Returns whether the output of a finished attempt is being uploaded. */
     boolean isUploading(AttemptRef output) {
         return uploading.contains(output);

@@ -41,6 +41,7 @@ import dev.jangada.worker.job.JobInputs;
 import dev.jangada.worker.job.JobLoader;
 import dev.jangada.worker.job.JobRuntime;
 import dev.jangada.worker.job.StagingAttemptNumbers;
+import dev.jangada.worker.job.UnsharedPathException;
 import dev.jangada.worker.local.UntrustedFiles;
 import dev.jangada.worker.shuffle.OutputMissingException;
 import java.io.IOException;
@@ -50,6 +51,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
@@ -108,6 +110,8 @@ public final class AttemptRunner {
             listener.started(attempt);
             control.check();
             outcome = Outcomes.committed(attempt, retries.addTo(work()));
+            // Hadoop's file system creates missing directories, so it would write a part below an empty mount point.
+            outcome = withoutStaging().orElse(outcome);
         } catch (TaskException | IOException | InterruptedException | RuntimeException | Error e) {
             outcome = ended(e);
         } finally {
@@ -318,6 +322,11 @@ public final class AttemptRunner {
         if (thrown instanceof OutputMissingException) {
             return Outcomes.released(attempt, String.valueOf(thrown.getMessage()));
         }
+        // Without its mount, this worker would report the job's checkpoint and stored outputs as lost.
+        Optional<Outcome> unshared = thrown instanceof UnsharedPathException ? Optional.empty() : withoutStaging();
+        if (unshared.isPresent()) {
+            return unshared.get();
+        }
         sources.report(thrown);
         if (isFetchFailure(thrown)) {
             return failed(FailureKind.FETCH, String.valueOf(thrown.getMessage()));
@@ -338,6 +347,20 @@ public final class AttemptRunner {
                                 .setWhere(Outcomes.head(PrintableText.ofLine(user.where()), Outcomes.WHERE_LENGTH))
                                 .build())
                 : outcome;
+    }
+
+    /** Returns a failure if the attempt needs the job's staging directory, and this worker no longer sees it. */
+    private Optional<Outcome> withoutStaging() {
+        TaskStage stage = attempt.getStage();
+        try {
+            if (stage == TaskStage.MAP || stage == TaskStage.REDUCE || stage == TaskStage.PLAN) {
+                job.paths().checkOutputAgain(job);
+            }
+            return Optional.empty();
+        } catch (IOException e) {
+            FailureKind kind = e instanceof UnsharedPathException ? FailureKind.UNSHARED : FailureKind.ENVIRONMENT;
+            return Optional.of(failed(kind, String.valueOf(e.getMessage())));
+        }
     }
 
     /** Returns whether the job may skip bad records. A record is skipped only after its second failure. */

@@ -25,6 +25,7 @@ import dev.jangada.worker.job.JobInputs;
 import dev.jangada.worker.job.JobRuntime;
 import dev.jangada.worker.job.PathFingerprints;
 import dev.jangada.worker.job.StepPlan;
+import dev.jangada.worker.job.UnsharedPathException;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.BitSet;
@@ -63,9 +64,10 @@ final class CheckAttempt {
         boolean keepsWork = kept.getKeepsPlan() || !kept.getFrom().isEmpty();
         checkGraph(graph, keepsWork);
         if (job.description().hasPlan() && !job.output().area().isPrepared()) {
-            throw StorageException.permanent(
+            throw new UnsharedPathException(
                     "worker " + job.context().worker().getWorker()
-                            + " does not see the job's staging directory: mount it there or, if it was deleted, run the job again");
+                            + " does not see the job's staging directory: mount it there or, if it was deleted, run the job again",
+                    null);
         }
         JobInputs inputs = JobInputs.of(
                 job.request(), graph.inputNames(), PlanCursor.START, job.paths().storage());

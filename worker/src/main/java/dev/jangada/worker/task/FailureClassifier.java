@@ -13,6 +13,7 @@ import dev.jangada.storage.StorageException;
 import dev.jangada.worker.artifact.ArtifactException;
 import dev.jangada.worker.job.ExecutorContext;
 import dev.jangada.worker.job.JobLoader;
+import dev.jangada.worker.job.UnsharedPathException;
 import java.io.IOException;
 import java.util.Locale;
 import org.jspecify.annotations.Nullable;
@@ -60,6 +61,9 @@ final class FailureClassifier {
             boolean isPermanent = isRepeatable && !maySkip;
             return new FailureCause(
                     isPermanent ? FailureKind.PERMANENT : FailureKind.USER_CODE, message(thrown) + advice(thrown));
+        }
+        if (thrown instanceof UnsharedPathException) {
+            return new FailureCause(FailureKind.UNSHARED, message(thrown));
         }
         if (thrown instanceof ArtifactException) {
             return new FailureCause(FailureKind.ENVIRONMENT, message(thrown));

@@ -113,7 +113,7 @@ class UnsharedPathsTest {
 
     private void assertFailsOnBeta(TaskStage stage, String words) throws IOException {
         Outcome outcome = onBeta(stage);
-        assertThat(outcome.getFailed().getKind()).as("%s", outcome).isEqualTo(FailureKind.PERMANENT);
+        assertThat(outcome.getFailed().getKind()).as("%s", outcome).isEqualTo(FailureKind.UNSHARED);
         assertThat(outcome.getFailed().getMessage())
                 .contains(words, "w1 on host alpha", "w2 on host beta", "Mount one shared file system");
     }

@@ -2,9 +2,13 @@ package dev.jangada.client.internal.shipping;
 
 import dev.jangada.storage.HostName;
 import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
 import java.util.function.BiPredicate;
 import java.util.function.Function;
 
@@ -29,6 +33,30 @@ record HostViews<V>(V here, Map<String, V> workers, BiPredicate<V, V> isSame, bo
     /** Returns whether all workers have the same view. */
     boolean workersAgree() {
         return workers.values().stream().allMatch(view -> isSame.test(anyWorker(), view));
+    }
+
+    /** Returns whether a view is that of the client. */
+    boolean isHere(V view) {
+        return isSame.test(here, view);
+    }
+
+    /** Returns a copy without the views of some workers. */
+    HostViews<V> without(Set<String> names) {
+        Map<String, V> rest = new LinkedHashMap<>(workers);
+        rest.keySet().removeAll(names);
+        return new HostViews<>(here, rest, isSame, isStable);
+    }
+
+    /** Keeps the workers with the greatest view, and among equals the commonest. Keeps all of them if there is a tie. */
+    HostViews<V> best(Comparator<V> preference) {
+        Comparator<V> order = preference.thenComparingLong(view -> workers.values().stream()
+                .filter(other -> isSame.test(view, other))
+                .count());
+        Optional<V> best = workers.values().stream().max(order);
+        Set<String> others = new HashSet<>(workers.keySet());
+        others.removeIf(name -> isSame.test(best.orElseThrow(), workers.get(name)));
+        boolean isTied = others.stream().anyMatch(name -> order.compare(best.orElseThrow(), workers.get(name)) == 0);
+        return isTied ? this : without(others);
     }
 
     /** Returns the view of one worker. At least one must have answered. */

@@ -14,9 +14,12 @@ import dev.jangada.storage.StorageException;
 import dev.jangada.storage.fingerprint.DirectoryFingerprint;
 import dev.jangada.storage.fingerprint.InputFingerprint;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BiFunction;
 import java.util.function.BiPredicate;
@@ -55,6 +58,12 @@ final class PathSurvey {
 
     private boolean isUnanswered;
     private int maxSilentTries = MAX_SILENT_TRIES;
+
+    /** The id of each worker that has responded, by its name in the views. */
+    private final Map<String, String> ids = new LinkedHashMap<>();
+
+    /** The names of the workers that saw other files than the chosen ones. They are not asked again. */
+    private final Set<String> rejected = new LinkedHashSet<>();
 
     @FunctionalInterface
     private interface Sampler<V> {
@@ -98,6 +107,58 @@ final class PathSurvey {
         return survey(DIRECTORIES, List.of(path)).get(0);
     }
 
+    /** Takes one sample of each directory. */
+    List<HostViews<DirectoryFingerprint>> directories(List<String> paths) {
+        return sample(DIRECTORIES, paths);
+    }
+
+    /**
+     * Returns the views of the workers that have the directory that the user means, or all views if that is unclear.
+     * These are the workers that agree with the client. If there are none, a host that has more of the path beats one
+     * that has less, a directory with entries beats an empty one, and a majority beats a minority.
+     *
+     * @param isClientOptional whether the client may lack the mount itself; an empty directory there then proves little
+     */
+    HostViews<DirectoryFingerprint> choose(HostViews<DirectoryFingerprint> all, boolean isClientOptional) {
+        // The change times of a busy directory differ, but its inode does not.
+        HostViews<DirectoryFingerprint> views = all.isStable()
+                ? all
+                : new HostViews<>(all.here(), all.workers(), DirectoryFingerprint::hasSameInode, false);
+        boolean isClientDecisive =
+                !isClientOptional || (all.here().exists() && !all.here().isEmpty());
+        return choose(
+                views,
+                Comparator.comparing((DirectoryFingerprint view) -> isClientDecisive && views.isHere(view))
+                        .thenComparing(view -> -view.missingLevels())
+                        .thenComparing(view -> !view.isEmpty())
+                        .thenComparing(views::isHere));
+    }
+
+    /** Like {@link #choose(HostViews, boolean)}, for an input. Files beat no files. */
+    HostViews<InputFingerprint> choose(HostViews<InputFingerprint> views) {
+        return !views.isStable() || views.workers().values().stream().allMatch(view -> view.files() <= 0)
+                ? views
+                : choose(
+                        views,
+                        Comparator.comparing((InputFingerprint view) -> view.files() > 0)
+                                .thenComparing(views::isHere));
+    }
+
+    private <V> HostViews<V> choose(HostViews<V> views, Comparator<V> preference) {
+        HostViews<V> best = views.without(rejected).best(preference);
+        views.workers().keySet().stream()
+                .filter(name -> !best.workers().containsKey(name))
+                .forEach(rejected::add);
+        responsive =
+                responsive.stream().filter(id -> !rejectedIds().contains(id)).toList();
+        return best;
+    }
+
+    /** Returns the ids of the workers that a choice has left out. */
+    List<String> rejectedIds() {
+        return rejected.stream().map(name -> ids.getOrDefault(name, name)).toList();
+    }
+
     /** Returns the ids of the workers that responded to the last query. */
     List<String> responsive() {
         return responsive;
@@ -128,9 +189,9 @@ final class PathSurvey {
         for (int i = 0; i < paths.size(); i++) {
             Map<String, V> workers = new LinkedHashMap<>();
             for (StorageAnswer answer : answers) {
-                workers.put(
-                        HostName.ofWorker(answer.getWorker(), answer.getHostId()),
-                        kind.decode.apply(answer.getViews(i).toByteArray()));
+                String name = HostName.ofWorker(answer.getWorker(), answer.getHostId());
+                ids.put(name, answer.getWorker());
+                workers.put(name, kind.decode.apply(answer.getViews(i).toByteArray()));
             }
             views.add(new HostViews<>(here(kind, paths.get(i)), workers, kind.isSame, false));
         }

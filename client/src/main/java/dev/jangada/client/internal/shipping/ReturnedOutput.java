@@ -136,7 +136,10 @@ public final class ReturnedOutput implements AutoCloseable {
     private Storage throughCluster(MasterClient masters) throws StorageException {
         var leader = PathSurvey.leaderOf(masters);
         PathSurvey survey = PathSurvey.waitingForWorkers(leader);
-        if (survey.directory("/").workers().isEmpty()) {
+        if (survey.choose(
+                        survey.directory(Storages.isLocal(location) ? ResultPaths.output(location, secret) : "/"), true)
+                .workers()
+                .isEmpty()) {
             throw StorageException.temporary("No worker answers: see jangada status, and run the job again.", null);
         }
         return new ClusterStorage(leader, survey.responsive(), secret);
@@ -167,7 +170,9 @@ public final class ReturnedOutput implements AutoCloseable {
         String output = ResultPaths.output(location, secret);
         try {
             masters.submit(
-                    UUID.randomUUID().toString(), JobRequests.removal(JobRequests.files(output, false)), Map.of());
+                    UUID.randomUUID().toString(),
+                    SharedPathCheck.checkRemoval(masters, JobRequests.removal(JobRequests.files(output, false))),
+                    Map.of());
         } catch (JangadaException e) {
             LoggerFactory.getLogger(ReturnedOutput.class)
                     .warn("cannot remove the temporary output {}: {}; use jangada output rm", output, e.getMessage());

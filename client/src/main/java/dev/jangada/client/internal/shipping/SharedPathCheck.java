@@ -11,6 +11,7 @@ import dev.jangada.protocol.v1.JobRequest;
 import dev.jangada.protocol.v1.OutputTarget;
 import dev.jangada.protocol.v1.QueryStorageRequest;
 import dev.jangada.protocol.v1.QueryStorageResponse;
+import dev.jangada.protocol.v1.SharedDirectory;
 import dev.jangada.storage.HostName;
 import dev.jangada.storage.StorageException;
 import dev.jangada.storage.fingerprint.DirectoryFingerprint;
@@ -20,8 +21,11 @@ import dev.jangada.storage.upload.InputUpload;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.stream.IntStream;
@@ -29,9 +33,10 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Checks that the local paths of a job refer to the same files on the client and on all workers.
+ * Checks that the local paths of a job refer to the same files on the client and on the workers that will run it.
  *
- * <p>Before submission, it uploads inputs that only the client has and rejects paths on which hosts disagree. After the
+ * <p>Before submission, it uploads inputs that only the client has and records which directories the paths mean. If
+ * hosts disagree, it chooses the workers that have these directories, or rejects the job if that is unclear. After the
  * job succeeds, it checks that the output is visible on the client. Call {@link #prepare} once; after that, the object
  * is thread-safe.
  */
@@ -40,6 +45,9 @@ public final class SharedPathCheck {
             "Mount one shared file system at the same path on all workers, or drain the workers that lack it";
     private static final String REMOTE =
             "add --remote-paths if you mean the workers' storage, which this host does not mount";
+
+    /** Further inputs are compared only with those of the planner. */
+    private static final int MAX_RECORDED_INPUTS = 7;
 
     private final Function<QueryStorageRequest, QueryStorageResponse> leader;
     private final Job job;
@@ -70,14 +78,17 @@ public final class SharedPathCheck {
      * Checks an output or data set before the workers remove it. The client does not need to see it, but must not have
      * a different directory at that path.
      *
+     * @return the request, extended with its shared directory
      * @throws PathMismatchException if the workers might remove something other than what the user means
      */
-    public static void checkRemoval(MasterClient masters, OutputTarget location) {
+    public static JobRequest checkRemoval(MasterClient masters, JobRequest removal) {
+        OutputTarget location = removal.getOutput();
         String directory = JobRequests.location(location);
         if (!Storages.isLocal(directory)) {
-            return;
+            return removal;
         }
-        HostViews<DirectoryFingerprint> views = new PathSurvey(PathSurvey.leaderOf(masters)).directory(directory);
+        PathSurvey survey = new PathSurvey(PathSurvey.leaderOf(masters));
+        HostViews<DirectoryFingerprint> views = survey.choose(survey.directory(directory), true);
         boolean hasOwn = views.here().exists();
         if (views.isStable() && !(hasOwn ? views.allAgree() : views.workersAgree())) {
             throw new PathMismatchException(
@@ -86,18 +97,96 @@ public final class SharedPathCheck {
                             + ". Remove it on the host that has it.",
                     null);
         }
+        return withDirectories(removal, survey, false);
+    }
+
+    /**
+     * Adds the directories that identify the file systems of a request's local paths. A path is identified by its parent,
+     * which outlasts a replacement of the path itself. An input that is a mount point identifies itself.
+     *
+     * @param isOutputHere whether the client's directory is meant if no worker answers
+     */
+    private static JobRequest withDirectories(JobRequest request, PathSurvey survey, boolean isOutputHere) {
+        JobRequest.Builder checked = request.toBuilder().addAllWorkersWithoutPaths(survey.rejectedIds());
+        String output = localPath(JobRequests.location(request.getOutput()));
+        List<String> paths = Stream.concat(
+                        Stream.of(output),
+                        request.getInputsList().stream().map(input -> localPath(JobRequests.location(input))))
+                .filter(path -> path.startsWith("/"))
+                .distinct()
+                .limit(1 + MAX_RECORDED_INPUTS)
+                .flatMap(path -> Stream.of(ancestor(path, 1), path))
+                .toList();
+        List<HostViews<DirectoryFingerprint>> views = paths.isEmpty() ? List.of() : survey.directories(paths);
+        Set<SharedDirectory> found = new LinkedHashSet<>();
+        for (int i = 0; i < paths.size(); i += 2) {
+            boolean isWritten = paths.get(i + 1).equals(output);
+            Optional<SharedDirectory> parent = shared(paths.get(i), views.get(i), isWritten, isWritten && isOutputHere);
+            (parent.isPresent() || isWritten ? parent : shared(paths.get(i + 1), views.get(i + 1), false, false))
+                    .ifPresent(found::add);
+        }
+        return checked.addAllDirectories(found).build();
+    }
+
+    private static Optional<SharedDirectory> shared(
+            String path, HostViews<DirectoryFingerprint> views, boolean isWritten, boolean isHere) {
+        DirectoryFingerprint here = views.here();
+        DirectoryFingerprint view = views.workers().isEmpty() ? here : views.anyWorker();
+        // Hosts may have equal copies of a small input, each in its own directory.
+        boolean isCopy = !isWritten && here.exists() && !here.isEmpty() && !here.hasSameInode(view);
+        boolean isKnown = views.workers().isEmpty()
+                ? isHere && here.exists()
+                : views.workers().values().stream().allMatch(view::hasSameInode);
+        return !isKnown || isCopy
+                ? Optional.empty()
+                : Optional.of(SharedDirectory.newBuilder()
+                        .setPath(ancestor(path, view.missingLevels()))
+                        .setInode(view.inode())
+                        .setWritten(isWritten)
+                        .build());
+    }
+
+    /** Converts a file: URI to a path. Returns other locations unchanged. */
+    private static String localPath(String location) {
+        try {
+            return location.matches("(?is)file:.*")
+                    ? Storages.localPath(location).toString()
+                    : location;
+        } catch (StorageException e) {
+            return location; // Planning the job reports the error.
+        }
+    }
+
+    private static String ancestor(String path, int levels) {
+        String parent = path.replaceFirst("/+[^/]+/*$", "");
+        return levels == 0 || path.equals("/") ? path : ancestor(parent.isEmpty() ? "/" : parent, levels - 1);
+    }
+
+    private JobSubmission withDirectories(JobSubmission submission) {
+        List<String> rejected = survey.rejectedIds();
+        if (!rejected.isEmpty()) {
+            notices.accept("the job avoids the workers that do not share its paths: " + String.join(", ", rejected)
+                    + "; check their mounts");
+        }
+        boolean isOutputHere = submission.request().getOutput().hasFiles() && !job.hasRemotePaths();
+        return new JobSubmission(
+                withDirectories(submission.request(), survey, isOutputHere),
+                submission.artifacts(),
+                submission.resultTypes());
     }
 
     /**
      * Checks the job's paths.
      *
-     * @return the submission, extended with any uploaded inputs
+     * @return the submission, extended with its shared directories and any uploaded inputs
      * @throws PathMismatchException if hosts disagree, or an input that only the client has cannot be uploaded
      * @throws NoLeaderException if no leader is found in time
      */
     public JobSubmission prepare(JobSubmission submission) {
         JobRequest request = submission.request();
         OutputTarget output = request.getOutput();
+        // Inputs come first, because they show most clearly which workers have a mount.
+        List<Integer> uploads = inputsToUpload(request);
         Stream.concat(
                         request.getInputsList().stream()
                                 .filter(InputPath::hasDataSet)
@@ -118,16 +207,16 @@ public final class SharedPathCheck {
                 // The path is unusable. Planning the job reports why.
             }
         }
-        List<Integer> uploads = inputsToUpload(request);
-        return uploads.isEmpty() ? submission : upload(submission, uploads);
+        return withDirectories(uploads.isEmpty() ? submission : upload(submission, uploads));
     }
 
     /**
      * Checks the paths of a job that cannot upload its inputs, and whose client reads its output.
      *
-     * @throws PathMismatchException unless this host and all workers see the same files
+     * @return the submission, extended with its shared directories
+     * @throws PathMismatchException unless this host and some workers see the same files
      */
-    public void requireShared(JobSubmission submission) {
+    public JobSubmission requireShared(JobSubmission submission) {
         String remedy = ". Use HDFS, S3, or a file system that this host and all workers mount at the same path.";
         JobRequest request = submission.request();
         List<String> inputs = request.getInputsList().stream()
@@ -136,7 +225,7 @@ public final class SharedPathCheck {
                 .toList();
         List<HostViews<InputFingerprint>> views = survey.inputs(inputs);
         for (int i = 0; i < inputs.size(); i++) {
-            if (views.get(i).isStable() && !views.get(i).allAgree()) {
+            if (views.get(i).isStable() && !survey.choose(views.get(i)).allAgree()) {
                 throw new PathMismatchException(describeInput(inputs.get(i), views.get(i), true) + remedy, null);
             }
         }
@@ -144,12 +233,13 @@ public final class SharedPathCheck {
         if (request.hasOutput() && Storages.isLocal(output)) {
             String parent = String.valueOf(Path.of(output).getParent());
             HostViews<DirectoryFingerprint> seen = survey.directory(parent);
-            if (seen.isStable() && !seen.allAgree()) {
+            if (!survey.choose(seen, false).allAgree() && seen.isStable()) {
                 throw new PathMismatchException(
                         "The output " + output + " is not on shared storage: " + describe(seen, true, parent) + remedy,
                         null);
             }
         }
+        return withDirectories(submission);
     }
 
     private static String describeInput(String name, HostViews<InputFingerprint> views, boolean withClient) {
@@ -163,7 +253,7 @@ public final class SharedPathCheck {
     /** The client can read a data set through the cluster, so it need not see it. It must not have a different one. */
     private void checkDataSet(DataSetRef dataSet) {
         String directory = JobRequests.location(dataSet);
-        HostViews<DirectoryFingerprint> views = survey.directory(directory);
+        HostViews<DirectoryFingerprint> views = survey.choose(survey.directory(directory), true);
         if (!views.isStable() || views.allAgree()) {
             return;
         }
@@ -180,7 +270,7 @@ public final class SharedPathCheck {
     /** The client reads a result through the cluster, so only the workers need to share its directory. */
     private void checkResult(String output) throws StorageException {
         String parent = DirectoryFingerprint.parentOf(output);
-        HostViews<DirectoryFingerprint> views = survey.directory(parent);
+        HostViews<DirectoryFingerprint> views = survey.choose(survey.directory(parent), true);
         if (views.isStable() && !views.workersAgree()) {
             throw new PathMismatchException(
                     "The warehouse, through which a job returns its records, is not shared: "
@@ -192,7 +282,8 @@ public final class SharedPathCheck {
 
     private void checkOutput(String output) throws StorageException {
         String parent = DirectoryFingerprint.parentOf(output);
-        HostViews<DirectoryFingerprint> views = survey.directory(parent);
+        HostViews<DirectoryFingerprint> all = survey.directory(parent);
+        HostViews<DirectoryFingerprint> views = survey.choose(all, job.hasRemotePaths());
         String given = job.outputPath().orElse(output);
         // A relative path always refers to this host. An absolute path may be on storage that only workers mount.
         boolean isRelative = !given.startsWith("/") && !given.equals(output);
@@ -201,8 +292,8 @@ public final class SharedPathCheck {
                 || (!isRelative && missingOnWorkers < views.here().missingLevels());
         if (views.isStable() && !(isRemote ? views.workersAgree() : views.allAgree())) {
             throw new PathMismatchException(
-                    "The output " + given + " is not on shared storage: " + describe(views, !isRemote, parent) + ". "
-                            + (views.workersAgree()
+                    "The output " + given + " is not on shared storage: " + describe(all, !isRemote, parent) + ". "
+                            + (all.workersAgree()
                                     ? "Choose an output on a file system that this host shares with the workers, or write"
                                             + " to data:NAME and read it with jangada data get, or " + REMOTE
                                     : MOUNT + ", or choose an output on storage that they share")
@@ -284,7 +375,8 @@ public final class SharedPathCheck {
         return uploads;
     }
 
-    private boolean needsUpload(InputPath input, HostViews<InputFingerprint> views) {
+    private boolean needsUpload(InputPath input, HostViews<InputFingerprint> all) {
+        HostViews<InputFingerprint> views = survey.choose(all);
         if (views.allAgree()) {
             return false;
         }
@@ -294,7 +386,7 @@ public final class SharedPathCheck {
         }
         if (views.isStable() && (isHere || !views.workersAgree())) {
             throw new PathMismatchException(
-                    describeInput(input.getDisplayName(), views, isHere)
+                    describeInput(input.getDisplayName(), all, isHere)
                             + ". " + (views.workersAgree() ? "Put it on a shared file system, or " + REMOTE : MOUNT)
                             + (isHere ? ", or add --upload to send this host's files with the job." : "."),
                     null);

@@ -56,12 +56,9 @@ public record Token(String text, boolean isGiven, boolean retriesFailed) {
             MasterClient masters, OutputTarget location, JobPriority priority, Consumer<String> notices) {
         JobRequest request =
                 JobRequests.removal(location).toBuilder().setPriority(priority).build();
-        JobSubmission removal = new JobSubmission(request, Map.of(), Optional.empty());
-        Supplier<JobSubmission> checked = () -> {
-            SharedPathCheck.checkRemoval(masters, location);
-            return removal;
-        };
-        return submit(masters, JobRequests.fingerprint(removal.request()), checked, notices);
+        Supplier<JobSubmission> checked =
+                () -> new JobSubmission(SharedPathCheck.checkRemoval(masters, request), Map.of(), Optional.empty());
+        return submit(masters, JobRequests.fingerprint(request), checked, notices);
     }
 
     /**

@@ -55,7 +55,7 @@ public final class WarehouseAccess {
             if (existsLocally) {
                 survey = new PathSurvey(leader); // This host can read without the workers.
             }
-            views = survey.directory(directory);
+            views = survey.choose(survey.directory(directory), true);
         } catch (NoLeaderException e) {
             if (existsLocally) {
                 return warehouse;

@@ -8,8 +8,10 @@ import dev.jangada.client.Job;
 import dev.jangada.client.PathMismatchException;
 import dev.jangada.client.RefusedException;
 import dev.jangada.data.Warehouse;
+import dev.jangada.protocol.v1.JobRequest;
 import dev.jangada.protocol.v1.QueryStorageRequest;
 import dev.jangada.protocol.v1.QueryStorageResponse;
+import dev.jangada.protocol.v1.SharedDirectory;
 import dev.jangada.protocol.v1.StorageAnswer;
 import dev.jangada.storage.StorageException;
 import dev.jangada.storage.fingerprint.DirectoryFingerprint;
@@ -77,7 +79,76 @@ class SharedPathCheckTest {
     }
 
     private void assertUnchanged(Job job) {
-        assertThat(prepare(job).request()).isEqualTo(submission(job).request());
+        assertThat(prepare(job).request().toBuilder().clearDirectories().build())
+                .isEqualTo(submission(job).request());
+    }
+
+    /** Adds the worker w2, which has no input and sees {@code directory} at every path. */
+    private void addWorkerWithoutTheMount(DirectoryFingerprint directory) {
+        leader = request -> {
+            QueryStorageResponse.Builder response = askWorker(request).toBuilder();
+            StorageAnswer.Builder other =
+                    StorageAnswer.newBuilder().setWorker("w2").setHostId("beta/2");
+            byte[] view = request.getQuery().hasInputs() ? InputFingerprint.UNLISTED.encode() : directory.encode();
+            response.getAnswers(0).getViewsList().forEach(each -> other.addViews(ByteString.copyFrom(view)));
+            boolean isAsked =
+                    request.getWorkersCount() == 0 || request.getWorkersList().contains("w2");
+            return (isAsked ? response.addAnswers(other) : response).build();
+        };
+    }
+
+    private Job withRemoteInput() {
+        return Job.builtIn("wordcount").input("s3://bucket/in").output(root.resolve("out"));
+    }
+
+    @Test
+    void jobAvoidsAWorkerThatDisagreesWithTheClient() throws IOException {
+        addWorkerWithoutTheMount(new DirectoryFingerprint(0, 1, 1, true));
+        long inode = DirectoryFingerprint.of(root.toString()).inode();
+
+        for (Job job : List.of(
+                job(), job().remotePaths(), withRemoteInput(), withRemoteInput().remotePaths())) {
+            JobRequest request = prepare(job).request();
+
+            assertThat(request.getWorkersWithoutPathsList()).containsExactly("w2");
+            assertThat(request.getDirectoriesList())
+                    .isNotEmpty()
+                    .allMatch(each -> each.getPath().equals(root.toString()) && each.getInode() == inode);
+        }
+        assertThat(notices).hasSize(4).allMatch(notice -> notice.contains("w2"));
+    }
+
+    @Test
+    void clientWithoutTheMountPrefersADirectoryWithEntriesAndRefusesATie() {
+        directories = path -> new DirectoryFingerprint(0, 2, 2).encode();
+
+        addWorkerWithoutTheMount(new DirectoryFingerprint(0, 1, 1, true));
+        assertThat(prepare(withRemoteInput().remotePaths()).request().getWorkersWithoutPathsList())
+                .containsExactly("w2");
+
+        addWorkerWithoutTheMount(new DirectoryFingerprint(0, 1, 1, false));
+        assertThatThrownBy(() -> prepare(withRemoteInput().remotePaths())).hasMessageContainingAll("w1", "w2", "Mount");
+    }
+
+    @Test
+    void busyDirectoryStillRevealsAMissingMount() throws IOException {
+        long inode = DirectoryFingerprint.of(root.toString()).inode();
+        long[] time = {0};
+        directories = path -> new DirectoryFingerprint(0, inode, ++time[0]).encode();
+        addWorkerWithoutTheMount(new DirectoryFingerprint(0, 1, 1, true));
+
+        assertThat(prepare(withRemoteInput()).request().getWorkersWithoutPathsList())
+                .containsExactly("w2");
+    }
+
+    @Test
+    void outputMeansTheDirectoryOfTheClientIfNoWorkerAnswers() {
+        leader = request -> QueryStorageResponse.getDefaultInstance();
+
+        assertThat(prepare(job()).request().getDirectoriesList())
+                .singleElement()
+                .matches(SharedDirectory::getWritten);
+        assertThat(prepare(job().remotePaths()).request().getDirectoriesList()).isEmpty();
     }
 
     @Test

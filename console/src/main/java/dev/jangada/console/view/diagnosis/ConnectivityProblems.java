@@ -6,6 +6,7 @@ import dev.jangada.core.Limits;
 import dev.jangada.core.WorkerId;
 import dev.jangada.core.command.EventKind;
 import dev.jangada.core.policy.Availability;
+import dev.jangada.core.policy.DirectoryTable;
 import dev.jangada.core.policy.FailedLink;
 import dev.jangada.core.policy.StallDetector;
 import dev.jangada.core.policy.StorageOutage;
@@ -17,14 +18,16 @@ import dev.jangada.protocol.v1.MasterInfo;
 import dev.jangada.protocol.v1.Problem;
 import dev.jangada.protocol.v1.WorkerMetrics;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Reports links that are down, and jobs that fail attempts without making progress. */
+/** Reports links that are down or slow, missing mounts, and jobs that fail attempts without making progress. */
 public final class ConnectivityProblems {
     private static final int MAX_LINKS_NAMED = 3;
     private static final int MAX_SUBJECTS = 20;
@@ -35,6 +38,8 @@ public final class ConnectivityProblems {
     static List<Problem> all(ClusterState state, SoftState soft, List<MasterInfo> masters) {
         List<Problem> problems = new ArrayList<>(staleAddresses(state, soft));
         problems.addAll(links(state, soft.availability(), masters));
+        problems.addAll(slowLinks(soft.availability()));
+        problems.addAll(directories(soft.availability().directoryOutages().stream()));
         problems.addAll(storage(soft.availability().storageOutages().stream()));
         soft.stalls().stream()
                 .limit(MAX_SUBJECTS)
@@ -51,6 +56,11 @@ public final class ConnectivityProblems {
         }
         List<String> findings = new ArrayList<>();
         links(state, soft.availability(), List.of()).forEach(problem -> findings.add(problem.getMessage()));
+        slowLinks(soft.availability()).forEach(problem -> findings.add(problem.getMessage()));
+        directories(soft.availability().directoryOutages().stream()
+                        .filter(outage ->
+                                job.spec().origin().paths().directories().contains(outage.directory())))
+                .forEach(problem -> findings.add(problem.getMessage()));
         storage(soft.availability().storageOutages().stream().filter(outage -> outage.affects(job.spec())))
                 .forEach(problem -> findings.add(problem.getMessage()));
         soft.availability().unavailable().entrySet().stream()
@@ -104,6 +114,47 @@ public final class ConnectivityProblems {
                                         + " --listen-host. Without these options, a worker follows changes of its address.",
                                 "")))
                 .limit(MAX_SUBJECTS)
+                .toList();
+    }
+
+    private static List<Problem> slowLinks(Availability availability) {
+        return availability.slowLinks().entrySet().stream()
+                .limit(MAX_SUBJECTS)
+                .map(link -> Problems.of(
+                        EventKind.WORKER_EXCLUDED,
+                        "worker/" + link.getKey(),
+                        String.format(
+                                Locale.ROOT,
+                                "The network link of worker %s is slow: about %.1f Mbit/s. Tasks that read from it wait.",
+                                link.getKey(),
+                                link.getValue() / 1_000.0),
+                        "Check the interface, the cable and any traffic limits of its host. Until the link recovers, jobs"
+                                + " run on the other workers. To take the worker out of service:",
+                        "jangada workers drain " + link.getKey()))
+                .toList();
+    }
+
+    /** Returns one problem for each worker that cannot use shared directories. They are usually on one mount. */
+    private static List<Problem> directories(Stream<DirectoryTable.Outage> outages) {
+        return outages
+                .sorted(Comparator.comparing(outage -> outage.directory().path()))
+                .collect(Collectors.groupingBy(DirectoryTable.Outage::worker, TreeMap::new, Collectors.toList()))
+                .values()
+                .stream()
+                .limit(MAX_SUBJECTS)
+                .map(all -> Problems.of(
+                        EventKind.WORKER_EXCLUDED,
+                        "worker/" + all.get(0).worker(),
+                        "Worker " + all.get(0).worker() + " cannot use "
+                                + all.stream()
+                                        .map(outage -> outage.directory().path() + " (" + outage.error() + ")")
+                                        .distinct()
+                                        .limit(MAX_LINKS_NAMED)
+                                        .collect(Collectors.joining(", "))
+                                + ", which other workers can.",
+                        "Mount the shared file system there as on the other hosts. Until then, jobs with these paths run"
+                                + " on the other workers. To take the worker out of service:",
+                        "jangada workers drain " + all.get(0).worker()))
                 .toList();
     }
 

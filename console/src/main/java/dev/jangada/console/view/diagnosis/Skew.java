@@ -195,8 +195,10 @@ public final class Skew {
             sentence = of.name(outlier) + " took " + Phrases.duration(millis.max()) + ", while the median of " + tasks
                     + " is "
                     + Phrases.duration(millis.median())
-                    + ", although it did not read many more records. Its worker may be slow, it may have "
-                    + "waited for storage or other workers, or some records may be expensive.";
+                    + ", although it did not read many more records. "
+                    + (outlier.hasWaitedForInput()
+                            ? "It was mostly idle, so it has probably waited for the network, other workers or storage."
+                            : "Its worker may be slow, it may have waited for storage or other workers, or some records may be expensive.");
         } else {
             sentence = "None of " + tasks + (of.step().number() > 1 ? " of " + of.step() : "")
                     + " stands out: the longest took " + Phrases.duration(millis.max()) + ".";

@@ -35,7 +35,12 @@ public record Failure(Kind kind, String message, String logTail, Optional<Poison
          * The executor process died while it ran several attempts, and the cause is unknown. Counts against the loss
          * budget. The task's next attempt runs in a process of its own.
          */
-        EXECUTOR_LOST
+        EXECUTOR_LOST,
+        /**
+         * The worker does not see the job's files, or cannot write to them. Counts against the loss budget, and is
+         * permanent once every worker has reported it for the task and the task has had its usual number of tries.
+         */
+        UNSHARED
     }
 
     /** Creates a failure that is not tied to a record. */

@@ -15,5 +15,7 @@ public enum FetchErrorKind {
      * The holder could not be reached, and the leader knows that the link to it is down. All of its outputs for the job
      * are lost.
      */
-    CUT_OFF
+    CUT_OFF,
+    /** The holder's link is so slow that the leader gives up all of its outputs for the step. */
+    SLOW_LINK
 }

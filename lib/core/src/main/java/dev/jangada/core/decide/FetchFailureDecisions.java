@@ -96,6 +96,8 @@ final class FetchFailureDecisions {
             storageUnreachable(context, step, reader, output, command.cause());
         } else if (command.errorKind() == FetchErrorKind.UNREACHABLE) {
             unreachable(context, step, reader, output.worker(), command.cause());
+        } else if (command.errorKind() == FetchErrorKind.SLOW_LINK) {
+            loseHolder(context, step, output.worker(), command.cause());
         } else if (command.errorKind() == FetchErrorKind.CUT_OFF) {
             String cause = "its holder " + output.worker() + " is cut off from " + command.worker() + ", reported by "
                     + command.reader() + ": " + command.cause();

@@ -22,6 +22,7 @@ final class JobSpecValidator {
     private static final int PATH_LENGTH = 4_096;
     private static final int TOTAL_LENGTH = 1 << 20;
     private static final int SUBMITTER_LENGTH = 100;
+    private static final int PATH_TEXTS = 128;
     private static final int LABELS_LENGTH = 250;
     private static final Pattern LABEL = Pattern.compile("[A-Za-z0-9][A-Za-z0-9._/-]{0,62}");
 
@@ -104,6 +105,11 @@ final class JobSpecValidator {
     private void checkOrigin(JobOrigin origin) {
         checkLength("the submitter", origin.submitter(), 0, SUBMITTER_LENGTH);
         checkLength("the principal", origin.principal(), 0, 2 * SUBMITTER_LENGTH + 1);
+        require(
+                origin.paths().texts().size() <= PATH_TEXTS,
+                "a job may name at most " + PATH_TEXTS + " shared directories and workers without them");
+        origin.paths().directories().forEach(each -> checkLength("a shared directory", each.path(), 1, PATH_LENGTH));
+        origin.paths().workersWithout().forEach(id -> checkLength("a worker id", id, 1, SUBMITTER_LENGTH));
         checkLength("the text of all labels", origin.labelText(), 0, LABELS_LENGTH);
         origin.labels()
                 .forEach((key, value) -> require(

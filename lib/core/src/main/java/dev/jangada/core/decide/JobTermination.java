@@ -10,6 +10,7 @@ import dev.jangada.core.event.StopCause;
 import dev.jangada.core.lifecycle.JobState;
 import dev.jangada.core.lifecycle.StepState;
 import dev.jangada.core.lifecycle.TaskState;
+import dev.jangada.core.lifecycle.WorkerState;
 import dev.jangada.core.state.Attempt;
 import dev.jangada.core.state.Job;
 import dev.jangada.core.state.PublicationStatus;
@@ -52,7 +53,8 @@ final class JobTermination {
     static void retryOrFail(CommandContext context, Attempt failed, Failure failure) {
         TaskId task = failed.id().task();
         Job job = context.job(task);
-        boolean isPermanent = failure.kind() == Failure.Kind.PERMANENT;
+        boolean isPermanent = failure.kind() == Failure.Kind.PERMANENT
+                || (failure.kind() == Failure.Kind.UNSHARED && isUnsharedEverywhere(context, job, failed.task()));
         if (failed.task().hasLiveAttempt() && !isPermanent) {
             return;
         }
@@ -70,6 +72,20 @@ final class JobTermination {
                     failure.kind() == Failure.Kind.FETCH ? RetryReason.FETCH_FAILED : RetryReason.ATTEMPT_FAILED;
             context.emit(new Event.TaskRequeued(task, stateToWaitIn(job, task.kind()), why));
         }
+    }
+
+    /**
+     * Returns whether no worker is left that may see the files of a task. A silent worker may still return. The task gets
+     * as many tries as after other errors, because a file server may be down briefly for all workers.
+     */
+    private static boolean isUnsharedEverywhere(CommandContext context, Job job, Task task) {
+        return !task.hasLiveAttempt()
+                && task.losses() >= RetryBudgets.failureBudget(job, task.kind())
+                && context.state().workers().stream()
+                        .filter(worker -> worker.state() != WorkerState.GONE && worker.state() != WorkerState.DRAINING)
+                        .allMatch(worker -> task.attempts().stream()
+                                .anyMatch(attempt -> attempt.worker().equals(worker.ref())
+                                        && attempt.failure().equals(Optional.of(Failure.Kind.UNSHARED))));
     }
 
     private static FailureCause withLog(FailureCause failureCause, String logTail) {

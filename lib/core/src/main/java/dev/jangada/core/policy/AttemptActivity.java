@@ -20,6 +20,11 @@ public record AttemptActivity(double fraction, double firstFraction, long watche
         Optional<AttemptActivity> of(AttemptId attempt);
     }
 
+    /** Returns whether a reduce attempt is still fetching its input, which is the first half of its progress. */
+    boolean isInFetchPhase() {
+        return fraction < 0.5;
+    }
+
     /** Returns the progress per millisecond during the observed time, as in the LATE scheduler. */
     double rate() {
         return Math.max(0, fraction - firstFraction) / Math.max(1, watchedMillis);

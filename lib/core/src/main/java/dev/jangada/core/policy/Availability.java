@@ -39,7 +39,7 @@ import java.util.TreeSet;
 public final class Availability {
     /** All workers are available. */
     public static final Availability ALL =
-            new Availability(List.of(), Map.of(), Map.of(), List.of(), DiskSpace.UNKNOWN);
+            new Availability(List.of(), Map.of(), Map.of(), List.of(), DiskSpace.UNKNOWN, List.of(), Map.of());
 
     /** If every disk is nearly full, workers with at least this much free space still get tasks. */
     static final long LAST_RESORT_BYTES = 16L << 20;
@@ -51,6 +51,8 @@ public final class Availability {
     private final Map<WorkerId, Reason> unavailable;
     private final List<StorageOutage> storageOutages;
     private final DiskSpace diskSpace;
+    private final List<DirectoryTable.Outage> directoryOutages;
+    private final Map<WorkerId, Integer> slowLinks;
 
     /** The reason why a worker is unavailable. */
     public enum Reason {
@@ -76,7 +78,11 @@ public final class Availability {
             Map<WorkerId, Set<WorkerId>> conflicts,
             Map<WorkerId, Reason> unavailable,
             List<StorageOutage> storageOutages,
-            DiskSpace diskSpace) {
+            DiskSpace diskSpace,
+            List<DirectoryTable.Outage> directoryOutages,
+            Map<WorkerId, Integer> slowLinks) {
+        this.directoryOutages = List.copyOf(directoryOutages);
+        this.slowLinks = Collections.unmodifiableMap(slowLinks);
         this.diskSpace = diskSpace;
         this.storageOutages = List.copyOf(storageOutages);
         this.failedLinks = List.copyOf(failedLinks);
@@ -127,19 +133,36 @@ public final class Availability {
                         .forEach(other -> unavailable.put(other, Reason.CUT_OFF));
             }
         }
-        return new Availability(failedLinks, conflicts, unavailable, List.of(), DiskSpace.UNKNOWN);
+        return new Availability(failedLinks, conflicts, unavailable, List.of(), DiskSpace.UNKNOWN, List.of(), Map.of());
     }
 
     /** Returns a copy with these storage outages. They exclude workers only from the jobs that they affect. */
     public Availability with(List<StorageOutage> outages) {
         return outages.isEmpty() && storageOutages.isEmpty()
                 ? this
-                : new Availability(failedLinks, conflicts, unavailable, outages, diskSpace);
+                : new Availability(
+                        failedLinks, conflicts, unavailable, outages, diskSpace, directoryOutages, slowLinks);
     }
 
     /** Returns a copy with these measurements of free disk space. */
     public Availability with(DiskSpace space) {
-        return new Availability(failedLinks, conflicts, unavailable, storageOutages, space);
+        return new Availability(
+                failedLinks, conflicts, unavailable, storageOutages, space, directoryOutages, slowLinks);
+    }
+
+    /** Returns a copy with the findings of {@link DirectoryTable} and {@link LinkSpeeds}. */
+    public Availability with(List<DirectoryTable.Outage> outages, Map<WorkerId, Integer> slow) {
+        return new Availability(failedLinks, conflicts, unavailable, storageOutages, diskSpace, outages, slow);
+    }
+
+    /** Returns the shared directories that workers cannot use. */
+    public List<DirectoryTable.Outage> directoryOutages() {
+        return directoryOutages;
+    }
+
+    /** Returns the speeds of the slow links in kbit/s, ordered by worker. */
+    public Map<WorkerId, Integer> slowLinks() {
+        return slowLinks;
     }
 
     /** Returns the policy that keeps large tasks from available workers with little free space. */

@@ -16,6 +16,7 @@ import dev.jangada.core.value.FailedAttempt;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -47,14 +48,20 @@ public final class Exclusion {
     private static final long CLUSTER_MILLIS = 600_000;
     private static final int MAX_TASKS_IN_REASON = 3;
 
+    /** After this time, a worker that did not share a job's paths gets another try. */
+    private static final long UNSHARED_MILLIS = 60_000;
+
     private final Map<WorkerId, String> everywhere;
 
     private final Map<JobId, Map<WorkerId, String>> byJob;
 
     private final Availability availability;
 
-    /** The workers that cannot reach a job's storage. */
-    private final Map<JobId, Map<WorkerId, String>> withoutStorage = new LinkedHashMap<>();
+    /** The workers that cannot use a job's storage, or that have a slow link. */
+    private final Map<JobId, Map<WorkerId, String>> unsuitable = new LinkedHashMap<>();
+
+    /** The jobs that were live when this was computed. */
+    private final Set<JobId> considered = new LinkedHashSet<>();
 
     private Exclusion(
             Map<WorkerId, String> everywhere, Map<JobId, Map<WorkerId, String>> byJob, Availability availability) {
@@ -96,52 +103,104 @@ public final class Exclusion {
         Exclusion exclusion = evidence.isEmpty()
                 ? new Exclusion(Map.of(), Map.of(), availability)
                 : decide(state, evidence, recentJobs, availability);
-        if (!availability.storageOutages().isEmpty()) {
-            state.liveJobs().forEach(job -> exclusion.excludeWithoutStorage(state, job));
-        }
+        state.liveJobs().forEach(job -> exclusion.excludeUnsuitable(state, job, nowMillis));
         return exclusion;
     }
 
-    /** Excludes the workers that cannot reach the job's storage, unless that would leave the job no worker. */
-    private void excludeWithoutStorage(ClusterState state, Job job) {
-        Map<WorkerId, String> excluded = new TreeMap<>();
+    /** Excludes the workers that cannot use the job's storage, and then those with a slow link. */
+    private void excludeUnsuitable(ClusterState state, Job job, long nowMillis) {
+        considered.add(job.id());
+        // Another worker has just used such a directory, so the job can wait for that worker.
+        directoryOutagesOf(job)
+                .forEach(outage -> exclude(
+                        job,
+                        outage.worker(),
+                        "it cannot use " + outage.directory().path()));
+        Map<WorkerId, String> withoutStorage = new TreeMap<>();
         availability.storageOutages().stream()
                 .filter(outage -> outage.affects(job.spec()))
-                .forEach(outage -> excluded.put(
-                        outage.worker(),
-                        "excluded from " + job.id().value() + ": it cannot reach " + outage.location()));
-        boolean hasOtherWorker = state.workers().stream()
-                .filter(availability::getsTasks)
-                .anyMatch(worker -> !excluded.containsKey(worker.id())
-                        && forFailures(job.id(), worker.id()).isEmpty());
-        if (hasOtherWorker && !excluded.isEmpty()) {
-            withoutStorage.put(job.id(), excluded);
+                .forEach(outage -> withoutStorage.put(outage.worker(), "it cannot reach " + outage.location()));
+        withoutPaths(state, job, nowMillis)
+                .forEach(worker -> withoutStorage.put(worker, "it does not share the job's paths"));
+        excludeUnlessLast(state, job, withoutStorage);
+        Map<WorkerId, String> slow = new TreeMap<>();
+        availability.slowLinks().keySet().forEach(worker -> slow.put(worker, "its network link is slow"));
+        excludeUnlessLast(state, job, slow);
+    }
+
+    private Stream<DirectoryTable.Outage> directoryOutagesOf(Job job) {
+        return availability.directoryOutages().stream()
+                .filter(outage -> job.spec().origin().paths().directories().contains(outage.directory()));
+    }
+
+    /** Returns the workers that have recently seen other files than the job's client or its planner. */
+    private static Stream<WorkerId> withoutPaths(ClusterState state, Job job, long nowMillis) {
+        List<String> named = job.spec().origin().paths().workersWithout();
+        boolean isNew = job.firstStep().plan().isEmpty() || nowMillis - job.submittedMillis() <= UNSHARED_MILLIS;
+        return Stream.concat(
+                isNew && !named.isEmpty()
+                        ? state.workers().stream().map(Worker::id).filter(id -> named.contains(id.value()))
+                        : Stream.empty(),
+                job.recentFailures().stream()
+                        .filter(failed -> failed.failure().kind() == Failure.Kind.UNSHARED)
+                        .flatMap(failed -> state.attempt(failed.attempt()).stream())
+                        .filter(attempt -> nowMillis - attempt.endedMillis() <= UNSHARED_MILLIS)
+                        .map(attempt -> attempt.worker().worker()));
+    }
+
+    private void excludeUnlessLast(ClusterState state, Job job, Map<WorkerId, String> reasons) {
+        boolean hasOtherWorker = !reasons.isEmpty()
+                && state.workers().stream()
+                        .filter(availability::getsTasks)
+                        .anyMatch(worker -> !reasons.containsKey(worker.id())
+                                && from(job.id(), worker.id()).isEmpty());
+        if (hasOtherWorker) {
+            reasons.forEach((worker, reason) -> exclude(job, worker, reason));
         }
     }
 
-    private Optional<String> forStorage(JobId job, WorkerId worker) {
-        return withoutStorage.isEmpty()
+    private void exclude(Job job, WorkerId worker, String reason) {
+        unsuitable
+                .computeIfAbsent(job.id(), first -> new TreeMap<>())
+                .putIfAbsent(worker, "excluded from " + job.id().value() + ": " + reason);
+    }
+
+    /** Returns whether a job has been submitted since this was computed, and may have to avoid a worker. */
+    public boolean isOutdated(ClusterState state) {
+        boolean hasFaults = !availability.storageOutages().isEmpty()
+                || !availability.directoryOutages().isEmpty()
+                || !availability.slowLinks().isEmpty();
+        return state.liveJobs().stream()
+                .anyMatch(job -> (hasFaults
+                                || !job.spec().origin().paths().workersWithout().isEmpty())
+                        && !considered.contains(job.id()));
+    }
+
+    /** Returns why a worker's storage or link excludes it from a job, or empty if they do not. */
+    Optional<String> forStorageOrLink(JobId job, WorkerId worker) {
+        return unsuitable.isEmpty()
                 ? Optional.empty()
-                : Optional.ofNullable(withoutStorage.getOrDefault(job, Map.of()).get(worker));
+                : Optional.ofNullable(unsuitable.getOrDefault(job, Map.of()).get(worker));
     }
 
     /**
-     * Returns commands that take attempts back from unavailable workers, and from workers that cannot reach the job's
-     * storage. A planning attempt is taken back from such a worker even if it has started, because it gets no
-     * speculative attempt and the whole job waits for it.
+     * Returns commands that take queued attempts back from unavailable workers, and from workers that their storage or
+     * link excludes from the job. A planning attempt is taken back from the latter even if it has started, because it gets
+     * no speculative attempt and the whole job waits for it.
      */
     public List<Command.ReleaseAttempt> releases(ClusterState state) {
         List<Command.ReleaseAttempt> releases = new ArrayList<>(availability.releases(state));
-        availability.storageOutages().stream()
-                .map(StorageOutage::worker)
+        unsuitable.values().stream()
+                .flatMap(excluded -> excluded.keySet().stream())
                 .distinct()
                 .filter(worker -> !availability.unavailable().containsKey(worker))
                 .flatMap(worker -> state.worker(worker).stream())
                 .flatMap(worker -> worker.liveById().stream())
-                .filter(attempt ->
-                        Availability.isQueued(attempt) || attempt.id().task().kind() == TaskKind.PLAN)
+                .filter(attempt -> Availability.isQueued(attempt)
+                        || attempt.id().task().kind() == TaskKind.PLAN
+                        || mayHang(state, attempt))
                 .filter(attempt -> Availability.isWithinLossBudget(state, attempt))
-                .forEach(attempt -> forStorage(
+                .forEach(attempt -> forStorageOrLink(
                                 attempt.id().task().job(), attempt.worker().worker())
                         .ifPresent(reason -> releases.add(new Command.ReleaseAttempt(
                                 attempt.id(),
@@ -150,10 +209,26 @@ public final class Exclusion {
         return releases;
     }
 
+    /**
+     * Returns whether an attempt needs a directory that its worker cannot use. A cleanup is left there, because it may
+     * have to run on that worker.
+     */
+    private boolean mayHang(ClusterState state, Attempt attempt) {
+        return attempt.task().kind() != TaskKind.ABORT
+                && !attempt.holdsCommitRight()
+                && state.job(attempt.id().task().job()).stream()
+                        .flatMap(this::directoryOutagesOf)
+                        .anyMatch(outage ->
+                                outage.worker().equals(attempt.worker().worker()));
+    }
+
     private static boolean concernsWorker(ClusterState state, FailedAttempt failed) {
         Failure.Kind kind = failed.failure().kind();
         boolean isOthersFault = kind == Failure.Kind.FETCH || kind == Failure.Kind.EXECUTOR_LOST;
-        return !isOthersFault && state.trusted(failed.worker()).isPresent();
+        // An unshared path says nothing about jobs with other paths.
+        return !isOthersFault
+                && kind != Failure.Kind.UNSHARED
+                && state.trusted(failed.worker()).isPresent();
     }
 
     /** Returns the failed attempt if another worker has committed its task. */
@@ -227,7 +302,7 @@ public final class Exclusion {
 
     /** Returns why a worker is excluded from a job, or empty if it is not.  */
     public Optional<String> from(JobId job, WorkerId worker) {
-        return unavailable(worker).or(() -> forStorage(job, worker)).or(() -> forFailures(job, worker));
+        return unavailable(worker).or(() -> forStorageOrLink(job, worker)).or(() -> forFailures(job, worker));
     }
 
     /** Like {@link #from}, but ignores whether the worker is available. */
@@ -253,13 +328,17 @@ public final class Exclusion {
         List<String> reasons = new ArrayList<>();
         unavailable(worker.id()).ifPresent(reasons::add);
         fromAll(worker.id()).ifPresent(reasons::add);
-        Stream.concat(withoutStorage.values().stream(), byJob.values().stream()).forEach(excluded -> {
+        Stream.concat(unsuitable.values().stream(), byJob.values().stream()).forEach(excluded -> {
             String reason = excluded.get(worker.id());
             if (reason != null) {
                 reasons.add(reason);
             }
         });
         return reasons;
+    }
+
+    Availability availability() {
+        return availability;
     }
 
     DiskSpace diskSpace() {

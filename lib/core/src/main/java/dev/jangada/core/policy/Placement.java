@@ -365,7 +365,8 @@ public final class Placement {
         if (task.kind() == TaskKind.ABORT) {
             // Cleanup needs neither disk space nor other workers, and a job must be able to end when all disks are
             // full.
-            return exclusion.forFailures(job.id(), worker).isEmpty();
+            return exclusion.forFailures(job.id(), worker).isEmpty()
+                    && exclusion.forStorageOrLink(job.id(), worker).isEmpty();
         }
         return exclusion.from(job.id(), worker).isEmpty()
                 && job.task(task)
@@ -380,7 +381,9 @@ public final class Placement {
     private boolean shouldWaitForAnother(Job job, Task task, WorkerId worker) {
         long failures = task.attempts().stream()
                 .filter(attempt -> attempt.worker().worker().equals(worker)
-                        && attempt.failure().equals(Optional.of(Failure.Kind.ENVIRONMENT)))
+                        && attempt.failure()
+                                .filter(kind -> kind == Failure.Kind.ENVIRONMENT || kind == Failure.Kind.UNSHARED)
+                                .isPresent())
                 .count();
         int allowed = Math.min(MAX_FAILURES_ON_ONE_WORKER, job.spec().options().failureBudget() - 1);
         return failures >= Math.max(1, allowed)

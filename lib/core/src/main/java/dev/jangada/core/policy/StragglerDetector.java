@@ -1,5 +1,6 @@
 package dev.jangada.core.policy;
 
+import dev.jangada.core.TaskKind;
 import dev.jangada.core.WorkerId;
 import dev.jangada.core.lifecycle.TaskState;
 import dev.jangada.core.state.Attempt;
@@ -148,7 +149,10 @@ final class StragglerDetector {
                 Double.isInfinite(left) ? "an unknown time" : seconds(left),
                 seconds(typicalMillis));
         if (isSlow(observed) && left > typicalMillis) {
-            return Optional.of(new Straggler(attempt, left, true, true, who + " is slow: " + soFar));
+            // The cause of a slow fetch may be at either end, so the reason names no worker.
+            boolean isFetching = stage.kind() == TaskKind.REDUCE && observed.isInFetchPhase();
+            String what = isFetching ? attempt + " is still fetching its input: " : who + " is slow: ";
+            return Optional.of(new Straggler(attempt, left, true, true, what + soFar));
         }
         if (isNearEnd() && hasTypical && observed.watchedMillis() > typicalMillis && left > typicalMillis / 2) {
             return Optional.of(new Straggler(

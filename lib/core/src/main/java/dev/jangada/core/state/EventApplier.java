@@ -289,7 +289,7 @@ final class EventApplier implements Event.Visitor {
     public void attemptFailed(Event.AttemptFailed event) {
         Attempt attempt = attempt(event.attempt());
         Failure failure = event.failure();
-        if (failure.kind() == Failure.Kind.FETCH) {
+        if (failure.kind() == Failure.Kind.FETCH || failure.kind() == Failure.Kind.UNSHARED) {
             attempt.task().countLoss();
         } else {
             attempt.task().countFailure();

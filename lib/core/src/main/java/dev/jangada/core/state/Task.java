@@ -81,12 +81,12 @@ public final class Task {
         return started;
     }
 
-    /** Returns the count for the failure budget: failed attempts, except fetch failures. */
+    /** Returns the count for the failure budget: failed attempts, except fetch failures and unshared paths. */
     public int failures() {
         return failures;
     }
 
-    /** Returns the count for the loss budget: lost attempts, fetch failures and lost outputs. */
+    /** Returns the count for the loss budget: lost attempts, fetch failures, unshared paths and lost outputs. */
     public int losses() {
         return losses;
     }

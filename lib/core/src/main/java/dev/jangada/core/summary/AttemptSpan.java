@@ -2,6 +2,7 @@ package dev.jangada.core.summary;
 
 import dev.jangada.core.TaskKind;
 import dev.jangada.core.command.AttemptStatistics;
+import dev.jangada.core.command.TaskUsage;
 import dev.jangada.core.lifecycle.AttemptState;
 
 /**
@@ -57,5 +58,12 @@ public record AttemptSpan(
     long bytes() {
         String key = statistics.hotKey();
         return BYTES + worker.length() + (key.isEmpty() ? 0 : StepSummaries.bytesOf(key));
+    }
+
+    /** Returns whether these are reduce attempts that were mostly idle. Their time says nothing about their own worker. */
+    public boolean hasWaitedForInput() {
+        TaskUsage usage = statistics.usage();
+        long busyMillis = usage.cpuMillis() + usage.gcMillis() + usage.diskMillis();
+        return kind == TaskKind.REDUCE && busyMillis > 0 && 4 * busyMillis < runMillis();
     }
 }

@@ -30,6 +30,8 @@ public final class StateBytes {
         if (!spec.origin().principal().isEmpty()) {
             bytes += of(spec.origin().principal());
         }
+        bytes +=
+                spec.origin().paths().texts().stream().mapToLong(StateBytes::of).sum();
         for (String artifact : spec.artifacts()) {
             bytes += of(artifact);
         }

@@ -1,5 +1,6 @@
 package dev.jangada.core.policy;
 
+import dev.jangada.api.Priority;
 import dev.jangada.core.AttemptId;
 import dev.jangada.core.Blob;
 import dev.jangada.core.CounterSet;
@@ -133,6 +134,11 @@ final class TestCluster {
 
     void fail(AttemptId attempt, WorkerRef worker, Failure.Kind kind) {
         apply(new Command.FailAttempt(attempt, worker, new Failure(kind, "no route to the storage", "")));
+    }
+
+    /** Sets what the client of later jobs has found out about their paths. */
+    void submitWith(JobOrigin.Paths paths) {
+        origin = new JobOrigin("", new TreeMap<>(), "", false, 0, Priority.NORMAL, paths);
     }
 
     void submitAs(String submitter) {

@@ -4,11 +4,13 @@ import dev.jangada.storage.StorageException;
 import dev.jangada.storage.fs.LocalPaths;
 import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.nio.file.DirectoryIteratorException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Identifies the directory that a path resolves to on one host. If the path does not exist, this describes its nearest
@@ -17,9 +19,15 @@ import java.util.concurrent.TimeUnit;
  * @param missingLevels the number of trailing path components that do not exist
  * @param inode the inode number of the existing directory
  * @param changedNanos its change time (ctime), which a copy cannot preserve
+ * @param isEmpty whether it has no entries, like a mount point whose file system is missing
  */
-public record DirectoryFingerprint(int missingLevels, long inode, long changedNanos) {
-    private static final int BYTES = Integer.BYTES + 2 * Long.BYTES;
+public record DirectoryFingerprint(int missingLevels, long inode, long changedNanos, boolean isEmpty) {
+    private static final int BYTES = Integer.BYTES + 2 * Long.BYTES + 1;
+
+    /** Creates the fingerprint of a directory with entries. */
+    public DirectoryFingerprint(int missingLevels, long inode, long changedNanos) {
+        this(missingLevels, inode, changedNanos, false);
+    }
 
     /**
      * Computes the fingerprint of a local path. Writes nothing.
@@ -29,7 +37,7 @@ public record DirectoryFingerprint(int missingLevels, long inode, long changedNa
     public static DirectoryFingerprint of(String path) throws StorageException {
         Path wanted = LocalPaths.absolute(path, path);
         try {
-            refresh(nearestExisting(wanted));
+            boolean isEmpty = !hasEntries(nearestExisting(wanted));
             Path found = nearestExisting(wanted);
             int missing = wanted.getNameCount() - found.getNameCount();
             if (!found.getFileSystem().supportedFileAttributeViews().contains("unix")) {
@@ -39,7 +47,8 @@ public record DirectoryFingerprint(int missingLevels, long inode, long changedNa
             return new DirectoryFingerprint(
                     missing,
                     attributes.get("ino") instanceof Long inode ? inode : 0,
-                    attributes.get("ctime") instanceof FileTime time ? time.to(TimeUnit.NANOSECONDS) : 0);
+                    attributes.get("ctime") instanceof FileTime time ? time.to(TimeUnit.NANOSECONDS) : 0,
+                    isEmpty);
         } catch (IOException e) {
             throw LocalPaths.failure("Cannot access " + path, e, "check that its file system is mounted");
         }
@@ -66,15 +75,15 @@ public record DirectoryFingerprint(int missingLevels, long inode, long changedNa
         return found;
     }
 
-    /** Opening a directory makes an NFS client drop the attributes and names that it has cached for it. */
-    private static void refresh(Path directory) {
+    /** Opening a directory also makes an NFS client drop the attributes and names that it has cached for it. */
+    private static boolean hasEntries(Path directory) {
         if (!Files.isDirectory(directory)) {
-            return;
+            return true;
         }
-        try (var unused = Files.newDirectoryStream(directory)) {
-            // Opening the directory is enough.
-        } catch (IOException e) {
-            // A directory that this user cannot list still has attributes.
+        try (var entries = Files.newDirectoryStream(directory)) {
+            return entries.iterator().hasNext();
+        } catch (IOException | DirectoryIteratorException e) {
+            return true; // A directory that this user cannot list still has attributes.
         }
     }
 
@@ -83,12 +92,29 @@ public record DirectoryFingerprint(int missingLevels, long inode, long changedNa
         return missingLevels == 0;
     }
 
+    /** Ignores {@link #isEmpty}, because the user of one host may be unable to list the directory. */
+    @Override
+    public boolean equals(@Nullable Object other) {
+        return other instanceof DirectoryFingerprint view && hasSameInode(view) && changedNanos == view.changedNanos;
+    }
+
+    @Override
+    public int hashCode() {
+        return Long.hashCode(inode ^ changedNanos);
+    }
+
+    /** Returns whether both may be the same directory at different times. */
+    public boolean hasSameInode(DirectoryFingerprint other) {
+        return missingLevels == other.missingLevels && inode == other.inode;
+    }
+
     /** Returns the bytes that {@link #decode} reads. */
     public byte[] encode() {
         return ByteBuffer.allocate(BYTES)
                 .putInt(missingLevels)
                 .putLong(inode)
                 .putLong(changedNanos)
+                .put((byte) (isEmpty ? 1 : 0))
                 .array();
     }
 
@@ -102,6 +128,6 @@ public record DirectoryFingerprint(int missingLevels, long inode, long changedNa
             throw new IllegalArgumentException("the directory fingerprint has only " + bytes.length + " bytes");
         }
         ByteBuffer in = ByteBuffer.wrap(bytes);
-        return new DirectoryFingerprint(in.getInt(), in.getLong(), in.getLong());
+        return new DirectoryFingerprint(in.getInt(), in.getLong(), in.getLong(), in.get() != 0);
     }
 }

@@ -61,7 +61,7 @@ final class Submission {
         }
         JobSubmission submission = JobSubmission.ofRuntimeJob(request, files);
         if (!isEmbedded) {
-            new SharedPathCheck(masters, files, notice -> {}).requireShared(submission);
+            submission = new SharedPathCheck(masters, files, notice -> {}).requireShared(submission);
         }
         return masters.submit(token(asked), asked.number(Field.RETRY), submission.request(), submission.artifacts());
     }

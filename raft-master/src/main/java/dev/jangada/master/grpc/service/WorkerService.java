@@ -1,5 +1,6 @@
 package dev.jangada.master.grpc.service;
 
+import com.google.protobuf.ByteString;
 import dev.jangada.core.Generations;
 import dev.jangada.master.grpc.Authorization;
 import dev.jangada.master.grpc.RequestGuard;
@@ -11,12 +12,14 @@ import dev.jangada.master.leader.WorkerChannel;
 import dev.jangada.master.replication.AppliedCore;
 import dev.jangada.master.replication.Leadership;
 import dev.jangada.protocol.Errors;
+import dev.jangada.protocol.Transport;
 import dev.jangada.protocol.v1.ArtifactChunk;
 import dev.jangada.protocol.v1.ErrorCode;
 import dev.jangada.protocol.v1.ErrorDetail;
 import dev.jangada.protocol.v1.FetchArtifactRequest;
 import dev.jangada.protocol.v1.Hello;
 import dev.jangada.protocol.v1.LeaderMessage;
+import dev.jangada.protocol.v1.LinkSample;
 import dev.jangada.protocol.v1.MasterAddress;
 import dev.jangada.protocol.v1.WorkerGrpc;
 import dev.jangada.protocol.v1.WorkerMessage;
@@ -94,6 +97,14 @@ public final class WorkerService extends WorkerGrpc.WorkerImplBase implements Au
             return;
         }
         artifacts.send(request.getDigest(), (ServerCallStreamObserver<ArtifactChunk>) call);
+    }
+
+    @Override
+    public void measureLink(LinkSample request, StreamObserver<LinkSample> call) {
+        byte[] padding = new byte[request.getWantsPadding() ? Transport.LINK_SAMPLE_BYTES : 0];
+        call.onNext(
+                LinkSample.newBuilder().setPadding(ByteString.copyFrom(padding)).build());
+        call.onCompleted();
     }
 
     /**

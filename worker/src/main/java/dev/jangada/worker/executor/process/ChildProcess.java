@@ -4,6 +4,7 @@ import dev.jangada.api.internal.DaemonThreads;
 import dev.jangada.pipe.StartedProcesses;
 import dev.jangada.protocol.v1.ExecutorCommand;
 import dev.jangada.protocol.v1.ExecutorEvent;
+import dev.jangada.storage.MountNamespace;
 import dev.jangada.worker.executor.child.EventFrames;
 import dev.jangada.worker.local.SandboxDirectory;
 import java.io.BufferedInputStream;
@@ -41,6 +42,7 @@ final class ChildProcess {
 
     private final Process process;
     private final boolean isWrapped;
+    private final int mounts = MountNamespace.version();
     private Path log;
     private int jobsDone;
     private @Nullable SandboxDirectory directory;
@@ -74,6 +76,11 @@ final class ChildProcess {
         // Kill descendants immediately. They may hold the child's output pipe open, so the reader would never see its
         // end.
         this.allEnded = process.onExit().thenRunAsync(() -> StartedProcesses.killMarked(environment));
+    }
+
+    /** Returns whether the worker's mounts are as they were at the child's start. A sandbox may not see later changes. */
+    boolean hasCurrentMounts() {
+        return mounts == MountNamespace.version();
     }
 
     /**

@@ -66,7 +66,9 @@ final class ExecutorPool implements ChildProcess.Owner {
      */
     Optional<ChildProcess> take(Optional<ReuseGroup> group, Path log) {
         for (ChildProcess next = poll(group); next != null; next = poll(group)) {
-            if (next.isAlive() && isMoved(next, log)) {
+            if (next.isAlive()
+                    && (!commandBuilder.sandbox().isEnabled() || next.hasCurrentMounts())
+                    && isMoved(next, log)) {
                 return Optional.of(next);
             }
             next.kill();
