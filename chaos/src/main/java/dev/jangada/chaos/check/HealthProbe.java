@@ -22,7 +22,7 @@ import java.util.stream.Collectors;
 public final class HealthProbe {
     private static final Duration CALL_TIMEOUT = Duration.ofMillis(1_500);
 
-    /** Each health check opens a new TLS connection, which can take seconds on a busy machine. */
+    /** Each wait opens a new TLS connection, which can take seconds on a busy machine. */
     private static final Duration HEALTH_TIMEOUT = Duration.ofSeconds(6);
 
     private static final long POLL_MILLIS = 250;
@@ -101,8 +101,12 @@ public final class HealthProbe {
 
     /** Returns a short description of each problem. The list is empty if the cluster is healthy. */
     public List<String> problems() {
+        return awaitHealthy(Duration.ZERO);
+    }
+
+    private List<String> problems(Jangada client) {
         List<String> missing = new ArrayList<>();
-        try (Jangada client = connect()) {
+        try {
             Map<String, String> roles = client.masters().masters().stream()
                     .collect(Collectors.toMap(Master::id, master -> master.alive() ? master.role() : "CLOSED"));
             masters.stream()
@@ -131,11 +135,12 @@ public final class HealthProbe {
      */
     public List<String> awaitHealthy(Duration timeout) {
         long deadline = System.nanoTime() + timeout.toNanos();
-        List<String> missing = problems();
-        try {
+        List<String> missing = List.of();
+        try (Jangada client = connect()) {
+            missing = problems(client);
             while (!missing.isEmpty() && System.nanoTime() < deadline) {
                 TimeUnit.MILLISECONDS.sleep(POLL_MILLIS);
-                missing = problems();
+                missing = problems(client);
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();

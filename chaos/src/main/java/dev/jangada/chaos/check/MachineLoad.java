@@ -16,10 +16,13 @@ import java.util.function.LongSupplier;
  * that compute. The CPU use of the machine would not do either, because a chaos run keeps a small machine busy.
  */
 public final class MachineLoad implements AutoCloseable {
-    /** The machine is overloaded during any such window in which the thread stalls for half of the time. */
+    /**
+     * The machine is overloaded during any such window in which the thread stalls for half of the time. Then the
+     * machine has stood still for 2 s, or work takes 20 times its CPU time, so that a TLS handshake takes seconds.
+     */
     private static final long WINDOW_NANOS = 4_000_000_000L;
 
-    private static final long SLEEP_NANOS = 50_000_000;
+    private static final long SLEEP_NANOS = 100_000_000;
     private static final long WORK_NANOS = 5_000_000;
     private static final int MAX_PERIODS = 20_000;
 

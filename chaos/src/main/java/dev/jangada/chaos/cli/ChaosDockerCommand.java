@@ -41,11 +41,8 @@ final class ChaosDockerCommand implements Callable<Integer> {
     @Option(names = "--seed", paramLabel = "N", description = "Seed for the jobs and faults (default: random).")
     private @Nullable Long seed;
 
-    @Option(
-            names = "--minutes",
-            paramLabel = "M",
-            description = "How long to inject faults (default: ${DEFAULT-VALUE}).")
-    private double minutes = 1.5;
+    @Option(names = "--minutes", paramLabel = "M", description = "Length of the run (default: ${DEFAULT-VALUE}).")
+    private double minutes = 2;
 
     @Option(names = "--every-way", description = "Continue until every variant of every fault has been injected.")
     private boolean usesEveryWay;

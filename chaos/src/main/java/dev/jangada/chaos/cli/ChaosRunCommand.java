@@ -54,8 +54,8 @@ final class ChaosRunCommand implements Callable<Integer> {
     @Option(
             names = "--minutes",
             paramLabel = "M",
-            description = "How long to inject faults, such as 0.5 (default: ${DEFAULT-VALUE}).")
-    private double minutes = 1.5;
+            description = "Length of the run, such as 0.5 (default: ${DEFAULT-VALUE}).")
+    private double minutes = 2;
 
     @Option(
             names = "--faults",
@@ -79,8 +79,8 @@ final class ChaosRunCommand implements Callable<Integer> {
     @Option(
             names = "--clients",
             paramLabel = "N",
-            description = "Number of clients that submit jobs concurrently (default: ${DEFAULT-VALUE}).")
-    private int clients = 2;
+            description = "Number of clients that submit jobs concurrently (default: 2, or 1 on fewer than 4 cores).")
+    private int clients = Runtime.getRuntime().availableProcessors() < 4 ? 1 : 2;
 
     @Option(
             names = "--bound",

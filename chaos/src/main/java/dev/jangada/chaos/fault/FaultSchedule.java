@@ -25,7 +25,8 @@ public final class FaultSchedule {
     private static final int LONGEST_MILLIS = 8_000;
     private static final int SOONEST_MILLIS = 500;
     private static final int LATEST_MILLIS = 4_000;
-    private static final Set<String> OPENING = Set.of("kill/leader", "kill/worker");
+    private static final Set<String> OPENING =
+            Set.of("kill/leader", "kill/worker", "pause/worker", "partition/leader-unplugged");
 
     private final Random random;
     private final List<Variant> variants;
@@ -55,7 +56,7 @@ public final class FaultSchedule {
         return plan(round.remove());
     }
 
-    /** Returns the faults with which every run starts, if it includes kills: those of the leader and of a worker. */
+    /** Returns the faults with which every run starts, as far as it includes their kinds. */
     public List<PlannedFault> opening() {
         return variants.stream()
                 .filter(variant -> OPENING.contains(variant.toString()))

@@ -51,7 +51,7 @@ public final class ChaosRun {
      * The parameters of a run.
      *
      * @param seed determines the jobs and faults
-     * @param duration how long faults are injected
+     * @param duration the time from the start after which only the faults of the opening are injected
      * @param faults the kinds of fault to inject
      * @param clients the number of clients that submit jobs
      * @param bound the time limit for recovering from a fault, for the probe job after it, and for a stall during it
@@ -90,7 +90,10 @@ public final class ChaosRun {
         // Kinds that this machine lacks stay in the schedule, so that the other faults are the same on every machine.
         FaultSchedule schedule = new FaultSchedule(plan.seed(), target.variants(), plan.faults());
         target.makeOneWorkerPreemptible();
-        timeline.add(Kind.PHASE, "starting " + target.description() + ", seed " + plan.seed());
+        timeline.add(
+                Kind.PHASE,
+                "starting " + target.description() + " for a run of " + Format.duration(plan.duration()) + ", seed "
+                        + plan.seed());
         target.start();
         JobMix mix = new JobMix(target.data(), plan.seed());
         // A job may meet several faults in a row.
@@ -110,7 +113,10 @@ public final class ChaosRun {
             for (int client = 0; client < plan.clients(); client++) {
                 work.begin(seeds.nextLong());
             }
-            timeline.add(Kind.PHASE, "running jobs, and injecting faults for " + Format.duration(plan.duration()));
+            // The first job waits for every JVM to warm up, which is not the cost of a fault.
+            timeline.add(Kind.PHASE, "running the first jobs");
+            MixedJob first = mix.probe();
+            work.submit(first).ifPresent(handle -> work.follow(first, handle));
             FaultLoop faults = injectFaults(schedule, mix, work, checks);
             timeline.add(Kind.PHASE, "waiting for the last jobs");
             boolean isEnded = work.awaitStopped(load.deadline(jobTimeout.plus(plan.bound())));
@@ -163,7 +169,6 @@ public final class ChaosRun {
                 limit(plan.bound()),
                 (bound, after) -> runProbeJob(mix, work, bound, after),
                 checks);
-        long end = System.nanoTime() + plan.duration().toNanos();
         boolean keepGoing = true;
         for (PlannedFault fault : schedule.opening()) {
             keepGoing = keepGoing && runUntilItHits(loop, fault, checks);
@@ -173,7 +178,9 @@ public final class ChaosRun {
         int passedOver = 0;
         for (int turn = 0; keepGoing && passedOver < 2 * target.variants().size(); turn++) {
             PlannedFault fault = schedule.next();
-            long left = turn < plan.minFaults() ? Long.MAX_VALUE : end - System.nanoTime();
+            long left = turn < plan.minFaults()
+                    ? Long.MAX_VALUE
+                    : plan.duration().minus(timeline.elapsed()).toNanos();
             if (unavailable.contains(fault.variant().kind()) || fault.duration().toNanos() > left) {
                 passedOver++;
             } else {

@@ -11,6 +11,7 @@ import dev.jangada.client.MastersStatus.Failover;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
@@ -20,8 +21,8 @@ import java.util.concurrent.TimeUnit;
  * ledger. It runs on its own thread, and its results may be read after {@link #stop}.
  */
 final class Monitor implements Runnable {
-    private static final long LOOK_EVERY_MILLIS = 250;
-    private static final int LIST_JOBS_EVERY = 12;
+    private static final long LOOK_EVERY_MILLIS = 500;
+    private static final int LIST_JOBS_EVERY = 6;
 
     private final HealthProbe health;
     private final Jangada client;
@@ -45,7 +46,7 @@ final class Monitor implements Runnable {
         int round = 0;
         try {
             while (!stopping.await(LOOK_EVERY_MILLIS, TimeUnit.MILLISECONDS)) {
-                health.masters().ifPresent(this::look);
+                masters().ifPresent(this::look);
                 if (++round % LIST_JOBS_EVERY == 0) {
                     compareJobs();
                 }
@@ -54,6 +55,17 @@ final class Monitor implements Runnable {
             Thread.currentThread().interrupt();
         } finally {
             stopped.countDown();
+        }
+    }
+
+    /** Prefers the open connection, because a TLS handshake for each look takes a large share of a small machine. */
+    private Optional<MastersStatus> masters() {
+        try {
+            return Optional.of(client.masters())
+                    .filter(view -> view.leader().isPresent())
+                    .or(health::masters);
+        } catch (JangadaException e) {
+            return Optional.empty(); // No master answers.
         }
     }
 
