@@ -16,8 +16,9 @@ RUN docker/assemble.sh /out
 
 FROM ${BASE}
 COPY --from=build /out/ /
-RUN command -v bwrap || ! command -v apt-get \
- || { apt-get update -q && apt-get install -q -y --no-install-recommends bubblewrap && rm -rf /var/lib/apt/lists/*; }
+# The sandbox needs bubblewrap, and the upgrade Job of the Helm chart needs curl and jq.
+RUN { command -v bwrap && command -v curl && command -v jq; } || ! command -v apt-get \
+ || { apt-get update -q && apt-get install -q -y --no-install-recommends bubblewrap curl jq && rm -rf /var/lib/apt/lists/*; }
 # Further Debian packages, such as "python3 nodejs" for script jobs. BASE must contain apt-get.
 ARG PACKAGES=
 RUN [ -z "$PACKAGES" ] \

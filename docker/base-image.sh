@@ -2,7 +2,7 @@
 # Builds the two base images of docker/Dockerfile from Debian packages, using debootstrap and docker import.
 # Requires root, debootstrap and a Docker engine, but no image registry.
 #
-#   jangada-base    the runtime base: Debian with bash and coreutils, without Java or a package manager
+#   jangada-base    the runtime base: Debian with bash, coreutils, curl and jq, without Java or a package manager
 #   jangada-build   the build environment: a JDK (for jlink) and tini
 #
 # JANGADA_BASE_PACKAGES adds Debian packages to the runtime base, separated by commas.
@@ -16,7 +16,7 @@ java_package=${JANGADA_BASE_JAVA:-openjdk-17-jdk-headless}
 
 # Packages that Jangada containers never use. They are purged together, so the order does not matter.
 unneeded="apt gpgv debian-archive-keyring adduser e2fsprogs logsave login passwd mount util-linux util-linux-extra
-  perl-base libapt-pkg6.0 libgnutls30 libp11-kit0 libunistring2 libext2fs2 libdb5.3 tar gzip"
+  perl-base libapt-pkg6.0 libext2fs2 libdb5.3 tar gzip"
 
 fail() { echo "base-image: $1" >&2; exit 1; }
 exists() { docker image inspect "$1" >/dev/null 2>&1; }
@@ -47,12 +47,14 @@ import() { tar -C "$work/$1" -c . | docker import --change 'CMD ["/bin/bash"]' -
 
 if ! exists "$base"; then
   echo "base-image: bootstrapping $suite for $base (half a minute)"
-  bootstrap base "bubblewrap${JANGADA_BASE_PACKAGES:+,$JANGADA_BASE_PACKAGES}"
+  # The upgrade Job of the Helm chart uses curl and jq.
+  bootstrap base "bubblewrap,curl,jq${JANGADA_BASE_PACKAGES:+,$JANGADA_BASE_PACKAGES}"
   cp "$work/base/usr/bin/setsid" "$work/setsid" # It gives the commands of jobs their own process groups.
   # shellcheck disable=SC2086 # a list of words
   chroot "$work/base" dpkg --purge --force-all $unneeded >"$work/log" 2>&1 || true # the next line checks the result
   cp "$work/setsid" "$work/base/usr/bin/setsid"
-  chroot "$work/base" bash -c 'ls / | head -n 1 && date | grep -q : && sed s/a/b/ </dev/null && timeout 1 true' \
+  chroot "$work/base" bash -c 'ls / | head -n 1 && date | grep -q : && sed s/a/b/ </dev/null && timeout 1 true &&
+    curl --version && jq -n 1' \
     >/dev/null || { tail -n 20 "$work/log" >&2; fail "basic commands fail in $suite after removing the unneeded packages"; }
   import base "$base"
 fi

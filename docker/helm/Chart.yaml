@@ -3,3 +3,4 @@ name: jangada
 description: A MapReduce engine with a replicated, fault-tolerant coordinator
 version: 0.1.0
 appVersion: 0.1.0
+kubeVersion: ">=1.27.0-0"

@@ -18,3 +18,4 @@ holder() {
 for n in $(seq "$masters"); do holder "m$n" master "m$n" --host "$release-m$n"; done
 holder worker pool "$release-worker"
 holder operator user operator --role operate
+holder prometheus user prometheus --role view

@@ -1,22 +1,111 @@
-{{- define "jangada.group" -}}
-{{- range $i, $id := keys .Values.masters.members | sortAlpha }}
-{{- $host := printf "%s-%s" $.Release.Name $id }}
-{{- if $i }},{{ end }}{{ $id }}={{ $host }}:7101/{{ $host }}:7102/{{ $host }}:7103
+{{/* The masters by id, as JSON. Helm keeps a member that was set to null if the defaults do not have it. */}}
+{{- define "jangada.members" -}}
+{{- $members := dict }}
+{{- range $id, $master := .Values.masters.members }}
+{{- if kindIs "map" $master }}{{ $_ := set $members $id $master }}{{ end }}
 {{- end }}
-{{- end }}
-
-{{- define "jangada.masters" -}}
-{{- range $i, $id := keys .Values.masters.members | sortAlpha }}{{ if $i }},{{ end }}{{ $.Release.Name }}-{{ $id }}:7102{{ end }}
+{{- toJson $members }}
 {{- end }}
 
+{{- define "jangada.serviceAccount" -}}
+{{ .Values.serviceAccount.name | default (ternary (printf "%s-worker" .Release.Name) "default" .Values.serviceAccount.create) }}
+{{- end }}
+
+{{/* Selects this cluster's series in Prometheus. */}}
+{{- define "jangada.series" -}}
+job="jangada"{{ if .Values.monitoring.serviceMonitor.enabled }},release="{{ .Release.Namespace }}/{{ .Release.Name }}"{{ end }}
+{{- end }}
+
+{{/* The spec of a volume claim, from a size and a storageClass. */}}
+{{- define "jangada.claim" -}}
+{accessModes: [ReadWriteOnce], resources: {requests: {storage: {{ .size }}}}{{ with .storageClass }}, storageClassName: {{ quote . }}{{ end }}}
+{{- end }}
+
+{{/*
+The metadata of a pod, and the fields of its spec that all pods have.
+root: the chart's context. role: the values of the pod's role. labels: the labels that selectors need.
+*/}}
 {{- define "jangada.pod" -}}
+    metadata:
+      labels: {{ merge (dict "app.kubernetes.io/instance" .root.Release.Name) .labels .role.podLabels | toJson }}
+      {{- with .role.podAnnotations }}
+      annotations: {{ toJson . }}
+      {{- end }}
+    spec:
       enableServiceLinks: false # service variables would start with JANGADA_ and clash with settings
-      automountServiceAccountToken: false
       securityContext: {runAsNonRoot: true, runAsUser: 7100, runAsGroup: 7100, fsGroup: 7100, fsGroupChangePolicy: OnRootMismatch}
+      {{- with .root.Values.imagePullSecrets }}
+      imagePullSecrets: {{ toJson . }}
+      {{- end }}
+      {{- range $key := list "nodeSelector" "tolerations" "affinity" "priorityClassName" }}
+      {{- with get $.role $key }}
+      {{ $key }}: {{ toJson . }}
+      {{- end }}
+      {{- end }}
 {{- end }}
 
+{{/*
+The fields of a container. root and role are as above.
+command: the subcommand of jangada. settings, env, resources: the chart's own, which those of the role override.
+*/}}
 {{- define "jangada.container" -}}
+          image: {{ quote .root.Values.image }}
+          imagePullPolicy: {{ .root.Values.imagePullPolicy }}
           securityContext: {allowPrivilegeEscalation: false, capabilities: {drop: [ALL]}}
+          resources: {{ mergeOverwrite (.resources | default dict) (deepCopy (.role.resources | default dict)) | toJson }}
+          {{- if .command }}
+          args:
+            - {{ .command }}
+            {{- range $key, $value := mergeOverwrite .settings (.role.settings | default dict) }}
+            {{- if kindIs "slice" $value }}{{ $value = join "," $value }}{{ else if not (kindIs "string" $value) }}{{ $value = toJson $value }}{{ end }}
+            - {{ printf "--%s=%s" $key $value | quote }}
+            {{- end }}
+          env:
+            {{- $variables := dict }}
+            {{- range .role.env }}{{ $_ := set $variables .name . }}{{ end }}
+            {{- range $name, $source := .env }}
+            {{- if not (hasKey $variables $name) }}
+            - {{ merge (dict "name" $name) $source | toJson }}
+            {{- end }}
+            {{- end }}
+            {{- range .role.env }}
+            {{- if hasKey $variables .name }}
+            - {{ get $variables .name | toJson }}{{ $_ := unset $variables .name }}
+            {{- end }}
+            {{- end }}
+          {{- $sources := .role.envFrom | default list }}
+          {{- if and .root.Values.data.s3Secret (ne .command "master") }}
+          {{- $sources = prepend $sources (dict "secretRef" (dict "name" .root.Values.data.s3Secret)) }}
+          {{- end }}
+          {{- with $sources }}
+          envFrom: {{ toJson . }}
+          {{- end }}
+          volumeMounts:
+            - {name: state, mountPath: /var/lib/jangada}
+            - {name: keys, mountPath: /etc/jangada, readOnly: true}
+            {{- if and .root.Values.data.storage (ne .command "master") }}
+            - {name: data, mountPath: /data}
+            {{- end }}
+            {{- range .role.volumeMounts }}
+            - {{ toJson . }}
+            {{- end }}
+          {{- end }}
+{{- end }}
+
+{{/* The volumes of a pod other than "state". secret: the name of its certificate, without the release. */}}
+{{- define "jangada.volumes" -}}
+        - {name: keys, secret: {secretName: {{ .root.Release.Name }}-{{ .secret }}, defaultMode: 288}} # 0440
+        {{- if and .root.Values.data.storage .hasData }}
+        - {name: data, persistentVolumeClaim: {claimName: {{ .root.Release.Name }}-data}}
+        {{- end }}
+        {{- range .role.volumes }}
+        - {{ toJson . }}
+        {{- end }}
+{{- end }}
+
+{{/* A variable that is read from the ConfigMap of the masters' addresses. The arguments are the release and the key. */}}
+{{- define "jangada.addresses" -}}
+valueFrom: {configMapKeyRef: {name: {{ first . }}-masters, key: {{ last . }}}}
 {{- end }}
 
 {{- define "jangada.probes" -}}

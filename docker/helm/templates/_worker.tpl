@@ -1,59 +1,65 @@
-{{/* The Deployment of one pool. Its pods' names start with RELEASE-worker-, as the pool certificate requires. */}}
+{{/* One pool of workers. Its pods' names start with RELEASE-worker-, as the pool certificate requires. */}}
 {{- define "jangada.workers" -}}
-{{- $name := .Release.Name }}
+{{- $root := .root }}
+{{- $name := $root.Release.Name }}
 {{- $app := printf "%s-worker%s" $name (ternary "-preemptible" "" .isPreemptible) }}
-{{- $pool := ternary .Values.preemptible .Values.workers .isPreemptible -}}
-apiVersion: apps/v1
-kind: Deployment
+{{- $workers := $root.Values.workers }}
+{{- $pool := deepCopy (ternary $root.Values.preemptible $workers .isPreemptible) }}
+{{- $settings := dict "directory" "/var/lib/jangada/worker" "security" "/etc/jangada" "listen-host" "0.0.0.0" "listen-port" 7200 "probe-port" 7201 "slots" $pool.slots "sandbox" $workers.sandbox "drain-grace" (printf "%ds" (int $pool.drainSeconds)) }}
+{{- if .isPreemptible }}
+{{- $_ := set $settings "preemptible" true }}
+{{- range $key := list "settings" "podLabels" "podAnnotations" }}
+{{- $_ := set $pool $key (mergeOverwrite (deepCopy (get $workers $key)) (get $pool $key)) }}
+{{- end }}
+{{- range $key := list "env" "envFrom" "volumes" "volumeMounts" }}
+{{- $_ := set $pool $key (concat (get $workers $key) (get $pool $key)) }}
+{{- end }}
+{{- end }}
+{{- $env := dict "JANGADA_MASTERS" (include "jangada.addresses" (list $name "masters") | fromYaml) }}
+{{- range $variable, $field := dict "JANGADA_ID" "metadata.name" "JANGADA_ADVERTISED_HOST" "status.podIP" }}
+{{- $_ := set $env $variable (dict "valueFrom" (dict "fieldRef" (dict "fieldPath" $field))) }}
+{{- end }}
+{{- $resources := dict "requests" (dict "cpu" (toJson $pool.slots)) "limits" (dict "memory" $pool.memory) }}
+{{- if eq $pool.disk.kind "node" }}{{ $_ := set $resources.requests "ephemeral-storage" $pool.disk.size }}{{ end }}
+{{- $pod := dict "root" $root "role" $pool "labels" (dict "app" $app) "secret" "worker" "hasData" true "command" "worker" "settings" $settings "env" $env "resources" $resources -}}
+apiVersion: policy/v1
+kind: PodDisruptionBudget
 metadata: {name: {{ $app }}}
 spec:
-  strategy: {rollingUpdate: {maxSurge: 1, maxUnavailable: 0}}
+  maxUnavailable: {{ $pool.maxUnavailable }}
+  unhealthyPodEvictionPolicy: AlwaysAllow
+  selector:
+    matchLabels: {app: {{ $app }}}
+---
+apiVersion: apps/v1
+kind: StatefulSet
+metadata: {name: {{ $app }}, labels: {app: {{ $app }}}}
+spec:
+  serviceName: {{ $app }}
+  podManagementPolicy: Parallel
+  updateStrategy: {type: OnDelete} # the upgrade Job restarts the workers after the masters
   selector:
     matchLabels: {app: {{ $app }}}
   template:
-    metadata:
-      labels: {app: {{ $app }}}
-    spec:
-      {{ include "jangada.pod" . }}
-      {{- with $pool.nodeSelector }}
-      nodeSelector: {{ toJson . }}
-      {{- end }}
-      {{- with $pool.tolerations }}
-      tolerations: {{ toJson . }}
-      {{- end }}
+    {{ include "jangada.pod" $pod }}
+      serviceAccountName: {{ include "jangada.serviceAccount" $root }}
+      automountServiceAccountToken: false
+      terminationGracePeriodSeconds: {{ add $pool.drainSeconds 30 }} # the worker drains on SIGTERM
       containers:
         - name: worker
-          image: {{ .Values.image }}
-          {{ include "jangada.container" . }}
-          args: [worker, --directory=/var/lib/jangada/worker, --security=/etc/jangada, --listen-host=0.0.0.0, --listen-port=7200, --probe-port=7201]
-          env:
-            - {name: JANGADA_ID, valueFrom: {fieldRef: {fieldPath: metadata.name}}}
-            - {name: JANGADA_ADVERTISED_HOST, valueFrom: {fieldRef: {fieldPath: status.podIP}}}
-            - {name: JANGADA_MASTERS, value: "{{ include "jangada.masters" . }}"}
-            - {name: JANGADA_SLOTS, value: {{ quote $pool.slots }}}
-            - {name: JANGADA_SANDBOX, value: {{ .Values.workers.sandbox }}}
-            - {name: JANGADA_DRAIN_GRACE, value: {{ $pool.drainSeconds }}s}
-            {{- if .isPreemptible }}
-            - {name: JANGADA_PREEMPTIBLE, value: "true"}
-            {{- end }}
-          resources:
-            requests: {cpu: {{ quote $pool.slots }}}
-            limits: {memory: {{ $pool.memory }}}
+          {{ include "jangada.container" $pod }}
           {{ include "jangada.probes" 7201 }}
-          {{- with .Values.data.s3Secret }}
-          envFrom: [{secretRef: {name: {{ . }}}}]
-          {{- end }}
-          volumeMounts:
-            - {name: state, mountPath: /var/lib/jangada}
-            - {name: keys, mountPath: /etc/jangada, readOnly: true}
-            {{- if .Values.data.storage }}
-            - {name: data, mountPath: /data}
-            {{- end }}
       volumes:
-        - {name: state, emptyDir: {}}
-        - {name: keys, secret: {secretName: {{ $name }}-worker, defaultMode: 288}} # 0440
-        {{- if .Values.data.storage }}
-        - {name: data, persistentVolumeClaim: {claimName: {{ $name }}-data}}
+        {{- if eq $pool.disk.kind "node" }}
+        - {name: state, emptyDir: {sizeLimit: {{ $pool.disk.size }}}}
+        {{- else if eq $pool.disk.kind "ephemeral" }}
+        - {name: state, ephemeral: {volumeClaimTemplate: {spec: {{ include "jangada.claim" $pool.disk }}}}}
         {{- end }}
-      terminationGracePeriodSeconds: {{ add $pool.drainSeconds 30 }} # the worker drains on SIGTERM
+        {{ include "jangada.volumes" $pod }}
+  {{- if eq $pool.disk.kind "persistent" }}
+  persistentVolumeClaimRetentionPolicy: {whenScaled: Delete, whenDeleted: Delete}
+  volumeClaimTemplates:
+    - metadata: {name: state}
+      spec: {{ include "jangada.claim" $pool.disk }}
+  {{- end }}
 {{- end }}

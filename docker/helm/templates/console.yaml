@@ -1,35 +1,62 @@
 {{- $name := .Release.Name }}
+{{- $app := printf "%s-console" $name }}
+{{- $console := .Values.console }}
+{{- $isExposed := or $console.service.enabled $console.ingress.enabled }}
+{{- $settings := dict }}
+{{- if $isExposed }}
+{{- $service := printf "%s.%s" $app .Release.Namespace }}
+{{- $hosts := concat (list $app $service (printf "%s.svc" $service) (printf "%s.svc.cluster.local" $service) $console.ingress.host) $console.service.hosts }}
+{{- $settings = dict "http-address" "0.0.0.0:7100" "allow-plaintext-beyond-loopback" true "host-names" (compact $hosts) }}
+{{- end }}
+{{- $addresses := list }}
+{{- range $id, $_ := include "jangada.members" . | fromJson }}{{ $addresses = append $addresses (printf "%s-%s:7102" $name $id) }}{{ end }}
+{{- $env := dict "JANGADA_MASTERS" (dict "value" (printf "/etc/jangada@%s" (join "," $addresses))) }}
+{{- $pod := dict "root" . "role" $console "labels" (dict "app" $app) "secret" "operator" "hasData" true "command" "console" "settings" $settings "env" $env }}
 apiVersion: apps/v1
 kind: Deployment
-metadata: {name: {{ $name }}-console}
+metadata: {name: {{ $app }}}
 spec:
   strategy: {rollingUpdate: {maxSurge: 1, maxUnavailable: 0}}
   selector:
-    matchLabels: {app: {{ $name }}-console}
+    matchLabels: {app: {{ $app }}}
   template:
-    metadata:
-      labels: {app: {{ $name }}-console}
-    spec:
-      {{ include "jangada.pod" . }}
+    {{ include "jangada.pod" $pod }}
+      serviceAccountName: {{ include "jangada.serviceAccount" . }}
+      automountServiceAccountToken: false
       containers:
         - name: console
-          image: {{ .Values.image }}
-          {{ include "jangada.container" . }}
-          args: [console] # listens on loopback; use kubectl port-forward
-          env:
-            - {name: JANGADA_MASTERS, value: "/etc/jangada@{{ include "jangada.masters" . }}"}
-          {{- with .Values.data.s3Secret }}
-          envFrom: [{secretRef: {name: {{ . }}}}]
+          {{ include "jangada.container" $pod }}
+          {{- if $isExposed }}
+          {{ include "jangada.probes" 7100 }}
           {{- end }}
-          volumeMounts:
-            - {name: state, mountPath: /var/lib/jangada}
-            - {name: keys, mountPath: /etc/jangada, readOnly: true}
-            {{- if .Values.data.storage }}
-            - {name: data, mountPath: /data}
-            {{- end }}
       volumes:
         - {name: state, emptyDir: {}}
-        - {name: keys, secret: {secretName: {{ $name }}-operator, defaultMode: 288}} # 0440
-        {{- if .Values.data.storage }}
-        - {name: data, persistentVolumeClaim: {claimName: {{ $name }}-data}}
-        {{- end }}
+        {{ include "jangada.volumes" $pod }}
+{{- if $isExposed }}
+---
+apiVersion: v1
+kind: Service
+metadata: {name: {{ $app }}, annotations: {{ toJson $console.service.annotations }}}
+spec:
+  type: {{ $console.service.type }}
+  selector: {app: {{ $app }}}
+  ports: [{name: http, port: 7100}]
+{{- end }}
+{{- if $console.ingress.enabled }}
+{{- $host := required "set console.ingress.host to the console's host name" $console.ingress.host }}
+---
+apiVersion: networking.k8s.io/v1
+kind: Ingress
+metadata: {name: {{ $app }}, annotations: {{ toJson $console.ingress.annotations }}}
+spec:
+  {{- with $console.ingress.className }}
+  ingressClassName: {{ quote . }}
+  {{- end }}
+  {{- with $console.ingress.tlsSecret }}
+  tls: [{hosts: [{{ quote $host }}], secretName: {{ quote . }}}]
+  {{- end }}
+  rules:
+    - host: {{ quote $host }}
+      http:
+        paths: [{path: /, pathType: Prefix, backend: {service: {name: {{ $app }}, port: {name: http}}}}]
+{{- end }}

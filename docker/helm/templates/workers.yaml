@@ -1,12 +1,19 @@
 {{- $name := .Release.Name }}
+{{- if .Values.serviceAccount.create }}
+apiVersion: v1
+kind: ServiceAccount
+metadata: {name: {{ include "jangada.serviceAccount" . }}, annotations: {{ toJson .Values.serviceAccount.annotations }}}
+{{- end }}
 {{- if .Values.workers.max }}
-{{ include "jangada.workers" (dict "Release" .Release "Values" .Values "isPreemptible" false) }}
+{{- if gt (int .Values.workers.min) (int .Values.workers.max) }}{{ fail "workers.min is larger than workers.max" }}{{ end }}
+---
+{{ include "jangada.workers" (dict "root" . "isPreemptible" false) }}
 ---
 apiVersion: autoscaling/v2
 kind: HorizontalPodAutoscaler
 metadata: {name: {{ $name }}-worker}
 spec:
-  scaleTargetRef: {apiVersion: apps/v1, kind: Deployment, name: {{ $name }}-worker}
+  scaleTargetRef: {apiVersion: apps/v1, kind: StatefulSet, name: {{ $name }}-worker}
   minReplicas: {{ .Values.workers.min }}
   maxReplicas: {{ .Values.workers.max }}
   metrics:

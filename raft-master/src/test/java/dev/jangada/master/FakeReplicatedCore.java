@@ -209,7 +209,7 @@ public final class FakeReplicatedCore implements ReplicatedCore {
     @Override
     public synchronized Leadership leadership() {
         Leadership.Role role = isReady ? Leadership.Role.LEADER : Leadership.Role.FOLLOWER;
-        return new Leadership(SELF.id(), role, term, leader, silentMillis, isReady, index, index, true, masters);
+        return new Leadership(SELF.id(), role, term, leader, silentMillis, isReady, index, index, true, true, masters);
     }
 
     @Override

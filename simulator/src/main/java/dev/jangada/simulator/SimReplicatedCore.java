@@ -112,6 +112,7 @@ final class SimReplicatedCore implements ReplicatedCore {
                 self.core().appliedIndex(),
                 self.raft().commit(),
                 true,
+                true,
                 all);
     }
 

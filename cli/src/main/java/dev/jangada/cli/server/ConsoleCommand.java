@@ -19,6 +19,7 @@ import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import picocli.CommandLine.Command;
@@ -40,6 +41,11 @@ public final class ConsoleCommand extends ServerCommand {
             Setting.of(
                     "masters", "PROFILE", "", "your profile, or the API addresses of the masters if security is off"),
             Setting.of("http-address", "HOST:PORT", "127.0.0.1:7100", "address to listen on"),
+            Setting.of(
+                    "host-names",
+                    "NAME,...",
+                    "",
+                    "other names by which browsers reach this server, such as that of a proxy"),
             Setting.flag(
                     BEYOND_LOOPBACK, "allow a non-loopback --http-address, even though this server does not use TLS"));
 
@@ -78,7 +84,7 @@ public final class ConsoleCommand extends ServerCommand {
             printLinks(masters.orElseThrow(), link, login);
             return Server.NONE;
         }
-        ConsoleServer server = listen(address.orElseThrow(), masters.orElseThrow());
+        ConsoleServer server = listen(address.orElseThrow(), masters.orElseThrow(), settings.find("host-names"));
         LOG.info("the console is at http://{}/", address.orElseThrow());
         if (isLoopback
                 && !login.isEmpty()) { // On other addresses this is a service, and the login token must stay out of its
@@ -103,14 +109,21 @@ public final class ConsoleCommand extends ServerCommand {
         terminal.out().println("console " + here);
     }
 
-    private static ConsoleServer listen(HostPort address, MasterAddresses masters) throws Exception {
+    private static ConsoleServer listen(HostPort address, MasterAddresses masters, Optional<String> names)
+            throws Exception {
+        List<String> own = Stream.concat(
+                        Stream.of(address.toString()),
+                        names.stream()
+                                .flatMap(list -> Stream.of(list.split(",")))
+                                .map(name -> name.strip() + ":" + address.port()))
+                .toList();
         try {
             return ConsoleServer.start(
                     new InetSocketAddress(address.host(), address.port()),
                     new ApiClient(
                             masters.addresses().stream().map(HostPort::toString).toList(), masters.security()),
                     new HttpAuthenticator(masters.security(), (user, call) -> {}, new RefusalCounter()),
-                    () -> List.of(address.toString()),
+                    () -> own,
                     MonitoringEndpoints.NONE);
         } catch (IOException e) {
             throw new IOException(

@@ -35,8 +35,6 @@ import java.util.stream.Collectors;
  * does not have to discover workers.
  */
 public final class MasterMetrics implements MonitoringEndpoints {
-    private static final long CAUGHT_UP_ENTRIES = 1_000;
-
     private final ReplicatedCore replica;
     private final LongSupplier lastLogIndex;
     private final CurrentLeadership currentLeadership;
@@ -345,14 +343,13 @@ public final class MasterMetrics implements MonitoringEndpoints {
     @Override
     public HealthProbe readiness() {
         Leadership here = replica.leadership();
-        long behind = here.commitIndex() - here.appliedIndex();
         return liveness()
                 .check(
                         "leader",
                         here.leader().isPresent(),
                         here.leader().map(leader -> leader.id()).orElse(""),
                         "no leader is known: a majority is down, or this master is cut off")
-                .check("log", behind <= CAUGHT_UP_ENTRIES, "applied", behind + " log entries are not applied yet")
+                .check("log", here.caughtUp(), "applied", "this master has not caught up with the leader")
                 .disk(describe.get().getResources());
     }
 }

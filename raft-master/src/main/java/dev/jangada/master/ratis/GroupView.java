@@ -7,11 +7,14 @@ import dev.jangada.master.replication.Leadership;
 import dev.jangada.master.replication.Leadership.MasterAddress;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
+import org.apache.ratis.proto.RaftProtos.CommitInfoProto;
 import org.apache.ratis.protocol.RaftPeer;
 import org.apache.ratis.protocol.RaftPeerId;
 import org.apache.ratis.server.DivisionInfo;
 import org.apache.ratis.server.RaftConfiguration;
 import org.apache.ratis.server.RaftServer;
+import org.jspecify.annotations.Nullable;
 
 /** Reports this replica's current view of the Raft group. Thread-safe. */
 final class GroupView {
@@ -21,6 +24,7 @@ final class GroupView {
     private final LeaderContactTracker leaderContact;
     private final AppliedCore core;
     private final MasterFormats formats;
+    private final CatchUp catchUp = new CatchUp();
 
     GroupView(
             MasterAddress self,
@@ -60,8 +64,19 @@ final class GroupView {
                 info.isLeader() && term == tracker.readyTerm(),
                 core.appliedIndex(),
                 division.getRaftLog().getLastCommittedIndex(),
+                info.isLeader()
+                        ? term == tracker.readyTerm()
+                        : catchUp.isDone(commitIndexOf(leaderId), core.appliedIndex()),
                 isOpen && info.isAlive(),
                 masters);
+    }
+
+    /** A follower learns the leader's commit index from the first append that fits its log. */
+    private OptionalLong commitIndexOf(@Nullable RaftPeerId leader) {
+        return division.getCommitInfos().stream()
+                .filter(info -> RaftPeerId.valueOf(info.getServer().getId()).equals(leader))
+                .mapToLong(CommitInfoProto::getCommitIndex)
+                .findFirst();
     }
 
     /** Returns no masters unless this one is among them. A master that is catching up knows only former members. */

@@ -14,6 +14,7 @@ import java.util.Optional;
  * @param leaderReady whether this master is the leader and has caught up, which it needs in order to serve requests
  * @param appliedIndex the last log index applied locally
  * @param commitIndex the last log index known to be committed
+ * @param caughtUp whether this master has applied what the leader has committed, apart from the latest entries
  * @param alive whether the replica is running; if not, the process must exit
  * @param masters all members of the group; empty if this master is not one of them
  */
@@ -26,6 +27,7 @@ public record Leadership(
         boolean leaderReady,
         long appliedIndex,
         long commitIndex,
+        boolean caughtUp,
         boolean alive,
         List<MasterAddress> masters) {
     /** A Raft role. */

@@ -34,7 +34,12 @@ class OperatorViewIT {
     private final HttpClient http = HttpClient.newHttpClient();
 
     private HttpResponse<String> get(ServerGroup group, String path) throws IOException, InterruptedException {
-        URI address = URI.create("http://" + group.node("m1").http() + path);
+        return get(group, "m1", path);
+    }
+
+    private HttpResponse<String> get(ServerGroup group, String master, String path)
+            throws IOException, InterruptedException {
+        URI address = URI.create("http://" + group.node(master).http() + path);
         return http.send(HttpRequest.newBuilder(address).build(), HttpResponse.BodyHandlers.ofString());
     }
 
@@ -56,6 +61,9 @@ class OperatorViewIT {
                     .ignoreExceptionsInstanceOf(IOException.class) // The console may start later than the API.
                     .until(() -> get(group, "/metrics").body().contains("jangada_masters_silent 1"));
             await().atMost(Timeouts.MEDIUM).until(() -> get(group, "/readyz").statusCode() == 200);
+            await().atMost(Timeouts.MEDIUM) // One of the two is a follower, which must know that it has caught up.
+                    .ignoreExceptionsInstanceOf(IOException.class)
+                    .until(() -> get(group, "m2", "/readyz").statusCode() == 200);
             await().atMost(Timeouts.MEDIUM) // The surviving master may lag behind.
                     .until(() -> get(group, "/v1/jobs").body().contains("job-1"));
 

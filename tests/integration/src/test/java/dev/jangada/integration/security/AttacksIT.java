@@ -455,7 +455,8 @@ class AttacksIT {
     @Tag("nightly")
     void consoleCommandServesOnlyItsOwnUser() throws Exception {
         String address = "127.0.0.1:" + FreePorts.find(1, cluster.data()).get(0);
-        Process gateway = OPERATOR.command("console", "--http-address", address).start();
+        Process gateway = OPERATOR.command("console", "--http-address", address, "--host-names", "a.example,b.example")
+                .start();
         try {
             String link = gateway.inputReader(StandardCharsets.UTF_8)
                     .lines()
@@ -466,6 +467,8 @@ class AttacksIT {
             assertThat(http(address, "GET /v1/workers", with.apply(link.split("#login=")[1])))
                     .contains("200 OK", "w1");
             assertThat(http(address, "GET /v1/workers", "localhost")).contains("401");
+            assertThat(http(address, "GET /v1/workers", "b.example")).contains("401");
+            assertThat(http(address, "GET /v1/workers", "c.example")).contains("403");
             String viewer = with.apply(LoginToken.of(Credentials.in(person("vera/view"))));
             assertThat(http(address, "GET /v1/workers", viewer)).contains("401", "serves only");
             assertThat(http(leader().http(), "POST /v1/workers/w1/drain", viewer + "\r\nX-Jangada-Request: 1"))
