@@ -26,6 +26,7 @@ function trust(worker) {
   const since = `since ${time(worker.sinceMillis)}`;
   if (worker.state === 'ACTIVE') return `Active ${since}${worker.reason && `, but ${worker.reason}`}.${losses}`;
   if (worker.state === 'DRAINING') return `Draining ${since}; ${count(worker.outputs, 'output')} still needed.${losses}`;
+  if (worker.state === 'SUSPECTED') return `Suspected ${since}: ${worker.reason}. Its attempts run elsewhere, and its outputs are kept in case it returns.${losses}`;
   return worker.reason ? `Fenced, and its attempts and outputs are discarded: ${worker.reason}.${losses}` : `Drained ${since}: it is safe to stop.${losses}`;
 }
 

@@ -158,7 +158,8 @@ public record MasterConfiguration(
     }
 
     RaftTuning tuning() {
-        RaftTuning usual = founders.isEmpty() ? RaftTuning.single() : RaftTuning.cluster();
+        RaftTuning usual =
+                founders.isEmpty() ? RaftTuning.single() : RaftTuning.cluster().scaled(leader.scale());
         return snapshots == null ? usual : usual.withSnapshots(snapshots);
     }
 

@@ -250,7 +250,7 @@ final class Checker {
     void prepared(String job, WorkerToken planner, boolean isCleaned) {
         WorkerRef worker = new WorkerRef(new WorkerId(planner.getWorker()), planner.getEpoch());
         ShadowState.require(
-                !isCleaned || !shadow.isTrusted(worker) || shadow.wasDrained(worker),
+                !isCleaned || !shadow.isTrusted(worker) || shadow.wasDrained(worker) || shadow.wasSuspected(worker),
                 SimCheck.CLEANED_STAYS_CLEAN,
                 worker + " created the staging directory of " + job + " after the cleanup");
     }

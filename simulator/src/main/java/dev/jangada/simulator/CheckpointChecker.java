@@ -51,6 +51,11 @@ final class CheckpointChecker {
     private final Map<TaskId, AttemptId> outputs = new LinkedHashMap<>();
 
     private final Set<AttemptId> stored = new HashSet<>();
+    private final Map<JobId, Undone> undone = new LinkedHashMap<>();
+    private final Set<WorkerRef> suspected = new HashSet<>();
+
+    /** The outputs and the checkpoint that a job needs to roll forward. */
+    private record Undone(List<AttemptId> outputs, @Nullable StepSpec writer, Set<String> files) {}
 
     CheckpointChecker(Simulation sim) {
         this.sim = sim;
@@ -108,6 +113,8 @@ final class CheckpointChecker {
             checkpointsOf(lost.job()).writer = null;
             checkpointsOf(lost.job()).files.clear();
             sim.cover(Coverage.CHECKPOINT_LOST);
+        } else if (event instanceof Event.OfRecovery recovery) {
+            recover(recovery);
         } else if (event instanceof Event.StepsDiscarded discarded) {
             JobCheckpoints checkpoints = checkpointsOf(discarded.job());
             checkpoints.isResumed = true;
@@ -116,20 +123,45 @@ final class CheckpointChecker {
                 checkpoints.writer = null;
                 checkpoints.files.clear();
             }
-        } else if (event instanceof Event.StepsUndone undone) {
+        } else if (event instanceof Event.StepsUndone rollback) {
             ShadowState.require(
-                    checkpointsOf(undone.job()).writer == null
-                            || !undone.cause().startsWith("its checkpoint can't be read"),
+                    checkpointsOf(rollback.job()).writer == null
+                            || !rollback.cause().startsWith("its checkpoint can't be read"),
                     SimCheck.BACK_TO_THE_CHECKPOINT,
-                    undone + " did not discard the unreadable checkpoint");
-            checkpointsOf(undone.job()).atRiskSince = millis;
-            checkpointsOf(undone.job()).wentBackAt = millis;
-            checkpointsOf(undone.job()).goesBack = true;
+                    rollback + " did not discard the unreadable checkpoint");
+            checkpointsOf(rollback.job()).atRiskSince = millis;
+            checkpointsOf(rollback.job()).wentBackAt = millis;
+            checkpointsOf(rollback.job()).goesBack = true;
+        }
+    }
+
+    private void recover(Event.OfRecovery event) {
+        JobId job = event.job();
+        if (event instanceof Event.OutputsRestored restored) {
+            restored.outputs().forEach(output -> outputs.put(output.task(), output));
+        } else if (event instanceof Event.UndoneStepsKept) {
+            List<AttemptId> ofJob = outputs.values().stream()
+                    .filter(output -> output.task().job().equals(job))
+                    .toList();
+            undone.put(job, new Undone(ofJob, checkpointsOf(job).writer, Set.copyOf(checkpointsOf(job).files)));
+        } else if (event instanceof Event.RolledForward) {
+            Undone to = Objects.requireNonNull(undone.remove(job));
+            to.outputs().forEach(output -> outputs.put(output.task(), output));
+            checkpointsOf(job).writer = to.writer();
+            checkpointsOf(job).files.clear();
+            checkpointsOf(job).files.addAll(to.files());
+        } else {
+            undone.remove(job);
         }
     }
 
     private void trackOutputs(Command command, Event event) {
-        if (event instanceof Event.WorkerRegistered registered) {
+        if (event instanceof Event.WorkerSuspected lost) {
+            suspected.add(lost.worker());
+        } else if (event instanceof Event.WorkerReturned returned) {
+            suspected.remove(returned.worker());
+            profiles.put(returned.worker().worker(), returned.profile());
+        } else if (event instanceof Event.WorkerRegistered registered) {
             profiles.put(registered.worker().worker(), registered.profile());
         } else if (event instanceof Event.WorkerProfileChanged changed) {
             profiles.put(changed.worker(), changed.profile());
@@ -192,7 +224,9 @@ final class CheckpointChecker {
 
     private void awaited(JobId job, long millis) {
         ShadowState.require(
-                isDue(checkpointsOf(job), millis) || soleHolders(job).anyMatch(WorkerProfile::isPreemptible),
+                isDue(checkpointsOf(job), millis)
+                        || soleHolders(job).anyMatch(WorkerProfile::isPreemptible)
+                        || partsOf(job).map(this::owner).anyMatch(suspected::contains),
                 SimCheck.CHECKPOINTS_ARE_ON_TIME,
                 job + " waits for a checkpoint that is not due");
     }

@@ -1,24 +1,40 @@
 package dev.jangada.simulator;
 
+import dev.jangada.core.TaskId;
+import dev.jangada.core.TaskKind;
 import dev.jangada.core.WorkerRef;
+import dev.jangada.core.command.Command;
+import dev.jangada.core.decide.Decision;
 import dev.jangada.core.event.Event;
+import dev.jangada.simulator.check.Coverage;
 import dev.jangada.simulator.check.SimCheck;
 import dev.jangada.simulator.event.EventQueue;
+import java.util.HashMap;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 
 /**
- * Checks the cost of faults: a worker is fenced, or its finished tasks are rerun, only if a fault has touched that
- * worker.
+ * Checks the cost of faults. A worker is suspected only if a fault has touched it. Its finished tasks are rerun only if
+ * a fault has damaged it, or has kept it away for more than 10 s. When it returns, the outputs that were given up are used.
  *
- * <p>A fault touches a worker if it hits the worker's process, its disk or one of its links. A fault of a master
- * touches no worker. A worker stays touched for the rest of the run.
+ * <p>A pause or a restart touches a worker. A fault of its disk or of one of its links damages it. A fault of a master
+ * does neither. A worker stays touched or damaged for the rest of the run.
  */
 final class FaultCostChecker {
     private static final long CUT_FOUND_WITHIN = 40 * EventQueue.SECOND;
+    private static final long FREE_ABSENCE = 10 * EventQueue.SECOND;
 
     private final Simulation sim;
     private final Set<String> touched = new HashSet<>();
+    private final Set<String> damaged = new HashSet<>();
+    private final Map<String, Long> awayMicros = new HashMap<>();
+    private final Map<String, Runnable> afterGiveUp = new HashMap<>();
+    /** The map tasks whose outputs were given up, and have not been computed again. */
+    private final Map<TaskId, WorkerRef> givenUp = new LinkedHashMap<>();
+
     private final Set<String> welcomed = new HashSet<>();
 
     /** The term in which the only master was first isolated, or -1. */
@@ -28,16 +44,28 @@ final class FaultCostChecker {
         this.sim = sim;
     }
 
-    /** Records a fault of a worker. */
-    void touch(SimWorker worker) {
+    /** Records a fault that may cost a worker its outputs. */
+    void damage(SimWorker worker) {
         touched.add(worker.id());
+        damaged.add(worker.id());
+    }
+
+    /** Records a pause or a restart that takes {@code micros}. */
+    void away(SimWorker worker, long micros) {
+        touched.add(worker.id());
+        awayMicros.merge(worker.id(), micros, Long::sum);
+    }
+
+    /** Runs {@code then} when a job next gives up the outputs of a worker. */
+    void onceGivenUp(SimWorker worker, Runnable then) {
+        afterGiveUp.put(worker.id(), then);
     }
 
     /** Records a fault of the link between two nodes of the network. */
     void touchLink(int from, int to) {
         for (SimWorker worker : sim.workers()) {
             if (worker.node() == from || worker.node() == to) {
-                touch(worker);
+                damage(worker);
             }
         }
     }
@@ -75,27 +103,84 @@ final class FaultCostChecker {
                 reader.id() + " still reads from " + holder.id() + ", which it cannot reach");
     }
 
-    void onEvent(Event event) {
-        if (event instanceof Event.WorkerFenced fenced) {
-            String worker = fenced.worker().worker().value();
-            if (!welcomed.contains(worker) || isIsolationUndetectable()) {
-                touched.add(worker);
-            }
-            require(fenced.worker(), SimCheck.HEALTHY_IS_NOT_FENCED, "is fenced: " + fenced.reason());
+    void onEvent(Command command, Event event) {
+        if (event instanceof Event.WorkerSuspected suspected) {
+            checkTouched(suspected.worker(), "is suspected: " + suspected.reason());
+        } else if (event instanceof Event.WorkerFenced fenced) {
+            checkTouched(fenced.worker(), "is fenced: " + fenced.reason());
         } else if (event instanceof Event.MapOutputsLost lost) {
-            require(lost.holder(), SimCheck.FINISHED_WORK_IS_KEPT, "loses map outputs: " + lost.cause());
+            checkMayLose(lost.holder(), "loses map outputs: " + lost.cause());
+            if (command instanceof Command.GiveUpOutputs) {
+                lost.maps().forEach(map -> givenUp.put(new TaskId(lost.step(), TaskKind.MAP, map), lost.holder()));
+            }
         } else if (event instanceof Event.ReduceOutputsLost lost) {
-            require(lost.holder(), SimCheck.FINISHED_WORK_IS_KEPT, "loses reduce outputs: " + lost.cause());
+            checkMayLose(lost.holder(), "loses reduce outputs: " + lost.cause());
         } else if (event instanceof Event.StepsUndone undone) {
             ShadowState.require(
-                    !touched.isEmpty(),
+                    touched.stream().anyMatch(this::mayLose),
                     SimCheck.FINISHED_WORK_IS_KEPT,
-                    "no fault touched a worker, but steps of " + undone.job() + " were rolled back: " + undone.cause());
+                    "no worker has lost anything, but steps of " + undone.job() + " were rolled back: "
+                            + undone.cause());
+        } else if (event instanceof Event.AttemptCommitted committed) {
+            givenUp.remove(committed.attempt().task());
+        } else if (event instanceof Event.CommitGranted granted) {
+            givenUp.remove(granted.attempt().task());
+        } else if (event instanceof Event.OutputsRestored restored) {
+            restored.outputs().forEach(output -> givenUp.remove(output.task()));
+        } else if (event instanceof Event.StepEnded ended) {
+            givenUp.keySet().removeIf(task -> task.step().equals(ended.step()));
+        } else if (event instanceof Event.JobSuspended suspended) {
+            givenUp.keySet().removeIf(task -> task.job().equals(suspended.job()));
         }
     }
 
-    private void require(WorkerRef worker, SimCheck check, String what) {
+    /** Checks a whole decision, after its events. */
+    void onDecision(Command command, Decision decision) {
+        if (command instanceof Command.GiveUpOutputs giveUp
+                && !decision.events().isEmpty()) {
+            sim.cover(Coverage.OUTPUTS_GIVEN_UP);
+            Optional.ofNullable(afterGiveUp.remove(giveUp.worker().worker().value()))
+                    .ifPresent(Runnable::run);
+        }
+        for (Event event : decision.events()) {
+            if (event instanceof Event.WorkerReturned returned) {
+                boolean hasUnused = givenUp.values().removeIf(returned.worker()::equals);
+                ShadowState.require(
+                        !hasUnused || isDamaged(returned.worker()),
+                        SimCheck.RETURNED_OUTPUTS_ARE_USED,
+                        returned.worker() + " has returned with outputs that are computed again nevertheless");
+            }
+        }
+    }
+
+    /** Returns whether no worker is damaged or suspected. */
+    boolean areAllBack() {
+        return damaged.isEmpty() && !sim.checker().shadow().suspectsAny();
+    }
+
+    private boolean isDamaged(WorkerRef worker) {
+        return damaged.contains(worker.worker().value());
+    }
+
+    private boolean mayLose(String worker) {
+        return damaged.contains(worker) || awayMicros.getOrDefault(worker, 0L) > FREE_ABSENCE;
+    }
+
+    private void checkTouched(WorkerRef ref, String what) {
+        String worker = ref.worker().value();
+        if (!welcomed.contains(worker) || isIsolationUndetectable()) {
+            touched.add(worker);
+        }
         ShadowState.require(
-                touched.contains(worker.worker().value()), check, "no fault touched " + worker + ", but it " + what);
+                touched.contains(worker),
+                SimCheck.HEALTHY_IS_NOT_SUSPECTED,
+                "no fault touched " + ref + ", but it " + what);
+    }
+
+    private void checkMayLose(WorkerRef worker, String what) {
+        ShadowState.require(
+                mayLose(worker.worker().value()),
+                SimCheck.FINISHED_WORK_IS_KEPT,
+                worker + " has its disk and was away for at most 10 s, but it " + what);
     }
 }

@@ -11,10 +11,12 @@ import dev.jangada.simulator.schedule.SimFault;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicBoolean;
 
 /** Injects the timed faults of a schedule and heals them. */
 final class FaultInjector {
     private static final long REPLACE = 2 * EventQueue.SECOND;
+    private static final long LONGEST_OVERSTAY = 18 * EventQueue.SECOND;
     private static final long FOR_GOOD = Long.MAX_VALUE / 4;
     private static final long FLAP = 80 * EventQueue.MILLI;
 
@@ -91,10 +93,14 @@ final class FaultInjector {
                 }
             }
             case JUMP_CLOCK -> master(fault).jumpClock(fault.length());
-            case CRASH_WORKER -> worker(fault).crash(length, false);
-            case FORGET_WORKER -> worker(fault).crash(length, true);
+            case CRASH_WORKER -> crash(worker(fault), length, false, fault.other());
+            case FORGET_WORKER -> crash(worker(fault), length, true, 1);
+            case OVERSTAY_WORKER -> overstay(worker(fault), fault);
             case KILL_WORKER -> worker(fault).leave("killed");
-            case PAUSE_WORKER -> pause(touched(fault), length);
+            case PAUSE_WORKER -> {
+                sim.costs().away(worker(fault), length);
+                pause(worker(fault), length);
+            }
             case DOUBLE_WORKER -> sim.startDuplicateWorker(touched(fault));
             case DRAIN_WORKER -> {
                 SimSession session = touched(fault).session();
@@ -127,13 +133,51 @@ final class FaultInjector {
         }
     }
 
+    private static void crash(SimWorker worker, long length, boolean sameIncarnation, int lostShare) {
+        if (worker.isAlive() && lostShare > 0) {
+            worker.loseFiles(lostShare);
+        }
+        worker.crash(length, sameIncarnation);
+    }
+
+    private void overstay(SimWorker worker, SimFault fault) {
+        if (worker.outputs() == 0 || !worker.isAlive() || worker.isPaused()) {
+            if (sim.events().now() < fault.at() + REPLACE) {
+                sim.events().schedule(FLAP, "fault", () -> overstay(worker, fault));
+            }
+            return;
+        }
+        sim.costs().away(worker, LONGEST_OVERSTAY);
+        worker.setDiskAway(true);
+        if (fault.other() == 0) {
+            worker.pause();
+        } else {
+            worker.crash(LONGEST_OVERSTAY, false);
+        }
+        long life = worker.generation();
+        AtomicBoolean isOver = new AtomicBoolean();
+        Runnable end = () -> {
+            worker.setDiskAway(false);
+            if (isOver.getAndSet(true) || worker.generation() != life || worker.isGone()) {
+                return;
+            }
+            if (fault.other() != 0) {
+                worker.revive();
+            } else if (worker.isAlive()) {
+                worker.resume();
+            }
+        };
+        sim.events().schedule(LONGEST_OVERSTAY, "return", end);
+        sim.costs().onceGivenUp(worker, () -> sim.events().schedule(fault.length(), "return", end));
+    }
+
     private void splitWorkers(int firstMachine) {
         List<SimWorker> workers = sim.firstWorkers();
         int hosts = sim.schedule().hosts();
         for (int from = 0; from < workers.size(); from++) {
             for (int to = 0; to < workers.size(); to++) {
                 if ((from % hosts < firstMachine) != (to % hosts < firstMachine)) {
-                    sim.costs().touch(workers.get(from));
+                    sim.costs().damage(workers.get(from));
                     cut(workers.get(from).node(), workers.get(to).node(), FOR_GOOD);
                 }
             }
@@ -156,7 +200,7 @@ final class FaultInjector {
     }
 
     private SimWorker touched(SimFault fault) {
-        sim.costs().touch(worker(fault));
+        sim.costs().damage(worker(fault));
         return worker(fault);
     }
 

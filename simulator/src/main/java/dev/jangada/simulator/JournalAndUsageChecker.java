@@ -87,7 +87,9 @@ final class JournalAndUsageChecker {
     private void expectJournalEntry(Event event, List<String> expected) {
         if (event instanceof Event.TermBegan term) {
             expected.add("ELECTION master/" + term.leader());
-        } else if (event instanceof Event.WorkerFenced fenced) {
+        } else if (event instanceof Event.WorkerSuspected lost) {
+            expected.add("WORKER_LOST worker/" + lost.worker().worker());
+        } else if (event instanceof Event.WorkerFenced fenced && !fenced.wasSuspected()) {
             expected.add("WORKER_LOST worker/" + fenced.worker().worker());
         } else if (event instanceof Event.JobSuspended suspended) {
             expected.add((suspended.failure().isPresent() ? "JOB_FAILED" : "OPERATION") + " job/" + suspended.job());
@@ -144,6 +146,8 @@ final class JournalAndUsageChecker {
                     !wasDrained || !isSame,
                     SimCheck.DRAINED_STAYS_DRAINED,
                     id + " is active again without having been resumed");
+        } else if (event instanceof Event.WorkerReturned returned) {
+            unfencedProcesses.put(returned.worker().worker(), returned.incarnation());
         } else if (event instanceof Event.WorkerFenced fenced) {
             unfencedProcesses.remove(fenced.worker().worker());
         } else if (event instanceof Event.WorkerRetired gone && unfencedProcesses.containsKey(gone.worker())) {

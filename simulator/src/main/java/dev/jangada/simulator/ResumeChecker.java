@@ -41,6 +41,9 @@ final class ResumeChecker {
     /** The position of each job's current step in its definition. */
     private final Map<JobId, Integer> positions = new HashMap<>();
 
+    /** The position to which each job may roll forward. */
+    private final Map<JobId, Integer> keptPositions = new HashMap<>();
+
     private int expectedPosition;
 
     ResumeChecker(Simulation sim, ShadowState shadow) {
@@ -58,6 +61,10 @@ final class ResumeChecker {
         } else if (event instanceof Event.StepBegan began) {
             String from = new String(began.step().from().toByteArray(), StandardCharsets.UTF_8);
             positions.put(began.step().id().job(), from.isEmpty() ? 1 : Integer.parseInt(from));
+        } else if (event instanceof Event.UndoneStepsKept kept) {
+            keptPositions.put(kept.job(), positions.getOrDefault(kept.job(), 1));
+        } else if (event instanceof Event.RolledForward forward) {
+            positions.put(forward.job(), keptPositions.getOrDefault(forward.job(), 1));
         } else if (event instanceof Event.JobStateChanged moved && moved.to().isStopping()) {
             suspended.remove(moved.job());
         } else if (event instanceof Event.AttemptAssigned assigned) {

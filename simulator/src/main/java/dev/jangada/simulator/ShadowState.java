@@ -49,6 +49,9 @@ final class ShadowState {
     /** The last epoch of each worker that was retired without being fenced, and can therefore be resumed. */
     private final Map<WorkerId, WorkerRef> drained = new HashMap<>();
 
+    private final Set<WorkerRef> suspected = new HashSet<>();
+    private final Set<WorkerRef> everSuspected = new HashSet<>();
+
     private final EventHandler entries = new EventHandler();
     private final StepChecker steps;
     private final ResumeChecker resumes;
@@ -174,7 +177,20 @@ final class ShadowState {
         return jobs.get(job);
     }
 
-    /** Returns whether the worker's epoch is valid. */
+    /** Returns whether the worker's epoch is valid, although the worker may be suspected. */
+    boolean keepsOutputs(WorkerRef worker) {
+        return isTrusted(worker) || suspected.contains(worker);
+    }
+
+    boolean suspectsAny() {
+        return !suspected.isEmpty();
+    }
+
+    boolean wasSuspected(WorkerRef worker) {
+        return everSuspected.contains(worker);
+    }
+
+    /** Returns whether the worker is active or draining in this epoch. */
     boolean isTrusted(WorkerRef worker) {
         return worker.equals(trusted.get(worker.worker()));
     }
@@ -208,13 +224,15 @@ final class ShadowState {
         }
         count(command, decision, sender);
         for (Event event : decision.events()) {
-            sim.costs().onEvent(event);
+            sim.costs().onEvent(command, event);
             resumes.onEvent(event);
             steps.onEvent(event);
             shares.onEvent(command, event);
             entries.onEvent(event);
             checkpoints.onEvent(command, event, millis);
         }
+        sim.costs().onDecision(command, decision);
+        steps.onDecision(decision);
         resumes.checkOutputs();
         steps.checkResults();
         checkpoints.checkFiles();
@@ -283,7 +301,7 @@ final class ShadowState {
             step.live.forEach((attempt, owner) -> require(
                     owner.equals(trusted.get(owner.worker())),
                     SimCheck.FENCED_OWNS_NOTHING,
-                    attempt + " is live on " + owner + ", which is fenced or replaced"));
+                    attempt + " is live on " + owner + ", which is suspected, fenced or replaced"));
         }
     }
 
@@ -332,6 +350,10 @@ final class ShadowState {
                 lost.reduces().forEach(reduce -> step.winners.remove(new TaskId(lost.step(), TaskKind.REDUCE, reduce)));
             } else if (event instanceof Event.ReduceVoided voided) {
                 reduceVoided(voided);
+            } else if (event instanceof Event.OutputsRestored restored) {
+                restored.outputs().forEach(this::outputRestored);
+            } else if (event instanceof Event.RolledForward forward) {
+                of(forward.step()).state = steps.isPlanned(forward.step()) ? StepState.RUNNING : StepState.PLANNING;
             } else {
                 onOtherEvent(event);
             }
@@ -352,7 +374,19 @@ final class ShadowState {
                 jobForgotten(forgotten);
             } else if (event instanceof Event.WorkerRegistered registered) {
                 trusted.put(registered.worker().worker(), registered.worker());
+            } else if (event instanceof Event.WorkerSuspected lost) {
+                trusted.remove(lost.worker().worker(), lost.worker());
+                suspected.add(lost.worker());
+                everSuspected.add(lost.worker());
+            } else if (event instanceof Event.WorkerReturned returned) {
+                require(
+                        suspected.remove(returned.worker()),
+                        SimCheck.STALE_EPOCH_REFUSED,
+                        returned + " was not suspected");
+                trusted.put(returned.worker().worker(), returned.worker());
+                sim.cover(Coverage.WORKER_RETURNED);
             } else if (event instanceof Event.WorkerFenced fenced) {
+                suspected.remove(fenced.worker());
                 trusted.remove(fenced.worker().worker(), fenced.worker());
                 sim.cover(Coverage.WORKER_FENCED);
             } else if (event instanceof Event.WorkerRetired retired) {
@@ -567,6 +601,21 @@ final class ShadowState {
             if (step.winners.keySet().stream().anyMatch(task -> task.kind() == TaskKind.REDUCE)) {
                 sim.cover(Coverage.OUTPUT_LOST_AFTER_REDUCE_COMMITTED);
             }
+        }
+
+        private void outputRestored(AttemptId output) {
+            ShadowStep step = of(output);
+            AttemptId before = step.winners.putIfAbsent(output.task(), output);
+            require(
+                    before == null
+                            && step.live.keySet().stream()
+                                    .noneMatch(live -> live.task().equals(output.task())),
+                    SimCheck.ONE_COMMIT_PER_TASK,
+                    output + " is restored beside another attempt");
+            if (output.task().kind() == TaskKind.MAP && step.plan.reduces() > 0) {
+                step.version++;
+            }
+            sim.cover(Coverage.OUTPUTS_RESTORED);
         }
 
         private void reduceVoided(Event.ReduceVoided event) {

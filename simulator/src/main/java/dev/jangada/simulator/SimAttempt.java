@@ -355,7 +355,7 @@ final class SimAttempt {
         if (executor.job(attempt.getJob()) == job) {
             boolean isCorrupt = occurs(RandomFault.CORRUPT_OUTPUT);
             if (isCorrupt) {
-                sim.costs().touch(executor.worker());
+                sim.costs().damage(executor.worker());
             }
             executor.worker().store(name, isCorrupt ? file.corrupted() : file);
         }

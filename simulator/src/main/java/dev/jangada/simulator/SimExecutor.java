@@ -179,7 +179,7 @@ final class SimExecutor {
                 ? Optional.empty()
                 : Optional.of(occurs(RandomFault.CORRUPT_CHECKPOINT, key) ? file.corrupted() : file);
         if (!copy.equals(Optional.of(file))) {
-            sim.costs().touch(self);
+            sim.costs().damage(self);
         }
         Runnable write = () ->
                 sim.storage().storedFiles().write(job.step().owner(), StoredNames.of(output, token.getEpoch()), copy);

@@ -29,6 +29,8 @@ import org.jspecify.annotations.Nullable;
  */
 final class SimFetch {
     private static final long LOCATION_TIMEOUT = 1_000 * EventQueue.MILLI;
+    private static final long PATIENCE = 12 * EventQueue.SECOND;
+    private static final long PAUSE = 500 * EventQueue.MILLI;
     private static final long TIMEOUT = 2_000 * EventQueue.MILLI;
 
     private final SimAttempt attempt;
@@ -40,6 +42,7 @@ final class SimFetch {
     private final Map<Integer, AttemptRef> consumed = new LinkedHashMap<>();
     private final Map<Integer, List<Pair>> segments = new LinkedHashMap<>();
     private final Map<Integer, MapOutputTable.Location> places = new LinkedHashMap<>();
+    private final Map<Integer, Long> askedAt = new LinkedHashMap<>();
     private long waits;
 
     /**
@@ -94,9 +97,11 @@ final class SimFetch {
 
     private void ask(int map, MapOutputTable.Location place) {
         places.put(map, place);
+        askedAt.put(map, sim.events().now());
+        WorkerToken holder = place.holder().getWorker();
         if (place.holder().getAddress().equals(HeldOutputsCodec.NO_ADDRESS)) {
             fail(map, FetchErrorKind.FETCH_ERROR_KIND_MISSING, "its worker has left");
-        } else if (!outputs().hasDeparted(place.holder().getWorker()) || !readStored(map)) {
+        } else if (!(outputs().hasDeparted(holder) || outputs().isSuspected(holder)) || !readStored(map)) {
             askHolder(map, place);
         }
     }
@@ -111,7 +116,7 @@ final class SimFetch {
         if (file.isPresent() && sim.random().occurs(RandomFault.FAIL_CHECKPOINT, attempt.key(), map, 0)) {
             sim.workers().stream()
                     .filter(worker -> worker.id().equals(holder.getWorker()))
-                    .forEach(sim.costs()::touch);
+                    .forEach(sim.costs()::damage);
             report(map, FetchErrorKind.FETCH_ERROR_KIND_UNREACHABLE, "the storage throttles");
         } else if (file.isPresent()) {
             sim.cover(Coverage.STORED_OUTPUT_READ);
@@ -124,7 +129,7 @@ final class SimFetch {
         SimWorker holder = sim.workerAt(Integer.parseInt(place.holder().getAddress()));
         SimWorker self = executor.worker();
         SimWorker.Output name = SimWorker.Output.of(place.holder().getWorker().getEpoch(), place.attempt());
-        if (holder.hostId().equals(self.hostId())) {
+        if (holder.hostId().equals(self.hostId()) && !holder.isDiskAway()) {
             @Nullable RunFile file = holder.find(name);
             if (file != null) {
                 supply(map, file);
@@ -199,9 +204,24 @@ final class SimFetch {
     }
 
     private void fail(int map, FetchErrorKind errorKind, String why) {
-        if (!attempt.isOver() && !readStored(map)) {
-            report(map, errorKind, why);
+        if (attempt.isOver() || readStored(map)) {
+            return;
         }
+        MapOutputTable.Location place = Objects.requireNonNull(places.get(map));
+        boolean triesAgain = errorKind == FetchErrorKind.FETCH_ERROR_KIND_UNREACHABLE
+                && sim.events().now() - askedAt.getOrDefault(map, 0L) < PATIENCE
+                && !outputs().isSuspected(place.holder().getWorker())
+                && outputs().lastVersionOf(place.attempt()) == outputs().version();
+        if (!triesAgain) {
+            report(map, errorKind, why);
+            return;
+        }
+        executor.core().alive(attempt.attempt());
+        sim.events().schedule(PAUSE, executor.worker(), "fetch again", () -> {
+            if (!attempt.isOver()) {
+                askHolder(map, place);
+            }
+        });
     }
 
     private void report(int map, FetchErrorKind errorKind, String why) {

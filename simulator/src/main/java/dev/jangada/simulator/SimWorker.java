@@ -7,10 +7,12 @@ import dev.jangada.simulator.event.EventQueue;
 import dev.jangada.simulator.event.SimProcess;
 import dev.jangada.simulator.model.DataPlane.RunFile;
 import dev.jangada.simulator.schedule.RandomFault;
+import dev.jangada.worker.attempt.AttemptNames;
 import dev.jangada.worker.session.WorkerCore;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /** A simulated worker process and its disk. Several of them may use the same worker id. */
@@ -25,6 +27,7 @@ final class SimWorker extends SimProcess {
     private @Nullable SimSession session;
     private String incarnation = "";
     private boolean isGone;
+    private boolean isDiskAway;
 
     /** Identifies a run file by the epoch and the attempt that wrote it. */
     record Output(long epoch, String job, TaskStage stage, int task, int number) {
@@ -69,7 +72,10 @@ final class SimWorker extends SimProcess {
 
     private void start(boolean sameIncarnation) {
         markStarted();
-        disk.clear(); // A new process deletes the files of earlier ones.
+        disk.values()
+                .removeIf(file -> !IntStream.range(0, file.segments().size()).allMatch(file::isIntact));
+        long keptEpoch = disk.keySet().stream().mapToLong(Output::epoch).max().orElse(0);
+        disk.keySet().removeIf(output -> output.epoch() != keptEpoch);
         if (!sameIncarnation) {
             incarnation = id + "-" + node() + "-" + generation();
         }
@@ -82,16 +88,37 @@ final class SimWorker extends SimProcess {
                 .setPreemptible(sim.random().occurs(RandomFault.PREEMPTIBLE_WORKER, node(), generation(), 0))
                 .build();
         WorkerCore core = new WorkerCore(new WorkerCore.Identity(id, incarnation, details), "");
+        core.offer(
+                keptEpoch,
+                disk.keySet().stream()
+                        .map(output -> AttemptNames.ref(output.job(), output.stage(), output.task(), output.number()))
+                        .toList());
         session = new SimSession(this, core, sim);
         session.start();
     }
 
-    /** Kills the process and restarts it after {@code length} microseconds. */
+    /** Sets whether the disk is out of reach even for the other workers on its host. */
+    void setDiskAway(boolean isAway) {
+        isDiskAway = isAway;
+    }
+
+    boolean isDiskAway() {
+        return isDiskAway;
+    }
+
+    /** Destroys one in {@code share} of the files on the disk. */
+    void loseFiles(int share) {
+        sim.costs().damage(this);
+        disk.keySet().removeIf(output -> (output.task() + generation()) % share == 0);
+    }
+
+    /** Kills the process and restarts it with its disk after {@code length} microseconds. */
     void crash(long length, boolean sameIncarnation) {
         if (!isAlive()) {
             return;
         }
         die("crash");
+        sim.costs().away(this, START + length);
         long life = generation();
         sim.events().schedule(START + length, "start worker", () -> {
             if (!isAlive() && generation() == life && !isGone) {
@@ -100,9 +127,10 @@ final class SimWorker extends SimProcess {
         });
     }
 
-    /** Ends the process without restarting it. */
+    /** Ends the process without restarting it, and discards its disk. */
     void leave(String why) {
         isGone = true;
+        loseFiles(1);
         if (isAlive()) {
             die(why);
         }
@@ -110,7 +138,6 @@ final class SimWorker extends SimProcess {
 
     private void die(String why) {
         sim.events().addToTrace(why, node());
-        sim.costs().touch(this);
         SimSession dead = session;
         session = null;
         markDead();
@@ -144,7 +171,7 @@ final class SimWorker extends SimProcess {
 
     void lose(Output output) {
         if (disk.remove(output) != null) {
-            sim.costs().touch(this);
+            sim.costs().damage(this);
             sim.events().addToTrace("lost output", node());
         }
     }

@@ -8,6 +8,7 @@ import dev.jangada.core.TaskKind;
 import dev.jangada.core.WorkerRef;
 import dev.jangada.core.command.PlanSummary;
 import dev.jangada.core.command.ShuffleSize;
+import dev.jangada.core.decide.Decision;
 import dev.jangada.core.event.Event;
 import dev.jangada.core.value.ReduceLayout;
 import dev.jangada.core.value.StepSpec;
@@ -44,6 +45,14 @@ final class StepChecker {
 
     private final Map<JobId, Integer> numbers = new HashMap<>();
 
+    /** The step of each job that runs or ran last. After a roll forward it does not have the highest number. */
+    private final Map<JobId, StepId> current = new HashMap<>();
+
+    private final Map<JobId, Undone> undone = new LinkedHashMap<>();
+
+    /** The position of the step that each job last kept in a rollback. */
+    private final Map<JobId, Integer> furthest = new HashMap<>();
+
     private final Map<StepId, PlanSummary> plans = new HashMap<>();
 
     private final Map<StepId, Integer> reduceTasks = new HashMap<>();
@@ -56,6 +65,9 @@ final class StepChecker {
         this.shadow = shadow;
     }
 
+    /** A step that was rolled back, and the results that it read. */
+    private record Undone(StepSpec step, Map<StepId, Result> results) {}
+
     private record Part(int attempt, WorkerRef holder, boolean isStored) {}
 
     private record Result(TaskKind madeBy, int size, Map<Integer, Part> parts) {}
@@ -67,7 +79,7 @@ final class StepChecker {
         } else if (event instanceof Event.ReducesSized sized) {
             sized(sized.step(), sized.input(), sized.layout());
         } else if (event instanceof Event.AttemptCommitted committed) {
-            committed(committed.attempt());
+            committed(committed.attempt(), shadow.holder(committed.attempt()));
         } else if (event instanceof Event.OutputStored stored) {
             stored(stored.output().task());
         } else if (event instanceof Event.MapOutputsLost lost) {
@@ -79,19 +91,72 @@ final class StepChecker {
             lose(voided.attempt().task());
         } else if (event instanceof Event.StepBegan began) {
             began(began.step());
-        } else if (event instanceof Event.StepsUndone undone) {
-            live.remove(undone.job());
+        } else if (event instanceof Event.OfRecovery recovery) {
+            recover(recovery);
+        } else if (event instanceof Event.StepsUndone rollback) {
+            live.remove(rollback.job());
             sim.cover(Coverage.STEPS_UNDONE);
             ShadowState.require(
                     !sim.schedule().isFaultFree(),
                     SimCheck.RESULTS_ARE_KEPT,
-                    "a run without faults had the rollback " + undone);
+                    "a run without faults had the rollback " + rollback);
         } else if (event instanceof Event.ResultReleased released) {
             results.remove(released.step());
             releasedAt.put(released.step().value(), sim.events().now());
         } else if (event instanceof Event.JobStateChanged moved && !moved.to().isWorking()) {
             live.remove(moved.job());
         }
+    }
+
+    private void recover(Event.OfRecovery event) {
+        if (event instanceof Event.OutputsRestored restored) {
+            restored.outputs().forEach(output -> committed(output, restored.holder()));
+        } else if (event instanceof Event.UndoneStepsKept) {
+            StepSpec step = Objects.requireNonNull(live.get(event.job()));
+            Map<StepId, Result> read = new HashMap<>();
+            step.reads().forEach(id -> read.put(id, Objects.requireNonNull(results.get(id))));
+            undone.put(event.job(), new Undone(step, read));
+            furthest.put(event.job(), position(step));
+        } else if (event instanceof Event.RolledForward) {
+            Undone to = Objects.requireNonNull(undone.remove(event.job()));
+            results.putAll(to.results());
+            live.put(event.job(), to.step());
+            current.put(event.job(), to.step().id());
+            sim.cover(Coverage.ROLLED_FORWARD);
+        } else {
+            undone.remove(event.job());
+        }
+    }
+
+    /** Checks that a job does not go on repeating steps once all workers have returned with their disks. */
+    void onDecision(Decision decision) {
+        boolean areAllBack = decision.events().stream().anyMatch(Event.WorkerReturned.class::isInstance)
+                && sim.costs().areAllBack();
+        for (Event event : decision.events()) {
+            if (event instanceof Event.UndoneStepsReleased released && areAllBack) {
+                checkNotAhead(released.job());
+            }
+        }
+        if (areAllBack) {
+            undone.keySet().forEach(this::checkNotAhead);
+        }
+    }
+
+    private void checkNotAhead(JobId job) {
+        StepSpec step = live.get(job);
+        ShadowState.require(
+                step == null || position(step) >= furthest.getOrDefault(job, 0),
+                SimCheck.RETURNED_OUTPUTS_ARE_USED,
+                job + " repeats steps although their results are back");
+    }
+
+    private static int position(StepSpec step) {
+        String from = new String(step.from().toByteArray(), StandardCharsets.UTF_8);
+        return from.isEmpty() ? 1 : Integer.parseInt(from);
+    }
+
+    boolean isPlanned(StepId step) {
+        return plans.containsKey(step);
     }
 
     private void planned(Event.StepPlanned event) {
@@ -111,8 +176,7 @@ final class StepChecker {
         results.computeIfPresent(step, (id, result) -> new Result(result.madeBy, layout.tasks(), result.parts));
         SimJobPlan job = Objects.requireNonNull(shadow.job(step.job())).plan();
         StepSpec later = live.get(step.job());
-        String from = later == null ? "" : new String(later.from().toByteArray(), StandardCharsets.UTF_8);
-        int position = from.isEmpty() ? 1 : Integer.parseInt(from);
+        int position = later == null ? 1 : position(later);
         MeasuredSize size =
                 SimSizing.size(job, DataPlane.reference(job).shuffled().get(position - 1));
         ReduceLayout expected = ReduceLayout.of(
@@ -129,9 +193,9 @@ final class StepChecker {
         }
     }
 
-    private void committed(AttemptId attempt) {
+    private void committed(AttemptId attempt, @Nullable WorkerRef holder) {
         Result result = results.get(attempt.task().step());
-        WorkerRef holder = shadow.holder(attempt);
+
         if (result != null && holder != null && result.madeBy == attempt.task().kind()) {
             result.parts.put(attempt.task().index(), new Part(attempt.number(), holder, false));
         }
@@ -166,6 +230,7 @@ final class StepChecker {
             ShadowState.require(isOwn, SimCheck.RESULTS_ARE_OF_ONE_JOB, step.id() + " reads the result of " + read);
         }
         numbers.put(step.id().job(), step.id().number());
+        current.put(step.id().job(), step.id());
         live.put(step.id().job(), step);
         shadow.open(step);
     }
@@ -178,7 +243,7 @@ final class StepChecker {
                 boolean isWhole = result != null
                         && result.parts.size() == result.size
                         && result.parts.values().stream()
-                                .allMatch(part -> part.isStored || shadow.isTrusted(part.holder));
+                                .allMatch(part -> part.isStored || shadow.keepsOutputs(part.holder));
                 ShadowState.require(
                         isWhole, SimCheck.STEPS_READ_WHOLE_RESULTS, step.id() + " may read " + read + ": " + result);
             }
@@ -224,7 +289,7 @@ final class StepChecker {
 
     /** Returns the job's last step, which produces its output. */
     StepId last(JobId job) {
-        return new StepId(job, numbers.getOrDefault(job, 1));
+        return current.getOrDefault(job, StepId.first(job));
     }
 
     /** Returns the number of map tasks in a step's plan. */

@@ -178,10 +178,20 @@ final class LocalWorkerEnvironment implements WorkerEnvironment, Closeable {
     }
 
     @Override
-    public void abandon(long epoch, Executor executor) {
+    public void keepOutputs() {
+        directory.keepOutputs();
+    }
+
+    /** Serves the outputs of earlier processes. Readers may ask for them before a leader has welcomed this one. */
+    void serve(WorkerToken self) {
+        identity = new ShuffleService.Identity(directory.clusterId(), self);
+    }
+
+    @Override
+    public void abandon(long epoch, @Nullable Executor executor) {
         identity = new ShuffleService.Identity(directory.clusterId(), WorkerToken.getDefaultInstance());
         cleaning.execute(() -> {
-            executor.close();
+            Optional.ofNullable(executor).ifPresent(Executor::close);
             clean("epoch " + epoch, () -> directory.forgetEpoch(epoch));
         });
     }

@@ -4,9 +4,11 @@ import com.codahale.metrics.Gauge;
 import com.codahale.metrics.MetricRegistry;
 import dev.jangada.api.internal.DaemonThreads;
 import dev.jangada.protocol.v1.WorkerDetails;
+import dev.jangada.protocol.v1.WorkerToken;
 import dev.jangada.worker.artifact.ArtifactCache;
 import dev.jangada.worker.attempt.AttemptNames;
 import dev.jangada.worker.local.HostId;
+import dev.jangada.worker.local.KeptOutputs;
 import dev.jangada.worker.local.WorkerDirectory;
 import dev.jangada.worker.local.WorkerDirectoryException;
 import dev.jangada.worker.session.MasterArtifacts;
@@ -100,7 +102,7 @@ public final class Worker implements AutoCloseable {
         try {
             offerMemory(configuration, directory);
             directory.useDisks(configuration.executors().disks());
-            worker = assemble(configuration, directory, address);
+            worker = assemble(configuration, directory, address, directory.recoverOutputs());
         } catch (WorkerDirectoryException e) {
             throw new WorkerStartException(String.valueOf(e.getMessage()), e);
         } finally {
@@ -151,7 +153,7 @@ public final class Worker implements AutoCloseable {
     }
 
     private static Worker assemble(
-            WorkerConfiguration configuration, WorkerDirectory directory, DataPortAddress address)
+            WorkerConfiguration configuration, WorkerDirectory directory, DataPortAddress address, KeptOutputs kept)
             throws WorkerStartException {
         MasterArtifacts source = new MasterArtifacts(
                 configuration.masters(),
@@ -161,6 +163,10 @@ public final class Worker implements AutoCloseable {
         String hostId = configuration.hostId().isEmpty() ? HostId.name() : configuration.hostId();
         LocalWorkerEnvironment workerEnvironment =
                 new LocalWorkerEnvironment(configuration, directory, artifacts, hostId);
+        workerEnvironment.serve(WorkerToken.newBuilder()
+                .setWorker(configuration.id())
+                .setEpoch(kept.epoch())
+                .build());
         ShuffleServer shuffle;
         try {
             shuffle = listen(address.bind(), workerEnvironment);
@@ -181,16 +187,17 @@ public final class Worker implements AutoCloseable {
         }
         MetricRegistry metrics = new MetricRegistry();
         metrics.register("worker.shuffle.bytes.served", (Gauge<Long>) workerEnvironment.shuffleService()::bytesServed);
-        WorkerCore.Identity self =
-                new WorkerCore.Identity(configuration.id(), UUID.randomUUID().toString(), details);
+        WorkerCore core = new WorkerCore(
+                new WorkerCore.Identity(configuration.id(), UUID.randomUUID().toString(), details),
+                directory.clusterId());
+        core.offer(kept.epoch(), kept.outputs());
         Telemetry telemetry = new Telemetry(
                 directory,
                 metrics,
                 workerEnvironment::measure,
                 workerEnvironment.refusals(),
                 workerEnvironment.security());
-        Session session = new Session(
-                new WorkerCore(self, directory.clusterId()), workerEnvironment, configuration.masters(), telemetry);
+        Session session = new Session(core, workerEnvironment, configuration.masters(), telemetry);
         source.follow(session);
         LOG.info(
                 "worker {} starts in {}: {} slots, shuffle at {}, masters {}",
@@ -261,7 +268,7 @@ public final class Worker implements AutoCloseable {
         CompletableFuture<Void> drained = session.drain();
         if (!waitFor(drained, configuration.drainGrace())) {
             LOG.warn(
-                    "worker {}: the grace period has ended; releasing the running attempts. Outputs that are not stored yet are lost:"
+                    "worker {}: the grace period has ended; releasing the running attempts. Outputs that are not stored yet are computed again unless it restarts soon:"
                             + " raise --drain-grace if tasks or uploads need longer",
                     configuration.id());
             session.releaseAll();

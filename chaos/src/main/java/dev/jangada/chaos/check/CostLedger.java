@@ -1,5 +1,6 @@
 package dev.jangada.chaos.check;
 
+import dev.jangada.chaos.fault.Impact;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -8,7 +9,8 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * Check I: no worker is fenced, and no finished task runs again, unless a fault touched that worker. Each loss is charged
+ * Check I: no worker is lost, and no finished task runs again, unless a fault touched that worker. A pause or a restart
+ * of up to 10 s explains no repeated task. Each loss is charged
  * to the latest fault that explains it. Used by one thread.
  *
  * <p>Times are measured on the observer's monotonic clock, from any origin. The cluster's own times are not used, because
@@ -24,6 +26,9 @@ public final class CostLedger {
     /** How long an overload of the machine still explains a loss after it has ended. */
     static final Duration OVERLOAD_EFFECT = Duration.ofSeconds(5);
 
+    /** Jobs wait at least this long for a worker that has its disk. */
+    static final Duration FREE_ABSENCE = Duration.ofSeconds(10);
+
     private static final int MAX_FAULTS = 20_000;
     private static final int MAX_LOSSES_PER_FAULT = 10_000;
 
@@ -35,14 +40,15 @@ public final class CostLedger {
     private static final class Account {
         private final String fault;
         private final Set<String> touched;
-        private final boolean allowsRollback;
+        private final Impact.Damage damage;
+        private boolean wasShort;
         private final List<Loss> losses = new ArrayList<>();
         private Optional<Duration> healed = Optional.empty();
 
-        Account(String fault, Set<String> touched, boolean allowsRollback) {
+        Account(String fault, Set<String> touched, Impact.Damage damage) {
             this.fault = fault;
             this.touched = Set.copyOf(touched);
-            this.allowsRollback = allowsRollback;
+            this.damage = damage;
         }
 
         boolean isOverAt(Duration time) {
@@ -51,7 +57,13 @@ public final class CostLedger {
         }
 
         boolean explains(Loss loss) {
-            if (loss.kind() == Loss.Kind.ROLLBACK && !allowsRollback) {
+            boolean isOfFinishedWork = loss.kind() == Loss.Kind.TASKS || loss.kind() == Loss.Kind.ROLLBACK;
+            boolean isAllowed = switch (damage) {
+                case ANY -> true;
+                case NO_ROLLBACK -> loss.kind() != Loss.Kind.ROLLBACK;
+                case ONLY_IF_LONG -> !isOfFinishedWork || (!wasShort && loss.mayBeGivenUp());
+            };
+            if (!isAllowed) {
                 return false;
             }
             return loss.workers().isEmpty() ? !touched.isEmpty() : !Collections.disjoint(touched, loss.workers());
@@ -75,21 +87,26 @@ public final class CostLedger {
      * @param touched the workers that it touches
      */
     public void began(String fault, Set<String> touched) {
-        began(fault, touched, true);
+        began(fault, touched, Impact.Damage.ANY);
     }
 
-    /** Records that a fault has begun, and whether it explains the rollback of a job. */
-    public void began(String fault, Set<String> touched, boolean allowsRollback) {
+    /** Records that a fault has begun, and which losses of finished work it explains. */
+    public void began(String fault, Set<String> touched, Impact.Damage damage) {
         if (accounts.size() == MAX_FAULTS) {
             accounts.remove(0);
         }
-        accounts.add(new Account(fault, touched, allowsRollback));
+        accounts.add(new Account(fault, touched, damage));
         findings.performed(Check.COST_IS_EXPLAINED);
     }
 
     /** Records that the latest fault was healed. */
     public void healed(Duration time) {
         accounts.get(accounts.size() - 1).healed = Optional.of(time);
+    }
+
+    /** Records how long the latest fault lasted, until all nodes were back. */
+    public void lasted(Duration time) {
+        accounts.get(accounts.size() - 1).wasShort = time.compareTo(FREE_ABSENCE) <= 0;
     }
 
     /**

@@ -25,7 +25,7 @@ public record Loss(Kind kind, int count, Set<String> workers, String text) {
 
     /** The kind of loss. */
     public enum Kind {
-        /** A worker was fenced. */
+        /** A worker was suspected or fenced. */
         FENCE,
         /** A running attempt was interrupted. This is reported, but needs no explanation. */
         ATTEMPT,
@@ -67,6 +67,11 @@ public record Loss(Kind kind, int count, Set<String> workers, String text) {
             case "ATTEMPT_FAILED" -> attempt.filter(loss -> !text.contains("FAILED (USER_CODE)"));
             default -> Optional.empty();
         };
+    }
+
+    /** Returns false if the record gives another cause than a job's wait for a worker. That of a reduce task gives none. */
+    boolean mayBeGivenUp() {
+        return workers.isEmpty() || text.contains("did not return in time");
     }
 
     private static int leadingNumber(String text) {

@@ -9,14 +9,24 @@ import java.util.Set;
  * The nodes that a fault affects. It determines which losses the fault explains, and whether jobs must make progress
  * during it. A fault of a master, or of all of its links, touches no worker.
  *
- * @param touched the nodes that may be fenced or lose finished work
+ * @param touched the nodes that may be suspected or lose finished work
  * @param unusable the nodes that are out of service
  * @param isSlowdown whether the nodes keep working, but too slowly for any deadline on progress
- * @param allowsRollback whether the touched nodes may lose the results of finished steps
+ * @param damage the finished work that the touched nodes may lose
  */
-public record Impact(Set<String> touched, Set<String> unusable, boolean isSlowdown, boolean allowsRollback) {
+public record Impact(Set<String> touched, Set<String> unusable, boolean isSlowdown, Damage damage) {
     /** The impact of an event that no node should notice for long, such as a transfer of leadership. */
     public static final Impact NONE = on(List.of());
+
+    /** The finished work that a fault may cost. */
+    public enum Damage {
+        /** Any output of the touched nodes. */
+        ANY,
+        /** Outputs of the current step, but no results of finished steps. */
+        NO_ROLLBACK,
+        /** None if the fault is over within 10 s. Otherwise the outputs that jobs have stopped waiting for. */
+        ONLY_IF_LONG
+    }
 
     /** Copies the sets. */
     public Impact {
@@ -31,19 +41,24 @@ public record Impact(Set<String> touched, Set<String> unusable, boolean isSlowdo
 
     /** Returns the impact of a fault that takes these nodes out of service. */
     public static Impact on(Collection<String> nodes) {
-        return new Impact(Set.copyOf(nodes), Set.copyOf(nodes), false, true);
+        return new Impact(Set.copyOf(nodes), Set.copyOf(nodes), false, Damage.ANY);
+    }
+
+    /** Returns the impact of a pause or a restart, after which these nodes still have their disks. */
+    public static Impact interrupting(Collection<String> nodes) {
+        return new Impact(Set.copyOf(nodes), Set.copyOf(nodes), false, Damage.ONLY_IF_LONG);
     }
 
     /** Returns the impact of a fault that slows down these nodes or their links. */
     public static Impact slowing(Collection<String> nodes) {
-        return new Impact(Set.copyOf(nodes), Set.of(), true, true);
+        return new Impact(Set.copyOf(nodes), Set.of(), true, Damage.ANY);
     }
 
     /** Returns a copy that also touches nodes that stay usable, such as the other end of a link between workers. */
     public Impact alsoTouching(Collection<String> nodes) {
         Set<String> all = new HashSet<>(touched);
         all.addAll(nodes);
-        return new Impact(all, unusable, isSlowdown, allowsRollback);
+        return new Impact(all, unusable, isSlowdown, damage);
     }
 
     /** Returns whether a majority of the masters and at least one worker remain, at full speed. */

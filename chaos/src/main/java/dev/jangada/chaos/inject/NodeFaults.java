@@ -115,7 +115,7 @@ public final class NodeFaults {
             target.kill(node);
         }
         String description = String.join(", ", nodes) + (nodes.size() == 1 ? " is killed" : " are killed");
-        return Optional.of(new Injection(description, Impact.on(nodes), () -> launch(nodes)));
+        return Optional.of(new Injection(description, Impact.interrupting(nodes), () -> launch(nodes)));
     }
 
     /**
@@ -187,14 +187,17 @@ public final class NodeFaults {
 
     /** Pauses a node with all of its child processes. */
     public Optional<Injection> pause(String node) {
-        return target.pause(node).map(resume -> new Injection(node + " is paused", Impact.on(node), resume));
+        return target.pause(node)
+                .map(resume -> new Injection(node + " is paused", Impact.interrupting(List.of(node)), resume));
     }
 
     private Optional<Injection> pauseServer(String worker) {
         return target.server(worker).map(List::of).map(server -> {
             Signals.stop(server);
             return new Injection(
-                    worker + " is paused, but its executors are not", Impact.on(worker), () -> Signals.resume(server));
+                    worker + " is paused, but its executors are not",
+                    Impact.interrupting(List.of(worker)),
+                    () -> Signals.resume(server));
         });
     }
 
@@ -230,7 +233,7 @@ public final class NodeFaults {
     private Optional<Injection> preempted(String worker, String how, Set<String> touched) {
         return Optional.of(new Injection(
                 worker + " is preempted " + how,
-                new Impact(touched, Set.of(worker), false, false),
+                new Impact(touched, Set.of(worker), false, Impact.Damage.NO_ROLLBACK),
                 () -> target.launch(worker)));
     }
 

@@ -146,7 +146,7 @@ final class FaultChecks implements FaultLoop.Observer, AutoCloseable {
         Set<String> touched = target.workers().stream()
                 .filter(injection.impact().touched()::contains)
                 .collect(Collectors.toSet());
-        costs.began(fault + ": " + description, touched, injection.impact().allowsRollback());
+        costs.began(fault + ": " + description, touched, injection.impact().damage());
     }
 
     /**
@@ -181,6 +181,7 @@ final class FaultChecks implements FaultLoop.Observer, AutoCloseable {
 
     @Override
     public void ended(PlannedFault fault) {
+        costs.lasted(timeline.elapsed().minus(began));
         if (episodes.size() == MAX_FAULTS) {
             episodes.remove(0);
         }

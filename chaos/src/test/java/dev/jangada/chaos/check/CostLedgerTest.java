@@ -3,6 +3,7 @@ package dev.jangada.chaos.check;
 import static java.time.Duration.ofSeconds;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.jangada.chaos.fault.Impact;
 import dev.jangada.console.view.explain.HistoryText;
 import dev.jangada.core.JobId;
 import dev.jangada.core.StepId;
@@ -58,8 +59,26 @@ class CostLedgerTest {
     }
 
     @Test
+    void pauseOfUpToTenSecondsExplainsNoRepeatedTask() {
+        Loss givenUp = new Loss(Loss.Kind.TASKS, 1, Set.of("w1"), "worker w1@1 did not return in time");
+        ledger.began("#1 pause of w1", Set.of("w1"), Impact.Damage.ONLY_IF_LONG);
+        ledger.lasted(ofSeconds(10));
+        ledger.charge(fence("w1"), Duration.ZERO);
+        assertThat(findings.violations()).isEmpty();
+        ledger.charge(givenUp, Duration.ZERO);
+        assertThat(findings.violations()).hasSize(1);
+
+        ledger.began("#2 pause of w1", Set.of("w1"), Impact.Damage.ONLY_IF_LONG);
+        ledger.lasted(ofSeconds(30));
+        ledger.charge(givenUp, Duration.ZERO);
+        assertThat(findings.violations()).hasSize(1);
+        ledger.charge(new Loss(Loss.Kind.TASKS, 1, Set.of("w1"), "worker w1@1 was fenced"), Duration.ZERO);
+        assertThat(findings.violations()).hasSize(2);
+    }
+
+    @Test
     void preemptionExplainsNoRollback() {
-        ledger.began("#1 preemption of w1", Set.of("w1"), false);
+        ledger.began("#1 preemption of w1", Set.of("w1"), Impact.Damage.NO_ROLLBACK);
         ledger.charge(fence("w1"), Duration.ZERO);
         ledger.charge(new Loss(Loss.Kind.TASKS, 1, Set.of("w1"), "an output was not stored yet"), Duration.ZERO);
         ledger.charge(new Loss(Loss.Kind.ROLLBACK, 1, Set.of("w1"), "rolled back"), Duration.ZERO);

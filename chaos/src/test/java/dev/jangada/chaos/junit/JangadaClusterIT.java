@@ -38,18 +38,18 @@ class JangadaClusterIT {
 
     @Test
     @Tag("nightly")
-    void aWorkerThatIsCutOffIsFencedAndItsWorkRunsElsewhere() {
-        long epoch = worker("w1").epoch();
+    void aWorkerThatIsCutOffIsSuspectedAndItsWorkRunsElsewhere() {
+
         JobHandle job = cluster.submit(pause("fenced", 4, 5000).withoutSpeculation());
         // A planning attempt may finish before the cut, and an attempt that a speculative one overtakes is not lost.
         cluster.awaitThat(
                 "w1 runs a task",
                 () -> job.status().state() == JobState.RUNNING && worker("w1").liveAttempts() > 0);
         cluster.cutOff("w1");
-        cluster.awaitThat("w1 is fenced", () -> worker("w1").state().equals("FENCED"));
+        cluster.awaitThat("w1 is suspected", () -> worker("w1").state().equals("SUSPECTED"));
         assertThat(job.await().attempts().lost()).isPositive();
         cluster.heal();
-        cluster.awaitThat("w1 is back", () -> worker("w1").epoch() > epoch);
+        cluster.awaitThat("w1 is back", () -> worker("w1").state().equals("ACTIVE"));
     }
 
     @Test

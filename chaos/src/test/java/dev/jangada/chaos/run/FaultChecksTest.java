@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Test;
 
 class FaultChecksTest {
     private static WorkerStatus worker(String id, int attempts, int outputs) {
-        return new WorkerStatus(id, 1, "ACTIVE", "", 2, attempts, outputs, true, Duration.ZERO, "");
+        return new WorkerStatus(id, 1, "ACTIVE", "", 2, attempts, outputs, true, Duration.ZERO, "", 0);
     }
 
     @Test

@@ -112,7 +112,7 @@ class ConnectivityIT {
         awaitOutput("status", "DEGRADED", pair);
         awaitOutput("events", pair);
         awaitOutput("jobs explain " + job.id(), "is cut off from");
-        assertThat(client.workers()).allMatch(worker -> worker.epoch() == 1, "was never fenced");
+        assertThat(client.workers()).allMatch(worker -> worker.recentLosses() == 0, "was never suspected");
 
         heal();
         JobHandle healed = pageRank("healed");

@@ -121,7 +121,7 @@ class PageRankOnHostsIT {
 
     /** Shows that the costs are really measured: this fault must cost something. */
     @Test
-    void workerCutFromAllMastersIsFencedAndItsWorkRunsAgain() throws Exception {
+    void workerCutFromAllMastersIsSuspectedAndItsWorkRunsAgain() throws Exception {
         Outcome outcome = trial.run((on, now) -> on.cut("w1", MASTERS));
         check("worker cut from all masters", outcome);
         assertThat(outcome.cost().count(Loss.Kind.FENCE)).isPositive();

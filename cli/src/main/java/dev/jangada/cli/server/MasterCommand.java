@@ -36,6 +36,9 @@ import picocli.CommandLine.TypeConversionException;
             "  jangada master --config master.properties --print-config"
         })
 public final class MasterCommand extends ServerCommand {
+    /** At this scale, an election takes about a minute, and a silent worker is suspected after five. */
+    private static final int MAX_TIMEOUT_SCALE = 60;
+
     private static final List<Setting> SETTINGS = List.of(
             Setting.of("id", "ID", "", "id of this master; must not change between starts"),
             Setting.of(
@@ -67,6 +70,11 @@ public final class MasterCommand extends ServerCommand {
                     "DURATION",
                     "30d",
                     "how long the summaries, failure logs and tokens of ended jobs are kept, up to 3,000 jobs and 16 MiB"),
+            Setting.of(
+                    "timeout-scale",
+                    "N",
+                    "1",
+                    "multiplies the timeouts of elections, workers and shuffles, for slow machines; give all masters the same value"),
             Setting.of("snapshot-entries", "N", "", "advanced: number of log entries between snapshots"),
             Setting.of(
                     "retained-entries",
@@ -128,8 +136,10 @@ public final class MasterCommand extends ServerCommand {
                 mode,
                 bindHost.orElse(null),
                 SecuritySetting.of(settings),
-                LeaderSettings.DEFAULT.keepingJobsFor(settings.parsed("job-retention", MasterCommand::retention)
-                        .orElse(Duration.ZERO)),
+                LeaderSettings.DEFAULT
+                        .scaled(timeoutScale(settings))
+                        .keepingJobsFor(settings.parsed("job-retention", MasterCommand::retention)
+                                .orElse(Duration.ZERO)),
                 snapshots(settings),
                 logFormat(settings),
                 FatalErrorHandler.haltProcess(),
@@ -150,6 +160,14 @@ public final class MasterCommand extends ServerCommand {
             throw new IllegalArgumentException(e.getMessage(), e);
         }
         throw new IllegalArgumentException("must be from 1m to " + MAX_RETENTION_DAYS + "d");
+    }
+
+    private static int timeoutScale(Settings settings) {
+        int scale = settings.number("timeout-scale", 1);
+        if (scale > MAX_TIMEOUT_SCALE) {
+            settings.problem("timeout-scale", "may be at most " + MAX_TIMEOUT_SCALE);
+        }
+        return Math.max(1, Math.min(scale, MAX_TIMEOUT_SCALE));
     }
 
     private static int logFormat(Settings settings) {

@@ -209,8 +209,8 @@ public final class MasterMetrics implements MonitoringEndpoints {
         text.add("jangada_workers_active", "Workers that accept new tasks.", () -> inState("ACTIVE"));
         ofWorker(
                 "jangada_worker_lost",
-                "1 for ten minutes after the worker is lost, or until it returns.",
-                worker -> worker.getState().equals("FENCED") ? 1 : 0);
+                "1 from when the worker is lost until it returns, for at least ten minutes.",
+                worker -> worker.getState().equals("SUSPECTED") ? 1 : 0);
         ofWorker(
                 "jangada_worker_recent_losses",
                 "Number of times the worker was lost in the last 15 minutes.",

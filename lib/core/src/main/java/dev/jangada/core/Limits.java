@@ -34,6 +34,9 @@ public final class Limits {
     public static final int SHARED_BYTES = 4 << 20;
     /** The maximum number of workers, including departed ones that are not yet forgotten. */
     public static final int WORKERS = 10_000;
+    /** The maximum number of outputs that a restarted worker offers. Further ones count as lost. */
+    public static final int OFFERED_OUTPUTS = 50_000;
+
     /** The maximum number of live attempts per slot of a worker. */
     public static final int ATTEMPTS_PER_SLOT = 64;
     /** The maximum number of slots of a worker. */

@@ -1,7 +1,7 @@
 package dev.jangada.core;
 
 /**
- * A worker id and an epoch. Epochs start at 1 and increase when the worker restarts or returns after being fenced.
+ * A worker id and an epoch. Epochs start at 1 and increase when the worker returns after being fenced, or without its outputs.
  *
  * <p>Together with an attempt id, this is the fencing token on every write of a worker.
  */

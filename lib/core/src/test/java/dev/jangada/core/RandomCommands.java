@@ -27,10 +27,12 @@ import dev.jangada.core.policy.Placement;
 import dev.jangada.core.policy.Uploads;
 import dev.jangada.core.state.Attempt;
 import dev.jangada.core.state.ClusterState;
+import dev.jangada.core.state.Job;
 import dev.jangada.core.state.Stage;
 import dev.jangada.core.state.Step;
 import dev.jangada.core.state.StepResult;
 import dev.jangada.core.state.Task;
+import dev.jangada.core.state.UndoneSteps;
 import dev.jangada.core.state.Worker;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -41,6 +43,7 @@ import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /** Generates random commands. Most are valid in the current state, some are stale, and some are never valid. */
 final class RandomCommands {
@@ -88,7 +91,7 @@ final class RandomCommands {
             return register();
         }
         if (dice < 13) {
-            return new Command.FenceWorker(anyWorker(), "drawn");
+            return ofLoss();
         }
         if (dice < 15) {
             return random.nextBoolean()
@@ -191,9 +194,40 @@ final class RandomCommands {
     /** Returns the report of a successful upload, if one is due. */
     Optional<Command> upload() {
         return state.workers().stream()
+                .filter(Worker::isTrusted)
                 .flatMap(worker -> Uploads.due(state, worker, 1).stream())
                 .findFirst()
                 .map(output -> new Command.ReportUpload(output.id(), output.worker(), UploadResult.STORED, ""));
+    }
+
+    /** Most losses are suspicions, and jobs often give up the outputs of a suspected worker. */
+    private Command ofLoss() {
+        for (Worker worker : state.suspected()) {
+            for (Job job : state.liveJobs()) {
+                if (worker.neededOutputs() > 0 && random.nextBoolean()) {
+                    return new Command.GiveUpOutputs(job.id(), worker.ref());
+                }
+            }
+        }
+        return random.nextInt(3) == 0
+                ? new Command.FenceWorker(anyWorker(), "drawn")
+                : new Command.SuspectWorker(anyWorker(), "drawn");
+    }
+
+    /** Returns most of the outputs that a worker holds or has given up. */
+    private List<AttemptId> keptOutputs(Worker worker) {
+        return state.liveJobs().stream()
+                .flatMap(job -> Stream.of(
+                        StepResult.recoverable(job.currentStep(), worker.ref()),
+                        job.undone().map(UndoneSteps::unstoredOutputs).orElse(List.of()),
+                        job.steps().stream()
+                                .flatMap(step -> Stream.of(TaskKind.MAP, TaskKind.REDUCE)
+                                        .flatMap(kind -> StepResult.outputs(step, kind).stream()))
+                                .toList()))
+                .flatMap(List::stream)
+                .filter(output -> random.nextInt(8) > 0)
+                .map(Attempt::id)
+                .toList();
     }
 
     Command register() {
@@ -209,6 +243,10 @@ final class RandomCommands {
                 1 + random.nextInt(2),
                 "test",
                 id.value().equals("w1"));
+        if (known.isPresent() && !same && random.nextBoolean()) {
+            return new Command.RegisterWorker(
+                    id, incarnation, profile, known.get().ref().epoch(), keptOutputs(known.get()));
+        }
         return new Command.RegisterWorker(id, incarnation, same ? known.get().profile() : profile);
     }
 

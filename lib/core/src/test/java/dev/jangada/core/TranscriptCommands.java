@@ -69,8 +69,10 @@ final class TranscriptCommands {
                         rest.get(1),
                         text(rest, 2),
                         words.get(0).equals("record-end")));
-            case "fence-with-log" ->
-                new Command.FenceWorker(
+            case "suspect" -> new Command.SuspectWorker(worker(rest.get(0)), text(rest, 1));
+            case "give-up" -> new Command.GiveUpOutputs(new JobId(rest.get(0)), worker(rest.get(1)));
+            case "suspect-with-log" ->
+                new Command.SuspectWorker(
                         worker(rest.get(0)), "silent", List.of(new LogTail(attempt(rest.get(1)), text(rest, 2))));
             case "fence" -> new Command.FenceWorker(worker(rest.get(0)), text(rest, 1));
             case "retire" -> new Command.RetireWorker(new WorkerId(rest.get(0)));
@@ -211,7 +213,12 @@ final class TranscriptCommands {
                 number(words, "slots", 2),
                 "test",
                 words.contains("preemptible"));
-        return new Command.RegisterWorker(new WorkerId(words.get(0)), words.get(1), profile);
+        List<AttemptId> kept = words.stream()
+                .filter(word -> word.startsWith("job-"))
+                .map(TranscriptCommands::attempt)
+                .toList();
+        return new Command.RegisterWorker(
+                new WorkerId(words.get(0)), words.get(1), profile, number(words, "epoch", 0), kept);
     }
 
     private static Command splits(AttemptId attempt, WorkerRef worker, List<String> words) {

@@ -21,6 +21,7 @@ import dev.jangada.protocol.v1.FailAttemptCommand;
 import dev.jangada.protocol.v1.FenceWorkerCommand;
 import dev.jangada.protocol.v1.ForgetJobCommand;
 import dev.jangada.protocol.v1.ForgetWorkerCommand;
+import dev.jangada.protocol.v1.GiveUpOutputsCommand;
 import dev.jangada.protocol.v1.LoggedCommand;
 import dev.jangada.protocol.v1.PauseJobCommand;
 import dev.jangada.protocol.v1.RaiseFormatCommand;
@@ -38,6 +39,7 @@ import dev.jangada.protocol.v1.SetPriorityCommand;
 import dev.jangada.protocol.v1.StartAttemptCommand;
 import dev.jangada.protocol.v1.SubmitJobCommand;
 import dev.jangada.protocol.v1.SummarizeJobCommand;
+import dev.jangada.protocol.v1.SuspectWorkerCommand;
 import dev.jangada.protocol.v1.TimeOutAttemptCommand;
 import java.util.ArrayList;
 import java.util.List;
@@ -80,11 +82,9 @@ public final class CommandCodec {
                 new Command.Revoke(
                         logged.getRevoke().getSubject(), logged.getRevoke().getIssuedBeforeMillis());
             case RECORD_EVENT -> new Command.RecordEvent(AccountingCodec.decode(logged.getRecordEvent()));
-            case FENCE_WORKER ->
-                new Command.FenceWorker(
-                        IdCodec.decode(logged.getFenceWorker().getWorker()),
-                        logged.getFenceWorker().getReason(),
-                        AttemptCodec.decodeLogs(logged.getFenceWorker().getLogsList()));
+            case SUSPECT_WORKER -> decode(logged.getSuspectWorker());
+            case GIVE_UP_OUTPUTS -> decode(logged.getGiveUpOutputs());
+            case FENCE_WORKER -> decode(logged.getFenceWorker());
             case RETIRE_WORKER ->
                 new Command.RetireWorker(IdCodec.worker(logged.getRetireWorker().getWorker()));
             case FORGET_WORKER ->
@@ -177,7 +177,24 @@ public final class CommandCodec {
         return new Command.RegisterWorker(
                 IdCodec.worker(command.getWorker()),
                 command.getIncarnation(),
-                WorkerCodec.decode(command.getDetails()));
+                WorkerCodec.decode(command.getDetails()),
+                command.getKeptEpoch(),
+                IdCodec.decode(command.getKeptOutputsList()));
+    }
+
+    private static Command decode(SuspectWorkerCommand command) throws MalformedMessageException {
+        return new Command.SuspectWorker(
+                IdCodec.decode(command.getWorker()),
+                command.getReason(),
+                AttemptCodec.decodeLogs(command.getLogsList()));
+    }
+
+    private static Command decode(GiveUpOutputsCommand command) throws MalformedMessageException {
+        return new Command.GiveUpOutputs(IdCodec.job(command.getJob()), IdCodec.decode(command.getWorker()));
+    }
+
+    private static Command decode(FenceWorkerCommand command) throws MalformedMessageException {
+        return new Command.FenceWorker(IdCodec.decode(command.getWorker()), command.getReason());
     }
 
     private static Command decode(AssignAttemptCommand command) throws MalformedMessageException {
@@ -250,6 +267,10 @@ public final class CommandCodec {
                     .setRegisterWorker(RegisterWorkerCommand.newBuilder()
                             .setWorker(command.worker().value())
                             .setIncarnation(command.incarnation())
+                            .setKeptEpoch(command.keptEpoch())
+                            .addAllKeptOutputs(command.keptOutputs().stream()
+                                    .map(IdCodec::encode)
+                                    .toList())
                             .setDetails(WorkerCodec.encode(command.profile())))
                     .build();
         }
@@ -263,12 +284,30 @@ public final class CommandCodec {
         }
 
         @Override
-        public LoggedCommand fenceWorker(Command.FenceWorker command) {
+        public LoggedCommand suspectWorker(Command.SuspectWorker command) {
             return LoggedCommand.newBuilder()
-                    .setFenceWorker(FenceWorkerCommand.newBuilder()
+                    .setSuspectWorker(SuspectWorkerCommand.newBuilder()
                             .addAllLogs(command.logs().stream()
                                     .map(AttemptCodec::encode)
                                     .toList())
+                            .setWorker(IdCodec.encode(command.worker()))
+                            .setReason(command.reason()))
+                    .build();
+        }
+
+        @Override
+        public LoggedCommand giveUpOutputs(Command.GiveUpOutputs command) {
+            return LoggedCommand.newBuilder()
+                    .setGiveUpOutputs(GiveUpOutputsCommand.newBuilder()
+                            .setJob(command.job().value())
+                            .setWorker(IdCodec.encode(command.worker())))
+                    .build();
+        }
+
+        @Override
+        public LoggedCommand fenceWorker(Command.FenceWorker command) {
+            return LoggedCommand.newBuilder()
+                    .setFenceWorker(FenceWorkerCommand.newBuilder()
                             .setWorker(IdCodec.encode(command.worker()))
                             .setReason(command.reason()))
                     .build();

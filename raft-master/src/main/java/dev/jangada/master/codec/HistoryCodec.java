@@ -11,6 +11,7 @@ import dev.jangada.protocol.v1.SavedJobStateChanged;
 import dev.jangada.protocol.v1.SavedJoinSplit;
 import dev.jangada.protocol.v1.SavedLeaderChanged;
 import dev.jangada.protocol.v1.SavedOutputsLost;
+import dev.jangada.protocol.v1.SavedOutputsRestored;
 import dev.jangada.protocol.v1.SavedRecordSkipped;
 import dev.jangada.protocol.v1.SavedRollback;
 import dev.jangada.protocol.v1.SavedSpeculationStarted;
@@ -141,6 +142,14 @@ final class HistoryCodec {
         }
 
         @Override
+        public SavedHistoryEntry.Builder outputsRestored(JobHistoryEvent.OutputsRestored event) {
+            return saved.setOutputsRestored(SavedOutputsRestored.newBuilder()
+                    .setHolder(IdCodec.encode(event.holder()))
+                    .setTasks(event.tasks())
+                    .setPosition(event.position()));
+        }
+
+        @Override
         public SavedHistoryEntry.Builder joinSplit(JobHistoryEvent.JoinSplit event) {
             return saved.setJoinSplit(SavedJoinSplit.newBuilder()
                     .setStep(event.step().value())
@@ -175,6 +184,7 @@ final class HistoryCodec {
                         entry.getSpeculationStarted().getReason());
             case ATTEMPT_ENDED -> decode(entry.getAttemptEnded());
             case OUTPUTS_LOST -> decode(entry.getOutputsLost());
+            case OUTPUTS_RESTORED -> decode(entry.getOutputsRestored());
             case TASK_REQUEUED -> decode(entry.getTaskRequeued());
             case RECORD_SKIPPED -> decode(entry.getRecordSkipped());
             case SUSPENSION_CHANGED -> new JobHistoryEvent.SuspensionChanged(entry.getSuspensionChanged());
@@ -199,6 +209,11 @@ final class HistoryCodec {
 
     private static JobHistoryEvent decode(SavedJoinSplit split) throws MalformedMessageException {
         return new JobHistoryEvent.JoinSplit(IdCodec.step(split.getStep()), split.getRanges(), split.getTasks());
+    }
+
+    private static JobHistoryEvent decode(SavedOutputsRestored restored) throws MalformedMessageException {
+        return new JobHistoryEvent.OutputsRestored(
+                IdCodec.decode(restored.getHolder()), restored.getTasks(), restored.getPosition());
     }
 
     private static JobHistoryEvent decode(SavedOutputsLost lost) throws MalformedMessageException {

@@ -10,6 +10,8 @@ import dev.jangada.core.WorkerRef;
 import dev.jangada.protocol.v1.AttemptRef;
 import dev.jangada.protocol.v1.TaskStage;
 import dev.jangada.protocol.v1.WorkerToken;
+import java.util.ArrayList;
+import java.util.List;
 
 /** Converts ids and fencing tokens to and from protobuf. */
 public final class IdCodec {
@@ -50,6 +52,14 @@ public final class IdCodec {
     public static AttemptId decode(AttemptRef ref) throws MalformedMessageException {
         TaskId task = task(ref.getJob(), ref.getStage(), ref.getIndex());
         return MalformedMessageException.checked("attempt id", () -> task.attempt(ref.getNumber()));
+    }
+
+    public static List<AttemptId> decode(List<AttemptRef> refs) throws MalformedMessageException {
+        List<AttemptId> attempts = new ArrayList<>(refs.size());
+        for (AttemptRef ref : refs) {
+            attempts.add(decode(ref));
+        }
+        return attempts;
     }
 
     public static WorkerToken encode(WorkerRef worker) {

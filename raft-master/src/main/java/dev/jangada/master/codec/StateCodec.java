@@ -32,7 +32,6 @@ import dev.jangada.protocol.v1.SavedJob;
 import dev.jangada.protocol.v1.SavedRevocation;
 import dev.jangada.protocol.v1.SavedStage;
 import dev.jangada.protocol.v1.SavedState;
-import dev.jangada.protocol.v1.SavedStep;
 import dev.jangada.protocol.v1.SavedTask;
 import dev.jangada.protocol.v1.SavedTaskState;
 import dev.jangada.protocol.v1.SavedTerm;
@@ -121,6 +120,7 @@ public final class StateCodec {
                         .setRecords(output.records())
                         .setBytes(output.bytes()));
         job.steps().forEach(step -> saved.addSteps(StepCodec.encode(step)));
+        job.undone().map(StepCodec::encode).ifPresent(saved::setUndone);
         for (StageImage stage : job.stages()) {
             saved.addStages(encode(stage));
         }
@@ -195,6 +195,7 @@ public final class StateCodec {
                 .setStored(attempt.isStored())
                 .setUploadFailures(attempt.uploadFailures())
                 .setHoldsCommitRight(attempt.holdsCommitRight())
+                .setRecoverable(attempt.isRecoverable())
                 .setConsumedVersion(attempt.consumedVersion())
                 .setRunMillis(attempt.statistics().runMillis())
                 .addAllCounters(attempt.counters());
@@ -271,10 +272,6 @@ public final class StateCodec {
     private static JobImage decode(SavedJob job) throws MalformedMessageException {
         Optional<FailureCause> failureCause =
                 job.hasFailureCause() ? Optional.of(decode(job.getFailureCause())) : Optional.empty();
-        List<ClusterImage.StepImage> steps = new ArrayList<>(job.getStepsCount());
-        for (SavedStep step : job.getStepsList()) {
-            steps.add(StepCodec.decode(step));
-        }
         List<FailedAttempt> failures = new ArrayList<>(job.getRecentFailuresCount());
         for (SavedFailedAttempt failure : job.getRecentFailuresList()) {
             failures.add(new FailedAttempt(
@@ -296,7 +293,7 @@ public final class StateCodec {
                 job.getIncarnation(),
                 job.getStartedMillis(),
                 job.getEndedMillis(),
-                steps,
+                StepCodec.decodeSteps(job.getStepsList()),
                 decodeStages(job.getStagesList()),
                 job.getFailovers(),
                 StepCodec.decode(job.getCounts()),
@@ -309,7 +306,8 @@ public final class StateCodec {
                 ResumeCodec.decode(job.getResume()),
                 Optional.of(job.getSummarized())
                         .filter(output -> job.hasSummarized())
-                        .map(output -> new OutputTotals(output.getParts(), output.getRecords(), output.getBytes())));
+                        .map(output -> new OutputTotals(output.getParts(), output.getRecords(), output.getBytes())),
+                job.hasUndone() ? Optional.of(StepCodec.decode(job.getUndone())) : Optional.empty());
     }
 
     static FailureCause decode(SavedFailureCause failureCause) throws MalformedMessageException {
@@ -384,7 +382,8 @@ public final class StateCodec {
                 AccountingCodec.statistics(attempt.getRunMillis(), attempt.getHotKey(), attempt.getUsage()),
                 attempt.getStored(),
                 attempt.getUploadFailures(),
-                attempt.getHoldsCommitRight());
+                attempt.getHoldsCommitRight(),
+                attempt.getRecoverable());
     }
 
     static Optional<Failure.Kind> decodeFailure(FailureKind kind) throws MalformedMessageException {

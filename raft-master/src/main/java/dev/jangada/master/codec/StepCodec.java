@@ -4,6 +4,7 @@ import dev.jangada.core.CounterSet;
 import dev.jangada.core.StepId;
 import dev.jangada.core.command.NextStep;
 import dev.jangada.core.state.ClusterImage.StepImage;
+import dev.jangada.core.state.ClusterImage.UndoneImage;
 import dev.jangada.core.value.FetchFailure;
 import dev.jangada.core.value.JobCounts;
 import dev.jangada.core.value.StepSpec;
@@ -13,6 +14,7 @@ import dev.jangada.protocol.v1.SavedCounts;
 import dev.jangada.protocol.v1.SavedFetchFailure;
 import dev.jangada.protocol.v1.SavedStep;
 import dev.jangada.protocol.v1.SavedStepsTaken;
+import dev.jangada.protocol.v1.SavedUndoneSteps;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -81,6 +83,29 @@ final class StepCodec {
                 decode(step.getCounts()),
                 SizingCodec.decode(step.getShuffle()),
                 fetchFailures);
+    }
+
+    static List<StepImage> decodeSteps(List<SavedStep> saved) throws MalformedMessageException {
+        List<StepImage> steps = new ArrayList<>(saved.size());
+        for (SavedStep step : saved) {
+            steps.add(decode(step));
+        }
+        return steps;
+    }
+
+    static SavedUndoneSteps encode(UndoneImage undone) {
+        return SavedUndoneSteps.newBuilder()
+                .addAllSteps(undone.steps().stream().map(StepCodec::encode).toList())
+                .setStepsTaken(encode(undone.taken()))
+                .setCheckpoints(CheckpointCodec.encode(undone.checkpoints()))
+                .build();
+    }
+
+    static UndoneImage decode(SavedUndoneSteps undone) throws MalformedMessageException {
+        return new UndoneImage(
+                decodeSteps(undone.getStepsList()),
+                decode(undone.getStepsTaken()),
+                CheckpointCodec.decode(undone.getCheckpoints()));
     }
 
     static SavedCounts encode(JobCounts counts) {

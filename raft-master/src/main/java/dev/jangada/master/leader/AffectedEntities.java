@@ -20,6 +20,8 @@ import java.util.Set;
 final class AffectedEntities implements Event.Visitor {
     private final Set<WorkerId> workers = new HashSet<>();
     private final Set<WorkerRef> fenced = new HashSet<>();
+    private final Set<WorkerRef> joined = new HashSet<>();
+    private final Set<WorkerRef> suspected = new HashSet<>();
     private final Set<WorkerId> retired = new HashSet<>();
     private final Set<JobId> jobs = new HashSet<>();
     private final Set<JobId> moved = new HashSet<>();
@@ -28,6 +30,7 @@ final class AffectedEntities implements Event.Visitor {
     private final List<AttemptId> ended = new ArrayList<>();
     private int assigned;
     private boolean isResultAwaited;
+    private boolean haveSuspicionsChanged;
 
     /** Returns the workers that received attempts or changed state. */
     Set<WorkerId> workers() {
@@ -37,6 +40,21 @@ final class AffectedEntities implements Event.Visitor {
     /** Returns the worker epochs that are no longer valid. */
     Set<WorkerRef> fenced() {
         return fenced;
+    }
+
+    /** Returns the workers that began an epoch, or returned to one. */
+    Set<WorkerRef> joined() {
+        return joined;
+    }
+
+    /** Returns the workers that became suspected. Some may have returned since. */
+    Set<WorkerRef> suspected() {
+        return suspected;
+    }
+
+    /** Returns whether the set of suspected workers has changed. */
+    boolean haveSuspicionsChanged() {
+        return haveSuspicionsChanged;
     }
 
     /** Returns the workers that were retired. */
@@ -320,6 +338,7 @@ final class AffectedEntities implements Event.Visitor {
 
     @Override
     public void workerRegistered(Event.WorkerRegistered event) {
+        joined.add(event.worker());
         workers.add(event.worker().worker());
     }
 
@@ -334,7 +353,31 @@ final class AffectedEntities implements Event.Visitor {
     }
 
     @Override
+    public void workerSuspected(Event.WorkerSuspected event) {
+        suspected.add(event.worker());
+        haveSuspicionsChanged = true;
+    }
+
+    @Override
+    public void workerReturned(Event.WorkerReturned event) {
+        joined.add(event.worker());
+        workers.add(event.worker().worker());
+        haveSuspicionsChanged = true;
+    }
+
+    @Override
+    public void recoveryChanged(Event.OfRecovery event) {
+        jobs.add(event.job());
+        if (event instanceof Event.UndoneStepsReleased released) {
+            known.addAll(released.steps());
+        } else if (event instanceof Event.OutputsRestored restored) {
+            restored.outputs().forEach(output -> mapped.add(output.task().step()));
+        }
+    }
+
+    @Override
     public void workerFenced(Event.WorkerFenced event) {
+        haveSuspicionsChanged = true;
         fenced.add(event.worker());
     }
 

@@ -13,6 +13,7 @@ import java.util.Optional;
  */
 final class CommandSize {
     private static final int SMALL = 200;
+    private static final int ATTEMPT_ID = 40;
 
     private CommandSize() {}
 
@@ -32,9 +33,12 @@ final class CommandSize {
         if (command instanceof Command.TimeOutAttempt silent) {
             return SMALL + of(silent.logTail());
         }
-        if (command instanceof Command.FenceWorker fence) {
+        if (command instanceof Command.RegisterWorker register) {
+            return SMALL + ATTEMPT_ID * register.keptOutputs().size();
+        }
+        if (command instanceof Command.SuspectWorker suspect) {
             return SMALL
-                    + fence.logs().stream()
+                    + suspect.logs().stream()
                             .mapToInt(log -> SMALL + of(log.text()))
                             .sum();
         }

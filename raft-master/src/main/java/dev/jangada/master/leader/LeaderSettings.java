@@ -6,8 +6,8 @@ import java.time.Duration;
 /**
  * The timeouts and limits of a leader.
  *
- * @param lease how long a worker may be silent before it is fenced
- * @param detachedGrace how long a worker whose stream broke has to reconnect before it is fenced
+ * @param lease how long a worker may be silent before it is suspected
+ * @param detachedGrace how long a worker whose stream broke has to reconnect before it is suspected
  * @param heartbeat the interval at which an idle worker reports
  * @param tick the interval at which time-based policies run
  * @param waitingCommands the maximum number of client commands that may be pending
@@ -40,5 +40,39 @@ public record LeaderSettings(
     public LeaderSettings keepingJobsFor(Duration time) {
         return new LeaderSettings(
                 lease, detachedGrace, heartbeat, tick, waitingCommands, retention.keepingJobsFor(time.toMillis()));
+    }
+
+    /** Returns a copy in which workers have {@code factor} times as long to answer. Heartbeats stay as frequent. */
+    public LeaderSettings scaled(int factor) {
+        return new LeaderSettings(
+                lease.multipliedBy(factor),
+                detachedGrace.multipliedBy(factor),
+                heartbeat,
+                tick,
+                waitingCommands,
+                retention);
+    }
+
+    /** Returns the factor by which these timeouts exceed the defaults. It is at least 1. */
+    public int scale() {
+        return (int) Math.max(1, lease.dividedBy(DEFAULT.lease));
+    }
+
+    /** Returns how long a new leader waits for the workers: 10 s by default. A busy worker may need several Hellos. */
+    Duration electionGrace() {
+        return lease.multipliedBy(2);
+    }
+
+    /**
+     * Returns the least time that a job waits for the outputs of a suspected worker: 9.5 s by default. A pause of 10 s
+     * then repeats no finished task, and a worker that is really gone costs less than 10 s more.
+     */
+    Duration minOutputWait() {
+        return lease.multipliedBy(19).dividedBy(10);
+    }
+
+    /** Returns the most time that a job waits for those outputs: 2 minutes by default, like Spark for an executor. */
+    Duration maxOutputWait() {
+        return lease.multipliedBy(24);
     }
 }

@@ -167,7 +167,22 @@ public final class LeaderTerm {
         sessions.remove(channel).ifPresent(worker -> LOG.info("worker={} term={} is detached", worker, term));
         // The grace period for reconnecting starts now, even if the worker disconnected before its Welcome.
         speaker.filter(worker -> sessions.of(worker).isEmpty())
-                .ifPresent(worker -> soft.heard(worker, false, clock.getAsLong()));
+                .ifPresent(worker -> soft.heard(worker, false, graceBegins(worker)));
+    }
+
+    /** A keep-alive closes the stream of a silent worker. That must not shorten a lease that is longer. */
+    private long graceBegins(WorkerId worker) {
+        LeaderSettings settings = context.settings();
+        long now = clock.getAsLong();
+        return soft.contact(worker)
+                .filter(last -> last.isAttached() && !health.isRunning(worker))
+                .map(last -> Math.max(
+                        now,
+                        last.heardMillis()
+                                + settings.lease()
+                                        .minus(settings.detachedGrace())
+                                        .toMillis()))
+                .orElse(now);
     }
 
     /** Ends the term. All worker streams are closed, and pending commands fail with {@code why}. */
@@ -185,13 +200,25 @@ public final class LeaderTerm {
         sessions.fence(worker);
     }
 
+    /** Closes the session of a suspected worker. If the worker is alive, it then registers again. */
+    private void suspected(WorkerRef worker) {
+        if (core.read(
+                state -> state.trusted(worker).isEmpty())) { // A restart is suspected and returns in one decision.
+            sessions.of(worker).map(WorkerSession::channel).ifPresent(channel -> {
+                soft.detached(worker.worker());
+                sessions.remove(channel);
+                channel.end();
+            });
+        }
+    }
+
     private void register(WorkerSession session) {
-        Command register = new Command.RegisterWorker(session.worker(), session.incarnation(), session.profile());
+        Command register = session.registration();
         sessions.add(session);
         // Record the contact before registering. Otherwise:
         //  1. The previous process of this worker was last heard more than a lease ago.
         //  2. The registration is applied, and the worker has a new epoch.
-        //  3. A tick runs before the loop learns of that. It sees the old contact and fences the new epoch.
+        //  3. A tick runs before the loop learns of that. It sees the old contact and suspects the new process.
         soft.heard(session.worker(), false, clock.getAsLong());
         proposals.add(register, (decision, applied) -> welcome(session, decision));
     }
@@ -333,6 +360,8 @@ public final class LeaderTerm {
             }
             meters.commands().mark(applied.decisions().size());
             meters.assignments().mark(touched.assigned());
+            touched.joined().forEach(scheduler::joined);
+            touched.suspected().forEach(LeaderTerm.this::suspected);
             touched.fenced().forEach(LeaderTerm.this::fenced);
             sessions.markDirty(touched);
             touched.ended().forEach(soft::ended);
@@ -360,11 +389,15 @@ public final class LeaderTerm {
 
             } else if (fact instanceof Event.UploadFailed failed) {
                 LOG.warn("attempt={} term={} could not store its output: {}", failed.output(), term, failed.cause());
-            } else if (fact instanceof Event.WorkerFenced fenced) {
+            } else if (fact instanceof Event.WorkerSuspected suspected) {
                 // A restart is routine. It happens whenever an embedded run is resumed.
-                boolean isRestart = fenced.reason().startsWith("a new process");
+                boolean isRestart = suspected.reason().startsWith("its process restarted");
                 (isRestart ? LOG.atInfo() : LOG.atWarn())
-                        .log("worker={} term={} is fenced: {}", fenced.worker(), term, fenced.reason());
+                        .log("worker={} term={} is suspected: {}", suspected.worker(), term, suspected.reason());
+            } else if (fact instanceof Event.WorkerReturned returned) {
+                LOG.info("worker={} term={} has returned with its outputs", returned.worker(), term);
+            } else if (fact instanceof Event.WorkerFenced fenced) {
+                LOG.info("worker={} term={} is fenced: {}", fenced.worker(), term, fenced.reason());
             }
         }
 

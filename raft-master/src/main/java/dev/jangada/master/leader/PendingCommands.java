@@ -144,15 +144,18 @@ final class PendingCommands {
                 : null;
     }
 
-    /**
-     * Returns the key for detecting duplicates. A timeout is keyed by its attempt, because its duration keeps growing.
-     */
+    /** Returns the key for detecting duplicates. Timeouts and suspicions name a duration that keeps growing. */
     private static Object key(Command command) {
+        if (command instanceof Command.SuspectWorker suspect) {
+            return suspect.worker();
+        }
         return command instanceof Command.TimeOutAttempt timeOut ? timeOut.attempt() : command;
     }
 
     private static boolean isOfPolicy(Command command) {
-        return command instanceof Command.FenceWorker
+        return command instanceof Command.SuspectWorker
+                || command instanceof Command.GiveUpOutputs
+                || command instanceof Command.FenceWorker
                 || command instanceof Command.RegisterWorker
                 || command instanceof Command.RetireWorker
                 || command instanceof Command.ForgetWorker

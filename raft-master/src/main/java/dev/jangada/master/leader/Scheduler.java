@@ -15,6 +15,7 @@ import dev.jangada.core.lifecycle.WorkerState;
 import dev.jangada.core.policy.Availability;
 import dev.jangada.core.policy.Exclusion;
 import dev.jangada.core.policy.Liveness;
+import dev.jangada.core.policy.OutputWait;
 import dev.jangada.core.policy.Placement;
 import dev.jangada.core.policy.QueueDepth;
 import dev.jangada.core.policy.Retention;
@@ -45,7 +46,7 @@ import java.util.function.LongSupplier;
  * <p>Owned by the leader loop. {@link #atTick}, {@link #place} and {@link #preempt} run under the state lock.
  */
 final class Scheduler implements WorkerReports.Listener {
-    /** Maximum number of log tails to save when a worker is fenced. A job keeps no more than this. */
+    /** Maximum number of log tails to save when a worker is suspected. A job keeps no more than this. */
     private static final int LOGS_KEPT = Limits.RECENT_FAILURES;
 
     /** Maximum number of assignments per round. If a round reaches it, another round follows. */
@@ -69,6 +70,11 @@ final class Scheduler implements WorkerReports.Listener {
     private final LongSupplier wallClock;
     private final Liveness liveness;
     private final Retention retention;
+    private final OutputWait outputWait;
+    /** The workers that have joined or returned in the grace period of the election. They had no earlier leader to lose. */
+    private final Set<WorkerRef> newcomers = new HashSet<>();
+
+    private final long electionGraceUntil;
     private final long leaseMillis;
     private final long tickMillis;
     private final Map<StepId, Map<TaskKind, Double>> meanRunMillis = new HashMap<>();
@@ -76,7 +82,7 @@ final class Scheduler implements WorkerReports.Listener {
     /** The availability from which {@link #exclusion} was computed. */
     private Availability availability = Availability.ALL;
 
-    private long fencingSuspendedUntil;
+    private long graceUntil = Long.MIN_VALUE;
     private long cutOffUntil = Long.MIN_VALUE;
     private long lastTickMillis;
     private int ticks;
@@ -100,9 +106,11 @@ final class Scheduler implements WorkerReports.Listener {
         this.leaseMillis = settings.lease().toMillis();
         this.tickMillis = settings.tick().toMillis();
         this.liveness = new Liveness(leaseMillis, settings.detachedGrace().toMillis());
-        // A new leader has heard from no worker yet. Without a grace period, its first tick would fence them all, and
-        // every failover would discard their map outputs.
-        this.fencingSuspendedUntil = soft.readyAtMillis() + leaseMillis;
+        this.outputWait = new OutputWait(
+                settings.minOutputWait().toMillis(), settings.maxOutputWait().toMillis());
+
+        this.electionGraceUntil =
+                soft.readyAtMillis() + settings.electionGrace().toMillis();
         this.lastTickMillis = soft.readyAtMillis();
     }
 
@@ -111,14 +119,23 @@ final class Scheduler implements WorkerReports.Listener {
         cutOffUntil = Long.MIN_VALUE;
     }
 
-    /** Returns the commands that depend on time: fencing, speculative attempts, timeouts and retention. */
+    /** Records that a worker has joined or returned in this term. */
+    void joined(WorkerRef worker) {
+        if (clock.getAsLong() < electionGraceUntil) {
+            newcomers.add(worker);
+        }
+    }
+
+    /** Returns the commands that depend on time: suspicions, speculative attempts, timeouts and retention. */
     List<Command> atTick(ClusterState state, long nowMillis) {
         // A late tick means that this process was paused, so the workers' silence proves nothing:
         //  1. The leader pauses for longer than a lease, and no other master takes over.
         //  2. The workers' heartbeats wait in its sockets.
-        //  3. This tick runs before they are read, and could fence healthy workers.
-        if (nowMillis - lastTickMillis > Math.max(2 * tickMillis, leaseMillis / 4)) {
-            fencingSuspendedUntil = Math.max(fencingSuspendedUntil, nowMillis + leaseMillis);
+        //  3. This tick runs before they are read, and could suspect healthy workers.
+        long passedMillis = nowMillis - lastTickMillis;
+        boolean isLate = passedMillis > Math.max(2 * tickMillis, leaseMillis / 4);
+        if (isLate) {
+            graceUntil = Math.max(graceUntil, nowMillis + leaseMillis);
         }
         lastTickMillis = nowMillis;
         Map<WorkerId, Liveness.LastContact> seen = new HashMap<>();
@@ -134,12 +151,17 @@ final class Scheduler implements WorkerReports.Listener {
             cutOffUntil = nowMillis + liveness.maxCutOffMillis();
         }
         if (nowMillis < cutOffUntil) {
-            fencingSuspendedUntil = nowMillis + leaseMillis;
+            graceUntil = Math.max(graceUntil, nowMillis + leaseMillis);
         }
         List<Command> wanted = new ArrayList<>();
-        for (Command.FenceWorker fence : liveness.overdue(state, seen, fencingSuspendedUntil, nowMillis)) {
-            wanted.add(new Command.FenceWorker(fence.worker(), fence.reason(), logsOf(state, fence.worker())));
+        for (Command.SuspectWorker overdue : liveness.overdue(state, seen, graceUntil, nowMillis)) {
+            if (!isFindingTheLeader(overdue.worker(), nowMillis)) {
+                wanted.add(
+                        new Command.SuspectWorker(overdue.worker(), overdue.reason(), logsOf(state, overdue.worker())));
+            }
         }
+        boolean couldCompute = !isLate && !state.suspected().isEmpty() && hasRunningWorker(state);
+        wanted.addAll(outputWait.expired(state, couldCompute ? passedMillis : 0));
         wanted.addAll(Timeouts.expiredJobs(state, wallClock.getAsLong()));
         if (ticks % TICKS_PER_ATTEMPT_CHECK == 0) {
             checkAttempts(state, nowMillis, wanted);
@@ -158,8 +180,29 @@ final class Scheduler implements WorkerReports.Listener {
         return wanted;
     }
 
+    /**
+     * Returns whether a worker of the previous leader may still be looking for this one. The grace period holds even
+     * once the worker has been heard. Otherwise:
+     *
+     * <ol>
+     *   <li>A worker on a busy machine sends a Hello to the new leader, and abandons it because the answer is late.
+     *   <li>Its connection counts as broken, and it loses its attempts 2 s later.
+     * </ol>
+     */
+    private boolean isFindingTheLeader(WorkerRef worker, long nowMillis) {
+        return nowMillis < electionGraceUntil && !newcomers.contains(worker);
+    }
+
+    private boolean hasRunningWorker(ClusterState state) {
+        return state.workers().stream()
+                .anyMatch(worker -> worker.state() == WorkerState.ACTIVE && health.isRunning(worker.id()));
+    }
+
     private void forgetWorkers(ClusterState state, long nowMillis, List<Command> wanted) {
-        if (nowMillis >= fencingSuspendedUntil) { // until then, a drained worker may still be searching for this leader
+        if (nowMillis
+                >= Math.max(
+                        graceUntil,
+                        electionGraceUntil)) { // until then, a drained worker may still be searching for this leader
             Retention.departed(state, soft::isAttached, wallClock.getAsLong()).stream()
                     .limit(MAX_FORGOTTEN_PER_CLEANUP)
                     .forEach(wanted::add);
@@ -193,7 +236,7 @@ final class Scheduler implements WorkerReports.Listener {
         exclusion = Exclusion.of(state, wallClock.getAsLong(), availability);
     }
 
-    /** Returns the last reported log tails of the attempts on a worker that is about to be fenced. */
+    /** Returns the last reported log tails of the attempts on a worker that is about to be suspected. */
     private List<LogTail> logsOf(ClusterState state, WorkerRef worker) {
         List<LogTail> logs = new ArrayList<>();
         state.trusted(worker).ifPresent(known -> {
@@ -219,7 +262,12 @@ final class Scheduler implements WorkerReports.Listener {
             }
         }
         return Speculation.speculativeAttempts(
-                state, spare, readyTasks(state), activityTracker, pendingCommands.assigning(), exclusion);
+                        state, spare, readyTasks(state), activityTracker, pendingCommands.assigning(), exclusion)
+                .stream()
+                .filter(assign -> state.isAssignable(
+                        state.job(assign.task().job()).orElseThrow(),
+                        assign.task().kind()))
+                .toList();
     }
 
     private static int readyTasks(ClusterState state) {

@@ -266,18 +266,27 @@ final class WorkerHealth {
      * handles.
      */
     private boolean isRunning(Endpoint endpoint) {
-        return endpoint.worker()
-                .map(worker -> soft.contact(worker)
-                        .filter(contact ->
-                                contact.isAttached() && clock.getAsLong() - contact.heardMillis() <= silenceMillis)
-                        .isPresent())
-                .orElse(true);
+        return endpoint.worker().map(this::isRunning).orElse(true);
+    }
+
+    /** Returns whether the leader has just heard from a worker. */
+    boolean isRunning(WorkerId worker) {
+        return soft.contact(worker)
+                .filter(contact -> contact.isAttached() && clock.getAsLong() - contact.heardMillis() <= silenceMillis)
+                .isPresent();
     }
 
     /** Records a failed fetch, and returns what to propose for it: see {@link Availability#filterReport}. */
     Optional<Command.ReportOutputLost> judge(Command.ReportOutputLost report) {
         return core.read(state -> {
             WorkerId reader = report.worker().worker();
+            // A holder that the leader does not hear either will return or be suspected. It keeps its outputs until
+            // then.
+            if (Availability.unreachableHolder(state, report)
+                    .filter(holder -> !isRunning(holder.id()))
+                    .isPresent()) {
+                return Optional.empty();
+            }
             Availability.unreachableHolder(state, report)
                     .filter(holder -> !holder.id().equals(reader) && rounds.containsKey(reader))
                     .map(Endpoint::of)

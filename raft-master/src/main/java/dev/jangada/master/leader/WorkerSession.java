@@ -6,6 +6,7 @@ import dev.jangada.core.StepId;
 import dev.jangada.core.TaskKind;
 import dev.jangada.core.WorkerId;
 import dev.jangada.core.WorkerRef;
+import dev.jangada.core.command.Command;
 import dev.jangada.core.command.WorkerProfile;
 import dev.jangada.core.lifecycle.AttemptState;
 import dev.jangada.core.lifecycle.WorkerState;
@@ -36,6 +37,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Tracks which attempts, jobs and map outputs one worker process knows about, based on the messages on its current
@@ -48,6 +50,7 @@ final class WorkerSession {
     private final String incarnation;
     private final WorkerProfile profile;
     private final long reportedEpoch;
+    private final List<AttemptId> keptOutputs;
     private final Resources resources;
     private final Set<AttemptId> given = new LinkedHashSet<>();
     /** The given attempts whose right to commit has been sent on this stream. */
@@ -71,6 +74,11 @@ final class WorkerSession {
         private boolean isDescribed;
         private boolean hasPlan;
         private int version;
+        /** The number of the job's latest step when this one was described. It differs after a roll forward. */
+        private int lastStep;
+        /** The suspected workers that its readers know of; null if they may know of any. */
+        private @Nullable List<WorkerToken> suspected = List.of();
+
         /** Whether the worker was assigned a reduce attempt, and so needs changes to the map outputs. */
         private boolean isReduced;
 
@@ -83,6 +91,7 @@ final class WorkerSession {
         this.incarnation = hello.getIncarnation();
         this.profile = WorkerCodec.decode(hello.getDetails());
         this.reportedEpoch = hello.getEpoch();
+        this.keptOutputs = IdCodec.decode(hello.getKeptOutputsList());
         this.resources = hello.getResources();
         this.hasMoved = hello.getMoved();
         for (AttemptRef held : hello.getHeldList()) {
@@ -95,6 +104,7 @@ final class WorkerSession {
             KnownStep step = new KnownStep();
             step.isDescribed = true; // the worker may lack the plan, so that is sent again
             step.mapOutputs = known.getMapOutputsVersion();
+            step.suspected = null;
             steps.put(IdCodec.step(known.getJob()), step);
         }
         for (AttemptId attempt : given) {
@@ -128,6 +138,12 @@ final class WorkerSession {
 
     String incarnation() {
         return incarnation;
+    }
+
+    /** Returns the command that registers the worker. */
+    Command registration() {
+        return new Command.RegisterWorker(
+                worker, incarnation, profile, keptOutputs.isEmpty() ? 0 : reportedEpoch, keptOutputs);
     }
 
     WorkerProfile profile() {
@@ -327,6 +343,7 @@ final class WorkerSession {
             stopEndedAttempts(state, id -> live.contains(id) || isDeciding.test(id), out);
         }
         granted.retainAll(given);
+        given.forEach(attempt -> addSuspicions(attempt.task().step(), outputs, out));
         addMapOutputs(state, outputs, out);
         settled.forEach(out::settled);
         settled.clear();
@@ -335,7 +352,7 @@ final class WorkerSession {
         uploads.update(state, me.get(), given::contains, nowMillis, out);
         addDepartures(state, out);
         if (!moved.isEmpty()) {
-            steps.keySet().stream().sorted().forEach(step -> outputs.addLocations(step, moved, out));
+            steps.keySet().forEach(step -> outputs.addLocations(step, moved, out));
             moved.clear();
         }
         forgetJobs(state, me.get(), out);
@@ -355,12 +372,18 @@ final class WorkerSession {
         KnownStep known = steps.computeIfAbsent(step.id(), id -> new KnownStep());
         boolean isPlanned = step.plan().isPresent();
         int version = step.job().resume().version();
-        if (!known.isDescribed || (isPlanned && !known.hasPlan) || known.version != version) {
+        int lastStep = step.id().isFirst() ? 0 : step.job().taken().last();
+        if (!known.isDescribed
+                || (isPlanned && !known.hasPlan)
+                || known.version != version
+                || known.lastStep != lastStep) {
             known.version = version;
+            known.lastStep = lastStep;
             known.isDescribed = true;
             known.hasPlan = isPlanned;
             out.describe(JobMessages.describe(step, state, terms.clusterId()));
         }
+        addSuspicions(step.id(), outputs, out);
         if (attempt.id().task().kind() == TaskKind.REDUCE) {
             addMapOutputs(step, reduced(step.id()), outputs, out);
         }
@@ -406,6 +429,15 @@ final class WorkerSession {
         }
     }
 
+    /** Tells the readers of a step which workers are suspected now, so that they wait for all others and for no longer. */
+    private void addSuspicions(StepId step, MapOutputLists outputs, DirectiveBuilder out) {
+        KnownStep known = steps.get(step);
+        if (known != null && !outputs.suspected().equals(known.suspected)) {
+            known.suspected = outputs.suspected();
+            out.suspected(step.value(), outputs.suspected());
+        }
+    }
+
     private void addDepartures(ClusterState state, DirectiveBuilder out) {
         if (departed.isEmpty()) {
             return;
@@ -424,8 +456,7 @@ final class WorkerSession {
     /** A drained worker holds nothing that is needed. It forgets all jobs, which lets its process exit. */
     private void forgetJobs(ClusterState state, Worker me, DirectiveBuilder out) {
         steps.keySet().removeIf(id -> {
-            boolean isOver = me.isDrained()
-                    || state.step(id).filter(Step::isNeededOnWorkers).isEmpty();
+            boolean isOver = me.isDrained() || !state.isNeededOnWorkers(id);
             if (isOver) {
                 out.forget(id.value());
             }

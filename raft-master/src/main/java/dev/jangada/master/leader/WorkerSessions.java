@@ -124,6 +124,10 @@ final class WorkerSessions {
         if (!touched.fenced().isEmpty() || !touched.retired().isEmpty()) {
             announceDepartures(touched);
         }
+        if (touched.haveSuspicionsChanged()) {
+            byWorker.values().forEach(WorkerSession::markDirty);
+            mayHaveDirectives = true;
+        }
         touched.workers().forEach(worker -> of(worker).ifPresent(WorkerSession::markDirty));
         if (touched.known().isEmpty() && touched.mapped().isEmpty()) {
             return;

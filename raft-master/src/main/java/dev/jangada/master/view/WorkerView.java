@@ -65,7 +65,7 @@ public final class WorkerView {
                         .orElse(false);
     }
 
-    /** Returns how often each worker was fenced in the last 15 minutes, keyed by event subject. */
+    /** Returns how often each worker was lost in the last 15 minutes, keyed by event subject. */
     public static Map<String, Integer> recentLosses(ClusterState state, long nowMillis) {
         Map<String, Integer> losses = new HashMap<>();
         state.journal().entries(EventKind.WORKER_LOST).descendingMap().values().stream()

@@ -99,12 +99,14 @@ public final class SampleCommands {
     static Stream<Command> all() {
         Stream<Command> others = Stream.of(
                 new Command.SubmitJob("token", spec("words").with(ORIGIN)),
-                new Command.RegisterWorker(WORKER, "incarnation", profile()),
+                new Command.RegisterWorker(WORKER, "incarnation", profile(), 3, List.of(MAP_ATTEMPT)),
                 new Command.DrainWorker(WORKER),
                 new Command.Revoke("user/ana", 1_700_000_000_000L),
                 new Command.ResumeWorker(WORKER),
                 new Command.RecordEvent(new ClusterEvent(EventKind.DISK_FULL, "worker/w1", "It has room.", true)),
-                new Command.FenceWorker(REF, "silent", List.of(new LogTail(MAP_ATTEMPT, "tail"))),
+                new Command.SuspectWorker(REF, "silent", List.of(new LogTail(MAP_ATTEMPT, "tail"))),
+                new Command.GiveUpOutputs(MAP_ATTEMPT.task().job(), REF),
+                new Command.FenceWorker(REF, "silent"),
                 new Command.RetireWorker(WORKER),
                 new Command.ForgetWorker(REF),
                 new Command.CancelJob(JOB, "it hangs", true),

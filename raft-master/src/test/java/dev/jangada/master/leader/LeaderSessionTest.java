@@ -349,19 +349,20 @@ class LeaderSessionTest {
     }
 
     @Test
-    void silentWorkerIsFencedAfterItsLeaseAndComesBackInTheNextEpoch() throws Exception {
+    void silentWorkerIsSuspectedAfterItsLeaseAndComesBackInItsEpoch() throws Exception {
         FakeWorker worker = workerWithTwoMaps();
         clock.addAndGet(300);
         leader.reportReceived(worker, Report.getDefaultInstance());
         advance(5_900, 100);
-        await().until(worker::isFenced);
+        await().until(worker::isOver);
         assertThat(lostAttempts()).isEqualTo(2);
-        leader.helloReceived(worker, worker.hello().build());
-        await().until(() -> worker.welcome().orElseThrow().getEpoch() == 2);
+        FakeWorker back = new FakeWorker("w1", "w1-a", 2).attach(leader);
+        await().until(() -> back.welcome().isPresent());
+        assertThat(back.welcome().orElseThrow().getEpoch()).isEqualTo(1);
     }
 
     @Test
-    void workerWhoseStreamBrokeIsFencedSooner() throws Exception {
+    void workerWhoseStreamBrokeIsSuspectedSooner() throws Exception {
         FakeWorker worker = workerWithTwoMaps();
         advance(5_100, 100, () -> leader.reportReceived(worker, Report.getDefaultInstance()));
         leader.streamClosed(worker);
@@ -400,12 +401,12 @@ class LeaderSessionTest {
     @Test
     @Tag("scenario:worker-stopped-past-lease")
     @Tag("scenario:network-requests-late")
-    void reportsOfAFencedEpochChangeNothing() throws Exception {
+    void reportsOfASuspectedWorkerChangeNothing() throws Exception {
         FakeWorker worker = workerWithTwoMaps();
         Assignment map = worker.next();
         clock.addAndGet(300);
         advance(5_900, 100);
-        await().until(worker::isFenced);
+        await().until(worker::isOver);
         int batches = core.batches().size();
         leader.reportReceived(worker, FakeWorker.success(map, 6, 1, 0));
         leader.submit(new Command.CancelJob(new JobId("none-1"), "")).get(Timeouts.SHORT.toSeconds(), TimeUnit.SECONDS);

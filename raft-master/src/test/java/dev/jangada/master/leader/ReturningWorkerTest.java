@@ -23,23 +23,29 @@ class ReturningWorkerTest {
     private final FakeReplicatedCore core = new FakeReplicatedCore();
     private final List<LeaderEvent> inbox = new ArrayList<>();
     private long now = 1_000_000;
-    private final LeaderTerm leader = new LeaderTerm(
-            1,
-            0,
-            core,
-            new LeaderContext(
-                    "m1",
-                    "test",
-                    "life1",
-                    LeaderSettings.DEFAULT,
-                    () -> now,
-                    System::currentTimeMillis,
-                    JobObserver.NONE,
-                    (code, message, cause) -> {
-                        throw new AssertionError(message, cause);
-                    }),
-            new LeaderMeters(),
-            inbox::add);
+    private LeaderTerm leader = lead(LeaderSettings.DEFAULT);
+
+    private LeaderTerm lead(LeaderSettings settings) {
+        LeaderContext context = new LeaderContext(
+                "m1",
+                "test",
+                "life1",
+                settings,
+                () -> now,
+                System::currentTimeMillis,
+                JobObserver.NONE,
+                (code, message, cause) -> {
+                    throw new AssertionError(message, cause);
+                });
+        return new LeaderTerm(1, 0, core, context, new LeaderMeters(), inbox::add);
+    }
+
+    private void pass(long millis) {
+        for (long passed = 0; passed < millis; passed += TICK_MILLIS) {
+            now += TICK_MILLIS;
+            settle();
+        }
+    }
 
     private void settle() {
         leader.act();
@@ -63,13 +69,13 @@ class ReturningWorkerTest {
     }
 
     @Test
-    void restartedWorkerIsNotFencedForItsPreviousProcess() {
+    void restartedWorkerIsNotSuspectedForItsPreviousProcess() {
         FakeWorker former = new FakeWorker("w1", "w1-a", 1);
         leader.take(new LeaderEvent.HelloReceived(former, former.hello().build()));
         settle();
         leader.take(new LeaderEvent.StreamClosed(former));
         passALease();
-        assertThat(state()).isEqualTo(WorkerState.FENCED);
+        assertThat(state()).isEqualTo(WorkerState.SUSPECTED);
 
         FakeWorker back = new FakeWorker("w1", "w1-b", 1);
         leader.take(new LeaderEvent.HelloReceived(back, back.hello().build()));
@@ -79,7 +85,31 @@ class ReturningWorkerTest {
         assertThat(state()).isEqualTo(WorkerState.ACTIVE);
 
         passALease();
-        assertThat(state()).isEqualTo(WorkerState.FENCED);
+        assertThat(state()).isEqualTo(WorkerState.SUSPECTED);
+    }
+
+    @Test
+    void workerThatAbandonsAHelloKeepsTheGracePeriodOfTheElection() {
+        attach();
+        leader = lead(LeaderSettings.DEFAULT);
+        pass(1_000);
+        leader.take(new LeaderEvent.StreamClosed(attach()));
+        pass(8_800);
+        assertThat(state()).isEqualTo(WorkerState.ACTIVE);
+        pass(400);
+        assertThat(state()).isEqualTo(WorkerState.SUSPECTED);
+    }
+
+    @Test
+    void scaledLeaseOutlastsTheKeepAliveThatClosesASilentStream() {
+        leader = lead(LeaderSettings.DEFAULT.scaled(10));
+        FakeWorker worker = attach();
+        pass(15_000);
+        leader.take(new LeaderEvent.StreamClosed(worker));
+        pass(34_800);
+        assertThat(state()).isEqualTo(WorkerState.ACTIVE);
+        pass(600);
+        assertThat(state()).isEqualTo(WorkerState.SUSPECTED);
     }
 
     private void ask(Command command) {

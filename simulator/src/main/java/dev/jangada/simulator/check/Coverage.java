@@ -59,6 +59,14 @@ public enum Coverage {
     HOLDER_UNREACHED,
     /** A worker was fenced. */
     WORKER_FENCED,
+    /** A suspected worker returned in its epoch. */
+    WORKER_RETURNED,
+    /** A job stopped waiting for a suspected worker. */
+    OUTPUTS_GIVEN_UP,
+    /** Outputs that were given up were used after all. */
+    OUTPUTS_RESTORED,
+    /** A job returned to the step that it had left in a rollback. */
+    ROLLED_FORWARD,
     /** A worker was retired. */
     WORKER_RETIRED,
     /** A fully drained worker was resumed. */

@@ -20,7 +20,7 @@ public enum SimCheck {
     STALE_TERM_REFUSED,
     /** A job publishes only when each of its maps and reduces has a committed attempt. */
     SUCCESS_IS_COMPLETE,
-    /** A fenced worker has no live attempt and no needed output. */
+    /** A suspected or fenced worker has no live attempt, and a fenced one has no needed output. */
     FENCED_OWNS_NOTHING,
     /** Lost attempts do not count against the failure budget. */
     LOSS_SPARES_FAILURE_BUDGET,
@@ -66,7 +66,7 @@ public enum SimCheck {
     TIMEOUTS_ARE_RESPECTED,
     /** A stopped job ends only after its cleanup has succeeded, has failed permanently or was skipped by force. */
     CLEANUP_IS_TRIED,
-    /** No staging directory is created after a job's cleanup, except by a worker that is fenced or drained. */
+    /** No staging directory is created after a job's cleanup, except by a worker that was suspected, fenced or drained. */
     CLEANED_STAYS_CLEAN,
     /** The time in the state never decreases. */
     TIME_IS_MONOTONIC,
@@ -129,10 +129,12 @@ public enum SimCheck {
     REVOKED_STAYS_REVOKED,
     /** Each submitter can use exactly its quota of live jobs and state size, regardless of other submitters. */
     QUOTAS_ARE_KEPT,
-    /** A worker that no fault has touched is never fenced, whatever happens to the masters. */
-    HEALTHY_IS_NOT_FENCED,
-    /** A finished task is rerun only if a fault has touched the worker that stores its output. */
+    /** A worker that no fault has touched is never suspected or fenced, whatever happens to the masters. */
+    HEALTHY_IS_NOT_SUSPECTED,
+    /** A finished task is rerun only if its output was destroyed or cut off, or its worker was away for over 10 s. */
     FINISHED_WORK_IS_KEPT,
+    /** A worker that returns brings back every output that was given up and has not been computed again. */
+    RETURNED_OUTPUTS_ARE_USED,
     /** Jobs move to one side of a permanent partition between workers. */
     CUT_IS_AVOIDED,
     /** A worker id never gets an epoch twice, even if the worker was forgotten in between. */

@@ -89,7 +89,8 @@ public record Schedule(
 
     /** Returns the latest end of the run, in microseconds. In liveness mode, every job must have ended by then. */
     public long endAt() {
-        return mode == Mode.LIVENESS ? LIVENESS_END : SAFETY_END;
+        boolean overstays = faults.stream().anyMatch(fault -> fault.kind() == SimFault.Kind.OVERSTAY_WORKER);
+        return mode == Mode.LIVENESS ? LIVENESS_END : overstays ? 2 * SAFETY_END : SAFETY_END;
     }
 
     /**

@@ -55,6 +55,7 @@ public final class ScheduleGenerator {
         faults = isFaultFree ? faults : new ScheduleGenerator(seed + 0x5B11).withSplitWorkers(faults, hosts);
         faults = isFaultFree ? faults : new ScheduleGenerator(seed + 0x4E5E).withSuspensions(faults, jobs);
         faults = isFaultFree ? faults : new ScheduleGenerator(seed + 0x54A2).withContention(faults, jobs);
+        faults = isFaultFree ? faults : new ScheduleGenerator(seed + 0x0E57).withOverstay(faults, jobs, workers);
         return new Schedule(seed, mode, masters, slots, hosts, snapshotEvery, jobs, faults, rates, Map.of(), false);
     }
 
@@ -119,6 +120,7 @@ public final class ScheduleGenerator {
         for (SimFault.Kind kind : SimFault.Kind.values()) {
             if (kind != SimFault.Kind.UPGRADE_MASTER
                     && kind != SimFault.Kind.REST_WORKER
+                    && kind != SimFault.Kind.OVERSTAY_WORKER
                     && kind != SimFault.Kind.PAUSE_JOB
                     && kind != SimFault.Kind.BUG_IN_JOB
                     && !kind.isContention()
@@ -200,6 +202,21 @@ public final class ScheduleGenerator {
         return all;
     }
 
+    /** Keeps a worker away for too long in one job in ten, and in half of the jobs with several steps. */
+    private List<SimFault> withOverstay(List<SimFault> faults, List<SimJobPlan> jobs, int workers) {
+        List<SimFault> all = new ArrayList<>(faults);
+        for (SimJobPlan job : jobs) {
+            if (workers > 1 && random.nextInt(job.steps() > 1 ? 2 : 10) == 0) {
+                long at = job.submitAt() + random.nextLong(300 * EventQueue.MILLI * job.steps());
+                long late = any(0, 20, 60, 150, 500) * EventQueue.MILLI;
+                all.add(new SimFault(
+                        at, SimFault.Kind.OVERSTAY_WORKER, random.nextInt(workers), random.nextInt(2), late));
+            }
+        }
+        all.sort(Comparator.comparingLong(SimFault::at));
+        return all;
+    }
+
     /** Pauses one job in twelve, and gives as many a bug. Both are more frequent among jobs with several steps. */
     private List<SimFault> withSuspensions(List<SimFault> faults, List<SimJobPlan> jobs) {
         List<SimFault> all = new ArrayList<>(faults);
@@ -245,7 +262,8 @@ public final class ScheduleGenerator {
                         at, kind, master, 0, any(-3 * DAY_SECONDS, -5, 3_600, 2 * DAY_SECONDS) * EventQueue.SECOND);
             case CRASH_ALL_MASTERS, PAUSE_JOB, BUG_IN_JOB, LONG_JOB, SET_PRIORITY ->
                 new SimFault(at, kind, 0, 0, length);
-            case CRASH_WORKER, FORGET_WORKER, KILL_WORKER, PAUSE_WORKER, DOUBLE_WORKER, DRAIN_WORKER, REST_WORKER ->
+            case CRASH_WORKER -> new SimFault(at, kind, worker, (int) (at % 3), length);
+            case OVERSTAY_WORKER, FORGET_WORKER, KILL_WORKER, PAUSE_WORKER, DOUBLE_WORKER, DRAIN_WORKER, REST_WORKER ->
                 new SimFault(at, kind, worker, 0, length);
             case FREEZE_LEADER, UNPLUG_LEADER, CUT_LEADER_FROM_WORKERS -> new SimFault(at, kind, master, 0, 0);
             case FREEZE_WORKER -> new SimFault(at, kind, worker, 0, 0);

@@ -24,7 +24,7 @@ public record SimFault(long at, Kind kind, int target, int other, long length) {
         ELECT,
         /** A master's wall clock jumps by {@code length} microseconds. */
         JUMP_CLOCK,
-        /** A worker is killed and restarted as a new incarnation. */
+        /** A worker is killed and restarted. Its disk is intact if {@code other} is 0, empty if it is 1, and else loses files. */
         CRASH_WORKER,
         /** A worker loses its memory but keeps its incarnation, like a restored virtual machine. */
         FORGET_WORKER,
@@ -32,6 +32,11 @@ public record SimFault(long at, Kind kind, int target, int other, long length) {
         KILL_WORKER,
         /** A worker is paused. */
         PAUSE_WORKER,
+        /**
+         * A worker with outputs is paused until {@code length} after a job has given them up. If {@code other} is not 0, it
+         * is killed and restarted with its disk instead.
+         */
+        OVERSTAY_WORKER,
         /** A second process starts with the id of an existing worker. */
         DOUBLE_WORKER,
         /** A worker drains and exits. */

@@ -164,7 +164,9 @@ public final class JobRuntime implements Closeable {
                 local,
                 tls,
                 outputs,
-                name -> storedFiles().open(name));
+                name -> storedFiles().open(name),
+                // 12 s by default, which outlasts an outage of 10 s.
+                description.getLeaseMillis() * 12L / 5);
     }
 
     private StoredFiles storedFiles() throws StorageException {

@@ -12,6 +12,7 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ThreadLocalRandom;
 import org.slf4j.Logger;
@@ -42,9 +43,12 @@ public final class LocalDisks {
     /**
      * Creates the worker's directory on each disk. Skips broken disks, so that a worker can restart without them.
      *
+     * @param identity selects the directory that the earlier processes of this worker have used
+     * @param marker a file that exists for as long as the worker may restart
      * @throws WorkerDirectoryException if a path does not exist, or no disk is usable
      */
-    static LocalDisks open(List<Path> paths, UserPrincipal self) throws WorkerDirectoryException {
+    static LocalDisks open(List<Path> paths, UserPrincipal self, String identity, Path marker)
+            throws WorkerDirectoryException {
         for (Path path : paths) {
             if (Files.notExists(path)) {
                 throw new WorkerDirectoryException(
@@ -57,7 +61,10 @@ public final class LocalDisks {
             try {
                 FileStore store = Files.getFileStore(path);
                 disks.add(new Disk(
-                        path, ProcessDirectory.take(PrivateDirectories.ofWorkers(path.toRealPath(), self)), store));
+                        path,
+                        ProcessDirectory.retake(
+                                PrivateDirectories.ofWorkers(path.toRealPath(), self), identity, Optional.of(marker)),
+                        store));
             } catch (IOException e) {
                 LOG.error("disk={} is not used ({}): repair it, and restart the worker", path, e.toString());
                 failures.add(e.toString());

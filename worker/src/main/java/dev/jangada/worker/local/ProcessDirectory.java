@@ -1,17 +1,22 @@
 package dev.jangada.worker.local;
 
 import java.io.Closeable;
+import java.io.File;
 import java.io.IOException;
+import java.nio.channels.Channels;
 import java.nio.channels.FileChannel;
 import java.nio.channels.OverlappingFileLockException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.Files;
+import java.nio.file.LinkOption;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.PosixFilePermission;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.HashSet;
+import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 import org.slf4j.Logger;
@@ -22,7 +27,7 @@ import org.slf4j.LoggerFactory;
  * clusters use one on disk. Thread-safe.
  *
  * <p>The process holds a lock on a sibling file. If the process is killed, the lock is released. Any other process that
- * finds the file unlocked then deletes both the file and the directory.
+ * finds the file unlocked then deletes both the file and the directory, unless the file names an owner that still exists.
  */
 public final class ProcessDirectory implements Closeable {
 
@@ -33,6 +38,7 @@ public final class ProcessDirectory implements Closeable {
     private static final String ANY_UUID = "????????-????-4???-????-????????????";
 
     private static final int TRIES = 10;
+    private static final int MAX_PATH_BYTES = 4_096;
     private static final Set<PosixFilePermission> OWNER_ONLY = PosixFilePermissions.fromString("rwx------");
 
     /** The lock files of this process. Opening and closing one again would release its lock. */
@@ -55,23 +61,56 @@ public final class ProcessDirectory implements Closeable {
      */
     public static ProcessDirectory take(Path parent) throws IOException {
         deleteLeftovers(parent);
-        synchronized (OWN_LOCKS) {
-            for (int left = TRIES; left > 0; left--) {
-                String name = PREFIX + UUID.randomUUID();
-                Path lock = parent.resolve(name + LOCK);
-                FileChannel channel =
-                        UntrustedFiles.open(lock, StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE);
-                // Another process may have found the file before it was locked, and deleted it.
-                if (channel.tryLock() != null && Files.exists(lock)) {
-                    ProcessDirectory made = new ProcessDirectory(parent, name, channel);
-                    Files.createDirectory(made.path, PosixFilePermissions.asFileAttribute(OWNER_ONLY));
-                    OWN_LOCKS.add(lock);
-                    return made;
-                }
-                channel.close();
+        for (int left = TRIES; left > 0; left--) {
+            Optional<ProcessDirectory> made = lock(parent, PREFIX + UUID.randomUUID());
+            if (made.isPresent()) {
+                return made.get();
             }
         }
         throw new IOException("other processes keep deleting new files in " + parent);
+    }
+
+    /**
+     * Takes over the directory of the last process with this identity, with its files. Creates one if there is none, or
+     * if another process is using it.
+     *
+     * @param owner a file; while it exists, other processes do not delete the directory
+     */
+    static ProcessDirectory retake(Path parent, String identity, Optional<Path> owner) throws IOException {
+        StringBuilder uuid = new StringBuilder(UUID.nameUUIDFromBytes(identity.getBytes(StandardCharsets.UTF_8))
+                .toString());
+        uuid.setCharAt(ANY_UUID.indexOf('4'), '4');
+        Optional<ProcessDirectory> again = lock(parent, PREFIX + uuid);
+        if (again.isEmpty()) {
+            return take(parent);
+        }
+        again.get()
+                .channel
+                .truncate(0)
+                .write(StandardCharsets.UTF_8.encode(owner.map(Path::toString).orElse("")));
+        deleteLeftovers(parent);
+        return again.get();
+    }
+
+    private static Optional<ProcessDirectory> lock(Path parent, String name) throws IOException {
+        Path lock = parent.resolve(name + LOCK);
+        synchronized (OWN_LOCKS) {
+            if (OWN_LOCKS.contains(lock)) {
+                return Optional.empty();
+            }
+            FileChannel channel = UntrustedFiles.open(lock, StandardOpenOption.CREATE, StandardOpenOption.WRITE);
+            // Another process may have found the file before it was locked, and deleted it.
+            if (channel.tryLock() == null || !Files.exists(lock)) {
+                channel.close();
+                return Optional.empty();
+            }
+            ProcessDirectory made = new ProcessDirectory(parent, name, channel);
+            if (!Files.isDirectory(made.path, LinkOption.NOFOLLOW_LINKS)) {
+                Files.createDirectory(made.path, PosixFilePermissions.asFileAttribute(OWNER_ONLY));
+            }
+            OWN_LOCKS.add(lock);
+            return Optional.of(made);
+        }
     }
 
     private static void deleteLeftovers(Path parent) throws IOException {
@@ -89,8 +128,8 @@ public final class ProcessDirectory implements Closeable {
     }
 
     private static void deleteIfLeft(Path lock) {
-        try (FileChannel channel = UntrustedFiles.open(lock, StandardOpenOption.WRITE)) {
-            if (channel.tryLock() != null) {
+        try (FileChannel channel = UntrustedFiles.open(lock, StandardOpenOption.READ, StandardOpenOption.WRITE)) {
+            if (channel.tryLock() != null && !hasOwner(channel)) {
                 Path left = directoryOf(lock);
                 if (Files.exists(left)) {
                     LOG.info("deleting {}, which a dead process has left", left);
@@ -102,6 +141,11 @@ public final class ProcessDirectory implements Closeable {
         } catch (IOException | OverlappingFileLockException e) {
             LOG.debug("left {} alone, which may be another user's: {}", lock, e.toString());
         }
+    }
+
+    private static boolean hasOwner(FileChannel lock) throws IOException {
+        String owner = new String(Channels.newInputStream(lock).readNBytes(MAX_PATH_BYTES), StandardCharsets.UTF_8);
+        return !owner.isEmpty() && new File(owner).exists();
     }
 
     private static Path directoryOf(Path lock) {
@@ -127,9 +171,16 @@ public final class ProcessDirectory implements Closeable {
 
     @Override
     public void close() throws IOException {
+        close(false);
+    }
+
+    /** Releases the directory, and deletes it unless it is kept for {@link #retake}. */
+    void close(boolean isKept) throws IOException {
         synchronized (OWN_LOCKS) {
             try (channel) {
-                delete(path, lock);
+                if (!isKept) {
+                    delete(path, lock);
+                }
             } finally {
                 OWN_LOCKS.remove(lock);
             }

@@ -125,10 +125,11 @@ public final class SandboxDirectory {
     }
 
     /**
-     * Saves the logs of attempts that were running when the worker died, and deletes all sandboxes. Called when a
+     * Saves the outputs, and the logs of attempts that were running when the worker died. Then deletes all sandboxes. Called when a
      * worker starts.
      */
     static void deleteAll(Path worker) throws IOException {
+        rescueOutputs(worker);
         for (String job : LogReader.names(worker.resolve(JOBS))) {
             Path logs = worker.resolve(JOBS)
                     .resolve(job)
@@ -146,6 +147,16 @@ public final class SandboxDirectory {
         for (String id : LogReader.names(worker.resolve(SANDBOXES))) {
             delete(worker.resolve(SANDBOXES).resolve(id));
         }
+    }
+
+    /** Moves the outputs out of all sandboxes, so that the worker's next process finds them. */
+    static void rescueOutputs(Path worker) {
+        LogReader.names(worker.resolve(JOBS)).forEach(job -> KeptOutputs.rescue(worker, job));
+    }
+
+    /** Adds the outputs that earlier processes have kept for a job. No executor may have run here yet. */
+    public void addKeptOutputs(String job) throws IOException {
+        KeptOutputs.share(this, job);
     }
 
     /** Returns the worker's directory, with symbolic links resolved. */

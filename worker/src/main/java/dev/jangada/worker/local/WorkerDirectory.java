@@ -18,8 +18,8 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The directory of a running worker, which holds a file lock on it until it is closed. Opening it deletes the map
- * outputs, scratch files and jars of earlier runs. Thread-safe.
+ * The directory of a running worker, which holds a file lock on it until it is closed. Opening it deletes the
+ * sandboxes and jars of earlier runs, and {@link #recoverOutputs} deletes all but their finished outputs. Thread-safe.
  */
 public final class WorkerDirectory implements Closeable {
 
@@ -70,7 +70,7 @@ public final class WorkerDirectory implements Closeable {
                 marker.write(path);
             }
             SandboxDirectory.deleteAll(path);
-            UntrustedFiles.deleteTree(path.resolve(EPOCHS));
+
             UntrustedFiles.deleteTree(path.resolve(WARM_UP));
             UntrustedFiles.deleteTree(path.resolve("artifacts"));
             Files.createDirectories(path.resolve(EPOCHS));
@@ -99,7 +99,8 @@ public final class WorkerDirectory implements Closeable {
             if (!Files.getFileStore(fileSystem).type().equals("tmpfs")) {
                 throw new IOException(fileSystem + " is not in memory");
             }
-            share = ProcessDirectory.take(PrivateDirectories.ofWorkers(fileSystem, user()));
+            share = ProcessDirectory.retake(
+                    PrivateDirectories.ofWorkers(fileSystem, user()), identity(), Optional.empty());
             memory = new MapOutputMemory(share.path().toString(), forAllJobs);
         } catch (IOException e) {
             throw new WorkerDirectoryException(
@@ -116,10 +117,36 @@ public final class WorkerDirectory implements Closeable {
      */
     public void useDisks(List<Path> paths) throws WorkerDirectoryException {
         try {
-            disks = paths.isEmpty() ? LocalDisks.NONE : LocalDisks.open(paths, user());
+            disks = paths.isEmpty()
+                    ? LocalDisks.NONE
+                    : LocalDisks.open(paths, user(), identity(), path.resolve(WorkerMarker.FILE));
         } catch (IOException e) {
             throw new WorkerDirectoryException("Cannot read " + path + " (" + e + "): check its disk.", e);
         }
+    }
+
+    /**
+     * Returns the intact outputs of earlier processes, and deletes their other files. Call it once, after choosing the
+     * disks. It reads the outputs for up to 10 seconds.
+     *
+     * @throws WorkerDirectoryException if a file cannot be deleted
+     */
+    public KeptOutputs recoverOutputs() throws WorkerDirectoryException {
+        try {
+            return KeptOutputs.recover(roots());
+        } catch (IOException e) {
+            throw new WorkerDirectoryException("Cannot clean up " + path + " (" + e + "): check its disk.", e);
+        }
+    }
+
+    /** Saves the outputs in sandboxes, which are deleted with their executors. */
+    public void keepOutputs() {
+        SandboxDirectory.rescueOutputs(path);
+    }
+
+    /** Returns a text that is the same for all processes of this worker. */
+    private String identity() {
+        return worker + " " + path;
     }
 
     private UserPrincipal user() throws IOException {
@@ -271,7 +298,10 @@ public final class WorkerDirectory implements Closeable {
     @Override
     public synchronized void close() throws IOException {
         try (lock) {
-            cleanEach(otherDirectories(), ProcessDirectory::close);
+            // Memory is always given back. Outputs on disks wait for the next process.
+            cleanEach(
+                    otherDirectories(),
+                    other -> other.close(!other.equals(share) && KeptOutputs.existIn(other.path())));
         }
     }
 }

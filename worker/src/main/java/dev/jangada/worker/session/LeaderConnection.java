@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Keeps a {@link WorkerCore} attached to the leader: finds it, sends it reports, and detects when it stops answering.
  *
- * <p>A healthy worker must reach a new leader before that leader's grace period of one lease ends. A failed host closes
+ * <p>A healthy worker must reach a new leader before that leader's grace period of two leases ends. A failed host closes
  * no connection, so the worker sets {@code ping} in its reports and looks for another leader when no {@code pong} comes
  * within a second. Decision 74 has the arithmetic.
  *
@@ -42,7 +42,7 @@ public final class LeaderConnection {
     /** How often a worker whose session is relayed tries to reach the leader directly. */
     private static final long PROBE_INTERVAL = MILLISECONDS.toNanos(5_000);
 
-    /** How long the previous stream stays open. After that, a worker that can send but not receive is fenced. */
+    /** How long the previous stream stays open. After that, a worker that can send but not receive is suspected. */
     private static final long MAX_LEFT_OPEN = MILLISECONDS.toNanos(30_000);
 
     private static final WorkerMessage EMPTY_REPORT =
@@ -145,9 +145,14 @@ public final class LeaderConnection {
             return;
         }
         pongDue = NEVER;
-        if (now - pingedAt < PONG_TIMEOUT) {
-            pongTimeout = PONG_TIMEOUT;
+        if (now - pingedAt < usualPongTimeout()) {
+            pongTimeout = usualPongTimeout();
         }
+    }
+
+    /** Returns a fifth of the lease, so that the worker follows the cluster's timeout scale. */
+    private long usualPongTimeout() {
+        return Math.max(PONG_TIMEOUT, MILLISECONDS.toNanos(welcome.getLeaseMillis()) / 5);
     }
 
     private void learn(List<MasterAddress> masters) {
@@ -161,7 +166,8 @@ public final class LeaderConnection {
         welcome = welcomed;
         learn(welcomed.getMastersList());
         // After a false alarm the link or the leader is slow. A longer timeout lets large messages get through.
-        pongTimeout = core.term() == suspectedTerm ? Math.min(MAX_PONG_TIMEOUT, 2 * pongTimeout) : PONG_TIMEOUT;
+        pongTimeout = Math.max(
+                usualPongTimeout(), core.term() == suspectedTerm ? Math.min(MAX_PONG_TIMEOUT, 2 * pongTimeout) : 0);
         suspectedTerm = 0;
         probeDue = relayedLeader().isPresent() ? now + PONG_TIMEOUT : NEVER;
     }

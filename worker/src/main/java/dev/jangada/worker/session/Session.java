@@ -59,6 +59,7 @@ public final class Session implements AutoCloseable {
     private volatile List<String> masters;
     private @Nullable Executor executor;
     private long executorEpoch;
+    private int leaseMillis;
     private boolean isRunning = true;
     private boolean isDraining;
     private long leaveDue = NEVER;
@@ -271,6 +272,7 @@ public final class Session implements AutoCloseable {
         connection.close();
         Executor current = executor;
         if (current != null) {
+            place.keepOutputs();
             current.close();
         }
     }
@@ -327,6 +329,7 @@ public final class Session implements AutoCloseable {
             String relay = attach.welcome().getRelayedBy();
             String address = masters.get(0) + (relay.isEmpty() ? "" : " (relayed by " + relay + ")");
             wasAttached = true;
+            leaseMillis = attach.welcome().getLeaseMillis();
             LOG.info(
                     "worker {} attached to leader {} at {}, term {}, epoch {}, after {} ms without one",
                     core.token().getWorker(),
@@ -357,7 +360,10 @@ public final class Session implements AutoCloseable {
             }
             place.keepArtifactsOf(jobs.values());
             telemetry.watchStorageOf(jobs.values());
-            current().describe(describe.job());
+            current()
+                    .describe(describe.job().toBuilder()
+                            .setLeaseMillis(leaseMillis)
+                            .build());
         }
 
         @Override
@@ -413,11 +419,8 @@ public final class Session implements AutoCloseable {
             jobs.clear();
             mounts.clear();
             telemetry.watchStorageOf(jobs.values());
-            Executor old = executor;
+            place.abandon(abandon.epoch(), executor);
             executor = null;
-            if (old != null) {
-                place.abandon(abandon.epoch(), old);
-            }
         }
 
         @Override

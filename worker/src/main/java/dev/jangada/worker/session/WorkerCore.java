@@ -68,6 +68,9 @@ public final class WorkerCore {
     private long seenIndex;
     private long seenTerm;
     private boolean isAttached;
+    /** The outputs of earlier processes, until a leader has welcomed this one. */
+    private List<AttemptRef> keptOutputs = List.of();
+
     /** The number of held attempts that have no outcome yet. */
     private int unfinished;
 
@@ -92,12 +95,20 @@ public final class WorkerCore {
         this.clusterId = clusterId;
     }
 
+    /** Offers the outputs that earlier processes wrote in {@code keptEpoch}. Call it before the first Hello. */
+    public void offer(long keptEpoch, List<AttemptRef> outputs) {
+        epoch = keptEpoch;
+        keptOutputs = List.copyOf(outputs);
+        hasMoved = !outputs.isEmpty(); // Readers may know the address of an earlier process.
+        outputs.forEach(output -> jobs.put(output.getJob(), 0L)); // The leader says when their files can be deleted.
+    }
+
     /** Returns the id of the worker's cluster, or an empty string if it has not joined one. */
     public String clusterId() {
         return clusterId;
     }
 
-    /** Returns the worker's id and current epoch. The epoch is 0 before the first Welcome. */
+    /** Returns the worker's id and current epoch. Before the first Welcome, the epoch is that of the offered outputs, or 0. */
     public WorkerToken token() {
         return WorkerToken.newBuilder().setWorker(self.worker()).setEpoch(epoch).build();
     }
@@ -136,6 +147,7 @@ public final class WorkerCore {
                 .setDetails(self.details())
                 .setMoved(hasMoved)
                 .addAllHeld(held.keySet())
+                .addAllKeptOutputs(keptOutputs)
                 .addAllUploading(uploading)
                 .addAllUploading(reports.uploads())
                 .setLastTerm(term)
@@ -221,8 +233,9 @@ public final class WorkerCore {
             return;
         }
         clusterId = welcome.getClusterId();
-        boolean isNew = epoch != welcome.getEpoch();
-        if (isNew) {
+        boolean isNew = epoch != welcome.getEpoch() || !keptOutputs.isEmpty();
+        keptOutputs = List.of();
+        if (epoch != welcome.getEpoch()) {
             abandon(out);
             epoch = welcome.getEpoch();
         }
@@ -303,7 +316,7 @@ public final class WorkerCore {
         Long known = jobs.get(changes.getJob());
         if (known != null
                 && changes.getToVersion() == 0
-                && changes.getDepartedCount() + changes.getWorkersCount() > 0) {
+                && (changes.getDepartedCount() + changes.getWorkersCount() > 0 || changes.hasSuspected())) {
             out.add(new Instruction.UpdateMapOutputs(changes));
         }
         if (known == null || changes.getToVersion() <= known) {

@@ -10,6 +10,7 @@ import dev.jangada.worker.executor.Executor;
 import java.io.IOException;
 import java.util.Collection;
 import java.util.concurrent.CompletableFuture;
+import org.jspecify.annotations.Nullable;
 
 /** Gives the session access to executors and local files. Called on the session's thread, so methods must not block. */
 public interface WorkerEnvironment {
@@ -21,8 +22,11 @@ public interface WorkerEnvironment {
      */
     Executor begin(WorkerToken self, String clusterId, AttemptListener listener) throws IOException;
 
-    /** Ends an epoch: closes its executor and deletes its files. */
-    void abandon(long epoch, Executor executor);
+    /** Ends an epoch: closes its executor, if this process has one, and deletes its files. */
+    void abandon(long epoch, @Nullable Executor executor);
+
+    /** Saves the outputs for the next process, before the executor is closed at shutdown. May block. */
+    void keepOutputs();
 
     /**
      * Deletes the files of a job that has ended.

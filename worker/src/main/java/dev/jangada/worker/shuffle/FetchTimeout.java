@@ -10,7 +10,7 @@ import java.util.function.BooleanSupplier;
  * Limits how long a fetch waits for a worker that sends nothing.
  *
  * <p>The wait ends after {@link #MAX_MILLIS}, or as soon as the leader declares the output lost. A hung worker
- * therefore delays a job no more than a killed one does, plus the time that the leader needs to fence it.
+ * therefore delays a job no more than a killed one does, plus the time that the leader needs to suspect it.
  *
  * @param isLost tests whether the output being read has been declared lost, or its worker has a new address
  */

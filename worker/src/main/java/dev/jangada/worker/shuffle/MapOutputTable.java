@@ -4,6 +4,7 @@ import dev.jangada.protocol.HeldOutputsCodec;
 import dev.jangada.protocol.v1.AttemptRef;
 import dev.jangada.protocol.v1.HeldOutputs;
 import dev.jangada.protocol.v1.MapOutputs;
+import dev.jangada.protocol.v1.SuspectedWorkers;
 import dev.jangada.protocol.v1.TaskStage;
 import dev.jangada.protocol.v1.WorkerLocation;
 import dev.jangada.protocol.v1.WorkerToken;
@@ -42,6 +43,8 @@ public final class MapOutputTable {
 
     private final Map<WorkerToken, WorkerLocation> workers = new LinkedHashMap<>();
     private final Set<WorkerToken> departed = new LinkedHashSet<>();
+    private Set<WorkerToken> suspected = Set.of();
+    private int departures;
     private long version;
 
     /** Creates an empty table for the map tasks of a job. */
@@ -81,8 +84,13 @@ public final class MapOutputTable {
         for (WorkerLocation worker : changes.getWorkersList()) {
             workers.put(worker.getWorker(), worker);
         }
-        if (departed.size() < MAX_DEPARTED) {
-            departed.addAll(changes.getDepartedList());
+        if (departed.size() < MAX_DEPARTED && departed.addAll(changes.getDepartedList())) {
+            departures++;
+        }
+        if (changes.hasSuspected()
+                && !(suspected.isEmpty() && changes.getSuspected().getWorkersCount() == 0)) {
+            suspected = new LinkedHashSet<>(changes.getSuspected().getWorkersList());
+            departures++;
         }
         if (changes.getToVersion() <= version) {
             return;
@@ -110,6 +118,9 @@ public final class MapOutputTable {
         }
         holders[map] = holder;
         attempts[map] = attempt;
+        if (holder != null && !ended.isEmpty()) {
+            ended.remove(attempt(map)); // Its worker has returned with it.
+        }
     }
 
     /** Returns the current output of a map task, or empty if it has none. */
@@ -134,7 +145,7 @@ public final class MapOutputTable {
 
     /** Returns whether no change has been applied. */
     public boolean isEmpty() {
-        return version == 0 && departed.isEmpty() && workers.isEmpty();
+        return version == 0 && departures == 0 && workers.isEmpty();
     }
 
     /** Returns whether the leader has said that a worker has left. A drained worker may have returned since. */
@@ -142,9 +153,14 @@ public final class MapOutputTable {
         return departed.contains(worker);
     }
 
-    /** Returns the number of workers that have left. */
+    /** Returns whether the leader does not hear a worker at present. */
+    public boolean isSuspected(WorkerToken worker) {
+        return suspected.contains(worker);
+    }
+
+    /** Returns how often workers have left, or the suspected ones have changed. */
     public int departures() {
-        return departed.size();
+        return departures;
     }
 
     /** Returns the whole table as a change from version 0. */
@@ -158,7 +174,10 @@ public final class MapOutputTable {
         }
         MapOutputs.Builder all = MapOutputs.newBuilder().setJob(job).setToVersion(version);
         held.values().forEach(packer -> all.addHeld(packer.encode()));
-        return all.addAllWorkers(workers.values()).addAllDeparted(departed).build();
+        return all.addAllWorkers(workers.values())
+                .addAllDeparted(departed)
+                .setSuspected(SuspectedWorkers.newBuilder().addAllWorkers(suspected))
+                .build();
     }
 
     private AttemptRef attempt(int map) {

@@ -37,7 +37,12 @@ public final class MapOutputTracker {
         return table.hasDeparted(worker);
     }
 
-    /** Returns the number of workers that have left. */
+    /** Returns whether the leader does not hear a worker at present. */
+    public synchronized boolean isSuspected(WorkerToken worker) {
+        return table.isSuspected(worker);
+    }
+
+    /** Returns how often workers have left, or the suspected ones have changed. */
     public synchronized int departures() {
         return table.departures();
     }

@@ -4,6 +4,7 @@ import dev.jangada.engine.task.CancellationCheck;
 import dev.jangada.engine.task.Segment;
 import dev.jangada.engine.task.SegmentSource;
 import dev.jangada.engine.task.SegmentUnavailableException;
+import dev.jangada.engine.task.TaskCancelledException;
 import dev.jangada.engine.task.TaskException;
 import dev.jangada.formats.BulkInputStream;
 import dev.jangada.protocol.HeldOutputsCodec;
@@ -100,6 +101,7 @@ public final class SegmentFetcher implements SegmentSource, Closeable {
      * @param tls the TLS setup for connections to other workers
      * @param step the tracker of the reader's own step, which learns of workers that have left
      * @param stored the job's stored outputs
+     * @param patienceMillis how long to keep trying a worker that the leader does not suspect
      */
     public record Access(
             String clusterId,
@@ -107,7 +109,8 @@ public final class SegmentFetcher implements SegmentSource, Closeable {
             LocalSegments local,
             ShuffleClientTls tls,
             MapOutputTracker step,
-            StoredSegments.Source stored) {}
+            StoredSegments.Source stored,
+            long patienceMillis) {}
 
     /** Creates a fetcher for one attempt. */
     public SegmentFetcher(Request request, Access access, CancellationCheck cancellation) {
@@ -174,8 +177,29 @@ public final class SegmentFetcher implements SegmentSource, Closeable {
     }
 
     private boolean prefersStorage(WorkerLocation holder, AttemptRef output) {
-        return (access.step().hasDeparted(holder.getWorker()) || failedHolders.contains(holder.getWorker()))
+        WorkerToken worker = holder.getWorker();
+        return (access.step().hasDeparted(worker)
+                        || access.step().isSuspected(worker)
+                        || failedHolders.contains(worker))
                 && !notStored.contains(output);
+    }
+
+    /** An attempt does not keep its slot for a suspected worker. Its task is assigned again when the output is back. */
+    private boolean stopsWaitingFor(WorkerLocation holder, AttemptRef output) {
+        return access.outputs().isLost(output)
+                || access.step().isSuspected(holder.getWorker())
+                || prefersStorage(holder, output);
+    }
+
+    /** A report would have the worker's outputs computed again, so a restart or a short outage must not cause one. */
+    private boolean triesAgain(AttemptRef output, long failingMillis) {
+        try {
+            cancellation.check(); // This also shows that the attempt is alive.
+        } catch (TaskCancelledException e) {
+            return false;
+        }
+        return failingMillis < access.patienceMillis()
+                && !stored.has(Objects.requireNonNull(consumed.get(output.getIndex())));
     }
 
     private void sort(Location place) {
@@ -214,7 +238,8 @@ public final class SegmentFetcher implements SegmentSource, Closeable {
             ShuffleClient reader = new ShuffleClient(
                     () -> access.step().addressOf(next.get()),
                     access.tls(),
-                    output -> access.outputs().isLost(output) || prefersStorage(next.get(), output));
+                    output -> stopsWaitingFor(next.get(), output),
+                    this::triesAgain);
             readers.put(next.get(), reader);
             askMore(next.get(), reader);
         }
@@ -344,6 +369,9 @@ public final class SegmentFetcher implements SegmentSource, Closeable {
             access.outputs().location(other).ifPresent(place -> others.putIfAbsent(place.holder(), place));
         }
         Location asked = consumed.get(map);
+        if (asked != null && access.step().isSuspected(asked.holder().getWorker())) {
+            return List.of(); // The leader does not hear it either.
+        }
         if (asked != null) {
             others.remove(asked.holder());
         }

@@ -27,11 +27,12 @@ final class ShuffleClient implements Closeable {
     /** The maximum number of outstanding requests. */
     static final int REQUESTS_AHEAD = 32;
 
-    /** The number of tries per segment. */
+    /** The least number of tries per segment. */
     static final int MAX_TRIES = 3;
 
     private static final int CONNECT_MILLIS = 2_000;
     private static final long PAUSE_MILLIS = 50;
+    private static final long MAX_PAUSE_MILLIS = 500;
 
     /** Supplies the worker's latest address. */
     private final Supplier<String> latestAddress;
@@ -39,6 +40,7 @@ final class ShuffleClient implements Closeable {
     private final Predicate<AttemptRef> isLost;
     private final ShuffleClientTls tls;
     private final FetchTimeout timeout;
+    private final Patience patience;
     /**
      * The requests whose segments are not completely read. The first is the current one, with the offset at which to
      * resume.
@@ -48,6 +50,8 @@ final class ShuffleClient implements Closeable {
     private @Nullable ShuffleConnection connection;
     private String address;
     private int failures;
+    /** When the caller began to wait, on the monotonic clock. */
+    private long waitsSinceNanos;
 
     /** The length of the current segment, or -1 until its response header has arrived. */
     private long total = -1;
@@ -56,12 +60,20 @@ final class ShuffleClient implements Closeable {
     /** Whether the connection is positioned in the data of the current segment. */
     private boolean isAnswered;
 
+    /** Decides whether to try again after {@link #MAX_TRIES} failures. */
+    @FunctionalInterface
+    interface Patience {
+        boolean triesAgain(AttemptRef output, long failingMillis);
+    }
+
     ShuffleClient(String address, ShuffleClientTls tls) {
-        this(() -> address, tls, output -> false);
+        this(() -> address, tls, output -> false, (output, millis) -> false);
     }
 
     /** Creates a client that stops waiting for an output once {@code isLost} returns true for it. */
-    ShuffleClient(Supplier<String> latestAddress, ShuffleClientTls tls, Predicate<AttemptRef> isLost) {
+    ShuffleClient(
+            Supplier<String> latestAddress, ShuffleClientTls tls, Predicate<AttemptRef> isLost, Patience patience) {
+        this.patience = patience;
         this.timeout = new FetchTimeout(() -> isLost() || hasMoved());
         this.tls = tls;
         this.isLost = isLost;
@@ -123,6 +135,7 @@ final class ShuffleClient implements Closeable {
      */
     Segment.Streamed next() throws SegmentUnavailableException {
         int map = asked.element().getMap().getIndex();
+        waitsSinceNanos = System.nanoTime();
         try {
             while (total < 0) {
                 begin();
@@ -162,6 +175,7 @@ final class ShuffleClient implements Closeable {
     }
 
     private int read(byte[] target, int offset, int length) throws IOException {
+        waitsSinceNanos = System.nanoTime();
         while (delivered < total) {
             try {
                 int count = answered().responses().read(target, offset, (int) Math.min(length, total - delivered));
@@ -182,7 +196,7 @@ final class ShuffleClient implements Closeable {
             throw FetchException.gone(message, cause);
         }
         try {
-            TimeUnit.MILLISECONDS.sleep(PAUSE_MILLIS * failures);
+            TimeUnit.MILLISECONDS.sleep(Math.min(MAX_PAUSE_MILLIS, PAUSE_MILLIS * failures));
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new InterruptedIOException("the attempt was told to stop");
@@ -191,7 +205,10 @@ final class ShuffleClient implements Closeable {
             address = latestAddress.get();
             failures = 0;
         }
-        if (failures >= MAX_TRIES || isLost()) {
+        long failingMillis = TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - waitsSinceNanos);
+        if (isLost()
+                || (failures >= MAX_TRIES
+                        && !patience.triesAgain(asked.element().getMap(), failingMillis))) {
             throw FetchException.broken(message, cause);
         }
     }

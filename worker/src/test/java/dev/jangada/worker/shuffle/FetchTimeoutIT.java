@@ -36,7 +36,10 @@ class FetchTimeoutIT {
     void readerLeavesASilentHolderOnceItsOutputIsDeclaredLost() throws IOException {
         try (ServerSocket silent = listen();
                 ShuffleClient reader = new ShuffleClient(
-                        () -> "127.0.0.1:" + silent.getLocalPort(), ShuffleClientTls.NONE, output -> true)) {
+                        () -> "127.0.0.1:" + silent.getLocalPort(),
+                        ShuffleClientTls.NONE,
+                        output -> true,
+                        (output, millis) -> true)) {
             reader.ask(List.of(FetchRequest.getDefaultInstance()));
             assertThatThrownBy(reader::next).isInstanceOf(SegmentUnavailableException.class);
 

@@ -176,7 +176,8 @@ class ShuffleIT {
                         new LocalSegments(hostId, "c1"),
                         ShuffleClientTls.NONE,
                         known,
-                        name -> Optional.empty()),
+                        name -> Optional.empty(),
+                        0),
                 new AttemptControl());
     }
 

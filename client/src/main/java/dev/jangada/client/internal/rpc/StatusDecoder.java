@@ -152,7 +152,8 @@ public final class StatusDecoder {
                 info.getOutputs(),
                 info.getAttached(),
                 Duration.ofMillis(info.getLastHeardMillisAgo()),
-                info.getReason());
+                info.getReason(),
+                info.getRecentLosses());
     }
 
     /** Converts the list of masters. */

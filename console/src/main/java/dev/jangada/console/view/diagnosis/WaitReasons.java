@@ -9,6 +9,7 @@ import dev.jangada.core.decide.FairShares;
 import dev.jangada.core.lifecycle.TaskState;
 import dev.jangada.core.lifecycle.WorkerState;
 import dev.jangada.core.policy.DiskSpace;
+import dev.jangada.core.policy.OutputWait;
 import dev.jangada.core.state.Attempt;
 import dev.jangada.core.state.ClusterState;
 import dev.jangada.core.state.Job;
@@ -61,6 +62,15 @@ public final class WaitReasons {
         if (predecessor.isPresent()) {
             return List.of(
                     "The job is waiting for the cleanup of " + predecessor.get() + ", which has the same output.");
+        }
+        Optional<Worker> awaited = state.suspected().stream()
+                .filter(worker -> !job.isEnded() && OutputWait.isHeldUpBy(state, job, worker))
+                .findFirst();
+        if (awaited.isPresent()) {
+            return List.of("The job is waiting for worker " + awaited.get().id()
+                    + ", which has finished outputs that it needs ("
+                    + awaited.get().reason()
+                    + "). If the worker does not return soon, another worker computes them again.");
         }
         long ready = ready(job);
         if (ready == 0) {

@@ -51,6 +51,7 @@ public final class WorkerLosses {
         return election != null
                 && loss.timeMillis() - election.getValue().timeMillis() <= AFTER_ELECTION_MILLIS
                 && !loss.event().text().contains("a new process registered")
+                && !loss.event().text().contains("its process restarted")
                 && journal.entries(EventKind.WORKER_JOINED).subMap(election.getKey(), loss.sequence()).values().stream()
                         .noneMatch(joined ->
                                 joined.event().subject().equals(loss.event().subject()));

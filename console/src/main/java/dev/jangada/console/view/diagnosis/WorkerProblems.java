@@ -147,11 +147,15 @@ final class WorkerProblems {
                 "Worker " + worker.id() + " is lost, with its "
                         + Phrases.count(worker.profile().slots(), "slot") + ": " + worker.reason() + ".",
                 "If it is only cut off, it rejoins automatically once it reaches the leader. If it "
-                        + "has stopped, start it again, with its other options as before:",
+                        + "has stopped, start it again, with its other options as before"
+                        + (worker.neededOutputs() > 0
+                                ? ", so that jobs can use its "
+                                        + Phrases.count(worker.neededOutputs(), "finished output") + ":"
+                                : ":"),
                 "jangada worker --id " + worker.id() + " --directory "
                         + worker.profile().directory());
         return Optional.of(
-                worker.state() == WorkerState.FENCED
+                worker.state() != WorkerState.GONE
                         ? lost
                         : lost.toBuilder().setSeverity(Severity.NOTICE).build());
     }

@@ -109,7 +109,7 @@ final class FailoverFindings {
     private String cost(HistoryEntry change) {
         List<HistoryEntry> losses = losses(change);
         if (losses.stream().anyMatch(loss -> cause(loss).orElse("").contains("new leader"))) {
-            return "workers that did not reach the new leader were fenced, and finished work was lost with them";
+            return "workers that did not reach the new leader were lost, and finished work was lost with them";
         } else if (!losses.isEmpty()) {
             return "finished work was lost " + Phrases.seconds(losses.get(0).timeMillis() - change.timeMillis())
                     + " later, as described below";

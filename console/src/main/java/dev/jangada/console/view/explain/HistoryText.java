@@ -113,6 +113,19 @@ public final class HistoryText implements JobHistoryEvent.Visitor<HistoryText.Li
     }
 
     @Override
+    public Line outputsRestored(JobHistoryEvent.OutputsRestored event) {
+        return new Line("OUTPUTS_RESTORED", restored(event));
+    }
+
+    /** Describes the return of a worker whose outputs were given up, in one sentence. */
+    static String restored(JobHistoryEvent.OutputsRestored event) {
+        return "Worker " + event.holder().worker() + " returned with its outputs, so "
+                + (event.position() > 0
+                        ? "the job continued in step " + event.position() + ", where it had rolled back."
+                        : Phrases.count(event.tasks(), "task") + " did not have to run again.");
+    }
+
+    @Override
     public Line checkpointWritten(JobHistoryEvent.CheckpointWritten event) {
         return new Line(
                 "CHECKPOINT",
@@ -152,6 +165,7 @@ public final class HistoryText implements JobHistoryEvent.Visitor<HistoryText.Li
             case ATTEMPT_RELEASED -> "its worker released its attempt";
             case PREEMPTED -> "its slot was given to another job";
             case JOB_SUSPENDED -> "the job was paused or held";
+            case JOB_ROLLED_BACK -> "the job rolled back";
             case OUTPUT_LOST -> "its output was lost";
             case CONSUMED_LOST_OUTPUT -> "it read a map output that was lost and may differ when it is recomputed";
         };

@@ -28,10 +28,12 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.StringJoiner;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 
 /**
  * Derives findings from a job's history and attempts: failovers and their cost, work lost with workers, and failed
@@ -85,6 +87,11 @@ final class JobFindings {
         findings.addAll(CheckpointFindings.of(job, history));
         findings.addAll(CheckpointFindings.uploads(job, state, history));
         losses(history).forEach(loss -> findings.add(loss.sentence()));
+        for (HistoryEntry entry : history) {
+            if (entry.event() instanceof JobHistoryEvent.OutputsRestored restored) {
+                findings.add(HistoryText.restored(restored));
+            }
+        }
         failures(history);
         preemptions(history);
         skips();
@@ -106,24 +113,32 @@ final class JobFindings {
                 .ifPresent(steps -> findings.add(
                         "Step " + steps.getNumber() + " (" + steps.getId() + ") computes " + steps.getCall() + "."));
         Map<String, List<Rollback>> byCause = new LinkedHashMap<>();
-        int first = 1;
-        int last = 1;
+        int position = 1;
+        List<Rollback> all = new ArrayList<>();
         for (HistoryEntry entry : history) {
-            if (entry.event() instanceof JobHistoryEvent.StepBegan began) {
-                last = began.step().number();
+            if (entry.event() instanceof JobHistoryEvent.StepBegan) {
+                position++;
             } else if (entry.event() instanceof JobHistoryEvent.StepsUndone undone) {
                 int again = undone.rollback()
                         .map(JobHistoryEvent.Rollback::undoneSteps)
-                        .orElse(last - first);
-                byCause.computeIfAbsent(Phrases.pattern(undone.cause()), cause -> new ArrayList<>())
-                        .add(new Rollback(entry.timeMillis(), undone, again));
-                first = last + 1;
+                        .orElse(position - 1);
+                all.add(new Rollback(entry.timeMillis(), undone, again, false));
+                position = 0;
+            } else if (entry.event() instanceof JobHistoryEvent.OutputsRestored restored
+                    && restored.position() > 0
+                    && !all.isEmpty()) {
+                Rollback last = all.remove(all.size() - 1);
+                all.add(new Rollback(last.timeMillis, last.event, last.steps, true));
+                position = restored.position();
             }
         }
+        all.forEach(
+                rollback -> byCause.computeIfAbsent(Phrases.pattern(rollback.event.cause()), cause -> new ArrayList<>())
+                        .add(rollback));
         byCause.values().forEach(rollbacks -> findings.add(rollbacks(rollbacks)));
     }
 
-    private record Rollback(long timeMillis, JobHistoryEvent.StepsUndone event, int steps) {}
+    private record Rollback(long timeMillis, JobHistoryEvent.StepsUndone event, int steps, boolean isReversed) {}
 
     private String rollbacks(List<Rollback> rollbacks) {
         Rollback last = rollbacks.get(rollbacks.size() - 1);
@@ -132,12 +147,13 @@ final class JobFindings {
                 .orElse("restarted from its inputs");
         return "The job " + where + " at " + at(last.timeMillis) + ", because a result that it still needed was lost ("
                 + last.event.cause() + "): " + Phrases.count(last.steps, "finished step")
-                + " had to run again."
+                + (last.isReversed ? " started to run again." : " had to run again.")
                 + (rollbacks.size() == 1
                         ? ""
                         : " It rolled back " + rollbacks.size() + " times for this kind of cause, which cost "
                                 + Phrases.count(
                                         rollbacks.stream()
+                                                .filter(rollback -> !rollback.isReversed)
                                                 .mapToInt(Rollback::steps)
                                                 .sum(),
                                         "finished step")
@@ -207,9 +223,9 @@ final class JobFindings {
                                 .format(Instant.ofEpochMilli(millis).atZone(zone));
     }
 
-    /** The work lost to one cause: either workers that were fenced together, or fetches that failed in the same way. */
+    /** The work lost to one cause: either workers that were lost together, or fetches that failed in the same way. */
     private final class Loss {
-        private final boolean isFence;
+        private final boolean isOfWorker;
         private final long timeMillis;
         private final String cause;
         private final String pattern;
@@ -223,24 +239,44 @@ final class JobFindings {
         private int attempts;
 
         private Loss(WorkerRef worker, long timeMillis, String cause) {
-            String told = "worker " + worker + " was fenced: ";
-            this.isFence = cause.startsWith(told);
+            Optional<String> told = Stream.of(" was lost: ", " did not return in time: ", " was fenced: ")
+                    .map(what -> "worker " + worker + what)
+                    .filter(cause::startsWith)
+                    .findFirst();
+            this.isOfWorker = told.isPresent();
             this.timeMillis = timeMillis;
-            this.cause = isFence ? cause.substring(told.length()) : cause;
+            this.cause = cause.substring(told.map(String::length).orElse(0));
             this.pattern = Phrases.pattern(this.cause);
         }
 
         private boolean includes(Loss later) {
-            return isFence == later.isFence
+            return isOfWorker == later.isOfWorker
                     && pattern.equals(later.pattern)
-                    && (!isFence || later.timeMillis - timeMillis <= WorkerLosses.TOGETHER_MILLIS);
+                    && (!isOfWorker
+                            || later.timeMillis - timeMillis <= WorkerLosses.TOGETHER_MILLIS
+                            || isGiveUp(later));
+        }
+
+        /** Returns whether {@code later} is the end of the wait for the worker of this loss. */
+        private boolean isGiveUp(Loss later) {
+            return later.cause.equals(cause) && workers.containsAll(later.workers) && outputs + parts == 0;
+        }
+
+        /** Returns whether the job rolled back before this worker's outputs could be counted one by one. */
+        private boolean hasRolledBack() {
+            return job.history().stream()
+                    .anyMatch(entry -> entry.event() instanceof JobHistoryEvent.StepsUndone undone
+                            && entry.timeMillis() >= timeMillis
+                            && undone.cause().endsWith(cause));
         }
 
         private String sentence() {
-            String what = Phrases.count(outputs, "finished map output")
+            String what = (isOfWorker && hasRolledBack()
+                            ? "the results of finished steps"
+                            : Phrases.count(outputs, "finished map output"))
                     + (parts == 0 ? "" : ", " + Phrases.count(parts, "finished reduce output")) + " and "
                     + Phrases.count(attempts, "running attempt");
-            String head = isFence
+            String head = isOfWorker
                     ? Phrases.workersWere(List.copyOf(workers)) + " lost at " + at(timeMillis) + " (" + cause + "): "
                             + what + " of this job were lost; "
                     : Phrases.count(outputs + parts, parts == 0 ? "map output" : "output")
@@ -333,6 +369,7 @@ final class JobFindings {
     /** Returns the loss with this cause, which is added to {@code losses} if it is new. */
     private Loss lossFor(List<Loss> losses, WorkerRef worker, long timeMillis, String cause) {
         Loss fresh = new Loss(worker, timeMillis, cause);
+        fresh.workers.add(worker.worker().value());
         Loss loss = losses.stream()
                 .filter(earlier -> earlier.includes(fresh))
                 .findFirst()

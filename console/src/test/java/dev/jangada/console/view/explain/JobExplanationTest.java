@@ -148,7 +148,7 @@ class JobExplanationTest {
         at(10_000, new Command.FenceWorker(FIRST, reason), new Command.FenceWorker(SECOND, reason));
 
         assertThat(explain().getFindingsList()).hasSize(2);
-        assertThat(explain().getFindings(0)).contains("workers that did not reach the new leader were fenced");
+        assertThat(explain().getFindings(0)).contains("workers that did not reach the new leader were lost");
         assertThat(explain().getFindings(1)).startsWith("Workers w1 and w2 were lost at ");
     }
 

@@ -48,10 +48,24 @@ public sealed interface Command {
      * Registers a worker when it connects. The incarnation is a random id that each worker process generates at
      * startup.
      *
-     * <p>The command is idempotent: an active incarnation keeps its epoch. A new or fenced incarnation gets the next
-     * epoch.
+     * <p>The command is idempotent. An incarnation keeps its epoch until it is fenced. A new incarnation continues the
+     * epoch whose outputs it has found on its disk, and otherwise gets the next one.
+     *
+     * @param keptEpoch the epoch of {@code keptOutputs}; 0 if there are none
+     * @param keptOutputs the outputs of earlier processes that a new process has verified
      */
-    record RegisterWorker(WorkerId worker, String incarnation, WorkerProfile profile) implements Command {
+    record RegisterWorker(
+            WorkerId worker, String incarnation, WorkerProfile profile, long keptEpoch, List<AttemptId> keptOutputs)
+            implements Command {
+        public RegisterWorker {
+            keptOutputs = List.copyOf(keptOutputs);
+        }
+
+        /** Creates the command of a process that has no outputs of earlier processes. */
+        public RegisterWorker(WorkerId worker, String incarnation, WorkerProfile profile) {
+            this(worker, incarnation, profile, 0, List.of());
+        }
+
         @Override
         public <R> R accept(Visitor<R> visitor) {
             return visitor.registerWorker(this);
@@ -67,21 +81,40 @@ public sealed interface Command {
     }
 
     /**
-     * Declares a worker dead. Sent by the leader's liveness policy. The worker's live attempts and its needed map
-     * outputs are lost.
+     * Records that a worker's lease has expired. Sent by the leader's liveness policy. The worker's live attempts are
+     * lost, and its outputs are kept.
      *
      * <p>The command carries the log tails of those attempts, because the worker may never be reachable again.
      */
-    record FenceWorker(WorkerRef worker, String reason, List<LogTail> logs) implements Command {
-        public FenceWorker {
+    record SuspectWorker(WorkerRef worker, String reason, List<LogTail> logs) implements Command {
+        public SuspectWorker {
             logs = List.copyOf(logs);
         }
 
         /** Creates the command without log tails. */
-        public FenceWorker(WorkerRef worker, String reason) {
+        public SuspectWorker(WorkerRef worker, String reason) {
             this(worker, reason, List.of());
         }
 
+        @Override
+        public <R> R accept(Visitor<R> visitor) {
+            return visitor.suspectWorker(this);
+        }
+    }
+
+    /**
+     * Makes a job stop waiting for a suspected worker, and compute that worker's outputs again. Sent by the leader. If
+     * the worker returns first, its outputs are used after all.
+     */
+    record GiveUpOutputs(JobId job, WorkerRef worker) implements Command {
+        @Override
+        public <R> R accept(Visitor<R> visitor) {
+            return visitor.giveUpOutputs(this);
+        }
+    }
+
+    /** Ends a worker's epoch. Sent by the leader once the worker has been suspected for long. Its outputs are lost. */
+    record FenceWorker(WorkerRef worker, String reason) implements Command {
         @Override
         public <R> R accept(Visitor<R> visitor) {
             return visitor.fenceWorker(this);
@@ -118,7 +151,7 @@ public sealed interface Command {
         }
     }
 
-    /** Retires a worker that has finished draining or has been fenced for a long time. Sent by the leader. */
+    /** Retires a worker that has finished draining or is fenced. Sent by the leader. */
     record RetireWorker(WorkerId worker) implements Command {
         @Override
         public <R> R accept(Visitor<R> visitor) {
@@ -386,6 +419,10 @@ public sealed interface Command {
         R recordEvent(RecordEvent command);
 
         R revoke(Revoke command);
+
+        R suspectWorker(SuspectWorker command);
+
+        R giveUpOutputs(GiveUpOutputs command);
 
         R fenceWorker(FenceWorker command);
 

@@ -45,6 +45,10 @@ final class AttemptDecisions {
             String state = job.state() == JobState.RUNNING ? step + " is " + step.state() : job + " is " + job.state();
             return CommandContext.refused(Refusal.WRONG_STATE, state + ", so this kind of task cannot be assigned");
         }
+        Optional<Worker> awaited = context.state().awaitedWorker(job, task.kind());
+        if (awaited.isPresent()) {
+            return CommandContext.refused(Refusal.NOT_READY, task + " waits for the outputs on " + awaited.get());
+        }
         if (!context.state().isAssignable(job, task.kind())) {
             return CommandContext.refused(
                     Refusal.WRONG_STATE, job + " is paused, held, or waiting for the cleanup of another job");

@@ -203,7 +203,7 @@ final class CommitDecisions {
      * <p>If the reduces started before all maps are committed, they could take all slots and wait there for maps that
      * get none.
      */
-    private static void afterTask(CommandContext context, Step step) {
+    static void afterTask(CommandContext context, Step step) {
         if (!step.isCommitted(TaskKind.MAP)) {
             return;
         }
@@ -226,6 +226,7 @@ final class CommitDecisions {
     /** Ends the last step of a job, and publishes the output. A job without a PUBLISH task succeeds immediately. */
     private static void publish(CommandContext context, Step last) {
         Job job = last.job();
+        RecoveryDecisions.releaseUndone(context, job);
         context.emit(new Event.StepEnded(last.id(), StepState.FINISHED));
         StepDecisions.releaseReads(context, last);
         context.emit(new Event.JobStateChanged(job.id(), JobState.PUBLISHING, Optional.empty()));

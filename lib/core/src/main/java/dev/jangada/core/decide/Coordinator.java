@@ -126,6 +126,16 @@ public final class Coordinator {
         }
 
         @Override
+        public Reply suspectWorker(Command.SuspectWorker command) {
+            return WorkerDecisions.suspect(context, command);
+        }
+
+        @Override
+        public Reply giveUpOutputs(Command.GiveUpOutputs command) {
+            return RecoveryDecisions.giveUp(context, command);
+        }
+
+        @Override
         public Reply fenceWorker(Command.FenceWorker command) {
             return WorkerDecisions.fence(context, command);
         }

@@ -90,6 +90,9 @@ final class FetchFailureDecisions {
             return CommandContext.refused(
                     Refusal.NOT_LIVE, output + " is " + output.state() + ": it has no output to lose");
         }
+        if (!output.isStored() && command.errorKind() != FetchErrorKind.CORRUPT && wasAway(context, output, reader)) {
+            return CommandContext.accepted();
+        }
         boolean isUnreachable =
                 command.errorKind() == FetchErrorKind.UNREACHABLE || command.errorKind() == FetchErrorKind.CUT_OFF;
         if (isUnreachable && output.isStored()) {
@@ -107,6 +110,24 @@ final class FetchFailureDecisions {
             LossDecisions.outputLost(context, step, output, Limits.truncate(cause, Limits.REASON_LENGTH));
         }
         return CommandContext.accepted();
+    }
+
+    /**
+     * Returns whether the holder of an output is suspected, or has returned since the reader was assigned. The failed
+     * fetch then says nothing about the output. If the report counted:
+     *
+     * <ol>
+     *   <li>w1 restarts, and the reduces fail to reach it.
+     *   <li>w1 returns with all of its outputs.
+     *   <li>The reports of the reduces arrive, and the outputs are computed again.
+     * </ol>
+     */
+    private static boolean wasAway(CommandContext context, Attempt output, Attempt reader) {
+        return context.state()
+                .holder(output.worker())
+                .filter(holder -> holder.isSuspected()
+                        || (holder.state() == WorkerState.ACTIVE && holder.sinceMillis() > reader.assignedMillis()))
+                .isPresent();
     }
 
     /**
@@ -161,7 +182,7 @@ final class FetchFailureDecisions {
      */
     private static void loseHolder(CommandContext context, Step step, WorkerRef holder, String cause) {
         String reason = Limits.truncate(cause, Limits.REASON_LENGTH);
-        LossDecisions.resultsLost(context, step, holder, reason);
+        LossDecisions.resultsLost(context, step, LossDecisions.existsOnlyOn(holder), reason);
         if (step.state() == StepState.RUNNING) {
             LossDecisions.outputsLost(context, step, holder, LossDecisions.outputsOn(step, holder), reason);
         }

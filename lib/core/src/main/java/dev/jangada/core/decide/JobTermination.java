@@ -124,6 +124,7 @@ final class JobTermination {
      * <p>Unfinished tasks become DROPPED. If they were FAILED, nothing would tell which task caused the failure.
      */
     static void stop(CommandContext context, Job job, JobState to, FailureCause failureCause) {
+        RecoveryDecisions.releaseUndone(context, job);
         context.emit(new Event.JobStateChanged(job.id(), to, Optional.of(failureCause)));
         job.stages().forEach(stage -> stopLive(context, stage));
         context.emit(new Event.TasksDropped(job.id()));
@@ -139,6 +140,20 @@ final class JobTermination {
             context.emit(new Event.CleanupQueued(job.id()));
         } else {
             finish(context, job);
+        }
+    }
+
+    /** Stops all attempts of a job without charging a budget. Their tasks can run again. */
+    static void requeueRunning(CommandContext context, Job job, StopCause cause, RetryReason why, String reason) {
+        for (Stage stage : job.stages()) {
+            for (int i = 0; i < stage.size(); i++) {
+                if (stage.state(i) == TaskState.RUNNING) {
+                    for (Attempt attempt : stage.task(i).orElseThrow().liveAttempts()) {
+                        context.emit(new Event.AttemptStopped(attempt.id(), cause, reason));
+                    }
+                    context.emit(new Event.TaskRequeued(stage.id(i), stateToWaitIn(job, stage.kind()), why));
+                }
+            }
         }
     }
 

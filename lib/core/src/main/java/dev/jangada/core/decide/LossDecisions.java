@@ -12,6 +12,7 @@ import dev.jangada.core.lifecycle.JobState;
 import dev.jangada.core.lifecycle.StepState;
 import dev.jangada.core.lifecycle.TaskState;
 import dev.jangada.core.state.Attempt;
+import dev.jangada.core.state.Job;
 import dev.jangada.core.state.Stage;
 import dev.jangada.core.state.Step;
 import dev.jangada.core.state.StepResult;
@@ -22,6 +23,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Predicate;
 
 /** Decides the consequences of losing a worker, a map output or a part of a step's result. */
 final class LossDecisions {
@@ -41,18 +43,27 @@ final class LossDecisions {
      * <p>A stored output survives. It is the same attempt with the same bytes, so no reduce has to restart.
      */
     static void fence(CommandContext context, Worker worker, String reason) {
-        fence(context, worker, reason, List.of());
+        WorkerRef ref = worker.ref();
+        context.emit(new Event.WorkerFenced(ref, reason, worker.isSuspected()));
+        String cause = "worker " + ref + " was fenced: " + reason;
+        RecoveryDecisions.releaseUndoneOn(context, ref);
+        loseAttempts(context, worker, cause, List.of());
+        for (Job job : List.copyOf(context.state().liveJobs())) {
+            loseOutputs(context, job, worker, output -> true, cause);
+        }
     }
 
-    /** Fences a worker and records the log tails of its attempts. */
-    static void fence(CommandContext context, Worker worker, String reason, List<LogTail> logs) {
+    /** Takes the live attempts from a worker that may be dead, and records their log tails. It keeps its outputs. */
+    static void suspect(CommandContext context, Worker worker, String reason, List<LogTail> logs) {
+        context.emit(new Event.WorkerSuspected(worker.ref(), reason));
+        loseAttempts(context, worker, "worker " + worker + " was lost: " + reason, logs);
+    }
+
+    private static void loseAttempts(CommandContext context, Worker worker, String cause, List<LogTail> logs) {
         Map<AttemptId, String> tails = new LinkedHashMap<>();
         for (LogTail log : logs) {
             tails.put(log.attempt(), Limits.truncateStart(log.text(), Limits.LOST_LOG_LENGTH));
         }
-        WorkerRef ref = worker.ref();
-        context.emit(new Event.WorkerFenced(ref, reason));
-        String cause = "worker " + ref + " was fenced: " + reason;
         for (Attempt attempt : worker.liveById()) {
             // The loss of an earlier attempt in this loop may have failed the job and stopped this attempt.
             if (attempt.isLive()) {
@@ -61,15 +72,23 @@ final class LossDecisions {
                 JobTermination.retryOrFail(context, attempt, RetryReason.ATTEMPT_LOST, cause);
             }
         }
-        List<Step> steps = context.state().liveJobs().stream()
-                .flatMap(job -> job.steps().stream())
-                .toList();
-        for (Step step : steps) {
-            resultsLost(context, step, ref, cause);
-            if (worker.neededOutputs(step.id()) > 0) {
-                outputsLost(context, step, ref, outputsOn(step, ref), cause);
+    }
+
+    /** Loses those of a job's needed outputs that exist only on {@code holder} and that match {@code isGone}. */
+    static void loseOutputs(CommandContext context, Job job, Worker holder, Predicate<Attempt> isGone, String cause) {
+        Predicate<Attempt> isLost = existsOnlyOn(holder.ref()).and(isGone);
+        for (Step step : List.copyOf(job.steps())) {
+            resultsLost(context, step, isLost, cause);
+            List<Integer> maps =
+                    holder.neededOutputs(step.id()) > 0 && !step.isResultNeeded() ? maps(step, isLost) : List.of();
+            if (!maps.isEmpty()) {
+                outputsLost(context, step, holder.ref(), maps, cause);
             }
         }
+    }
+
+    static Predicate<Attempt> existsOnlyOn(WorkerRef holder) {
+        return output -> output.worker().equals(holder) && !output.isStored();
     }
 
     /** Returns the maps whose output exists only on {@code holder}. */
@@ -79,17 +98,14 @@ final class LossDecisions {
 
     /** Returns the maps that {@code holder} committed: either those whose output is stored, or the others. */
     static List<Integer> outputsOf(Step step, WorkerRef holder, boolean stored) {
-        List<Integer> maps = new ArrayList<>();
-        Stage stage = step.stage(TaskKind.MAP).orElseThrow();
-        for (int i = 0; i < stage.size(); i++) {
-            if (stage.state(i) == TaskState.COMMITTED) {
-                Attempt winner = stage.task(i).flatMap(Task::committed).orElseThrow();
-                if (winner.worker().equals(holder) && winner.isStored() == stored) {
-                    maps.add(i);
-                }
-            }
-        }
-        return maps;
+        return maps(step, winner -> winner.worker().equals(holder) && winner.isStored() == stored);
+    }
+
+    private static List<Integer> maps(Step step, Predicate<Attempt> matches) {
+        return StepResult.outputs(step, TaskKind.MAP).stream()
+                .filter(matches)
+                .map(winner -> winner.task().index())
+                .toList();
     }
 
     /** Handles the loss of one needed output of {@code step}, whether it was stored or not. */
@@ -158,7 +174,7 @@ final class LossDecisions {
                     .flatMap(Task::committed)
                     .filter(output -> output.keepsRunFile() && !output.isStored())
                     .map(Attempt::worker)
-                    .filter(holder -> context.state().trusted(holder).isEmpty())
+                    .filter(holder -> context.state().holder(holder).isEmpty())
                     .ifPresent(holder -> context.emit(new Event.MapOutputsLost(
                             step.id(), holder, outputsOn(step, holder), "worker " + holder + " has left")));
         }
@@ -207,7 +223,7 @@ final class LossDecisions {
     }
 
     /**
-     * Handles the loss of the result parts that {@code holder} stores for later steps. If {@code step} is still
+     * Handles the loss of the parts of a result that match {@code isLost}. If {@code step} is still
      * running, the reduces that produced them are rerun. If a later step already reads them, the job rolls back.
      *
      * <p>Without the rerun:
@@ -218,13 +234,13 @@ final class LossDecisions {
      *   <li>The next step cannot read part 0, and the job has to roll back instead of running one reduce again.
      * </ol>
      */
-    static void resultsLost(CommandContext context, Step step, WorkerRef holder, String cause) {
+    static void resultsLost(CommandContext context, Step step, Predicate<Attempt> isLost, String cause) {
         boolean isLeaving = step.state() == StepState.RUNNING && step.next().isPresent();
         if (!isLeaving && !step.isResultNeeded()) {
             return;
         }
         List<Attempt> lost = new ArrayList<>(StepResult.parts(step));
-        lost.removeIf(part -> !part.worker().equals(holder) || part.isStored());
+        lost.removeIf(isLost.negate());
         if (lost.isEmpty()) {
             return;
         }

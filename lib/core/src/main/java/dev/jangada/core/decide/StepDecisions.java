@@ -129,6 +129,12 @@ final class StepDecisions {
      */
     static void advance(CommandContext context, Step done) {
         NextStep next = done.next().orElseThrow();
+        if (done.job()
+                .undone()
+                .filter(undone -> undone.taken().counted() == done.job().position())
+                .isPresent()) {
+            RecoveryDecisions.releaseUndone(context, done.job()); // All of their work has been done again.
+        }
         boolean isStored = StoredOutputs.awaited(done).isEmpty();
         context.emit(new Event.StepEnded(done.id(), StepState.FINISHED));
         List<StepId> kept = new ArrayList<>();

@@ -10,10 +10,7 @@ import dev.jangada.core.event.Event;
 import dev.jangada.core.event.RetryReason;
 import dev.jangada.core.event.StopCause;
 import dev.jangada.core.lifecycle.JobState;
-import dev.jangada.core.lifecycle.TaskState;
-import dev.jangada.core.state.Attempt;
 import dev.jangada.core.state.Job;
-import dev.jangada.core.state.Stage;
 import dev.jangada.core.state.StoredOutputs;
 import dev.jangada.core.value.FailureCause;
 import java.util.Optional;
@@ -74,22 +71,13 @@ final class SuspensionDecisions {
      */
     static void suspend(CommandContext context, Job job, Optional<FailureCause> failure) {
         stopAttempts(context, job);
+        RecoveryDecisions.releaseUndone(context, job);
         context.emit(new Event.JobSuspended(job.id(), failure));
     }
 
     private static void stopAttempts(CommandContext context, Job job) {
-        for (Stage stage : job.stages()) {
-            for (int i = 0; i < stage.size(); i++) {
-                if (stage.state(i) == TaskState.RUNNING) {
-                    for (Attempt attempt : stage.task(i).orElseThrow().liveAttempts()) {
-                        context.emit(new Event.AttemptStopped(
-                                attempt.id(), StopCause.JOB_SUSPENDED, "the job is paused or held"));
-                    }
-                    context.emit(new Event.TaskRequeued(
-                            stage.id(i), JobTermination.stateToWaitIn(job, stage.kind()), RetryReason.JOB_SUSPENDED));
-                }
-            }
-        }
+        JobTermination.requeueRunning(
+                context, job, StopCause.JOB_SUSPENDED, RetryReason.JOB_SUSPENDED, "the job is paused or held");
     }
 
     /** Returns whether a new job may take the output of {@code other}. That needs the right to cancel it. */

@@ -1,6 +1,7 @@
 package dev.jangada.core.decide;
 
 import dev.jangada.core.Limits;
+import dev.jangada.core.TaskKind;
 import dev.jangada.core.command.Command;
 import dev.jangada.core.command.Refusal;
 import dev.jangada.core.command.Reply;
@@ -74,16 +75,22 @@ final class UploadDecisions {
 
     /**
      * Ends a step whose tasks are all committed, unless its result must be stored first. That is the case if a
-     * checkpoint is due, or if a preemptible worker holds a part.
+     * checkpoint is due, or if a preemptible worker holds a part. The step also waits while a suspected worker holds a
+     * part of its own result.
      *
-     * <p>If the step did not wait for a preemptible worker:
+     * <p>If the step did not wait for such a worker:
      *
      * <ol>
      *   <li>The step ends and releases its inputs, while a part of its result is still being uploaded.
-     *   <li>The worker is preempted, and the job rolls back.
+     *   <li>The worker is preempted or does not return, and the job rolls back.
      * </ol>
      */
     static void endOrWait(CommandContext context, Step step) {
+        TaskKind producer = StepResult.producerKind(step);
+        if (context.state().suspected().stream().anyMatch(worker -> worker.holds(step, producer))) {
+            context.emit(new Event.ResultAwaited(step.id()));
+            return;
+        }
         List<Attempt> parts = StoredOutputs.awaited(step).stream()
                 .flatMap(result -> StepResult.parts(result).stream())
                 .filter(part -> !part.isStored())

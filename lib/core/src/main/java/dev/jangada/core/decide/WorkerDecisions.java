@@ -1,5 +1,6 @@
 package dev.jangada.core.decide;
 
+import dev.jangada.core.AttemptId;
 import dev.jangada.core.Generations;
 import dev.jangada.core.Limits;
 import dev.jangada.core.WorkerId;
@@ -13,9 +14,12 @@ import dev.jangada.core.lifecycle.WorkerState;
 import dev.jangada.core.state.ClusterState;
 import dev.jangada.core.state.Worker;
 import java.util.Comparator;
+import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
 
-/** Decides the commands that register, drain, resume, fence, retire and forget workers. */
+/** Decides the commands that register, drain, resume, suspect, fence, retire and forget workers. */
 final class WorkerDecisions {
     private static final int INCARNATION_LENGTH = 100;
     private static final int TEXT_LENGTH = 300;
@@ -24,8 +28,9 @@ final class WorkerDecisions {
     private WorkerDecisions() {}
 
     /**
-     * Registers a worker. A process that is already registered keeps its epoch. Any other gets a higher one, after the
-     * old epoch is fenced. Without the fence:
+     * Registers a worker. A process that is already registered keeps its epoch, and so does a new process with the outputs of that
+     * epoch. Any other gets a higher one, after the old epoch is fenced. A new process never inherits the live
+     * attempts. Otherwise:
      *
      * <ol>
      *   <li>w1 crashes and restarts before the leader notices.
@@ -68,7 +73,11 @@ final class WorkerDecisions {
             }
             return new Reply.WorkerAccepted(worker.ref());
         }
-        if (worker.isTrusted()) {
+        boolean hasItsDisk = sameProcess || hasOutputsOf(context.state(), worker, command);
+        if (hasItsDisk && sameGeneration && worker.state().keepsOutputs()) {
+            return welcomeBack(context, worker, command);
+        }
+        if (worker.state().keepsOutputs()) {
             LossDecisions.fence(
                     context,
                     worker,
@@ -78,6 +87,36 @@ final class WorkerDecisions {
         }
         long above = Math.max(worker.ref().epoch(), Generations.termBefore(generation));
         return enroll(context, new WorkerRef(command.worker(), above + 1), command);
+    }
+
+    /**
+     * Returns whether a new process has outputs of the worker's epoch. An output of an attempt that was never assigned
+     * shows that the masters have lost entries. If the epoch continued nevertheless:
+     *
+     * <ol>
+     *   <li>All masters are restored from old disks, and the workers are restarted.
+     *   <li>The masters assign the same attempt id again, and the attempt finds its file already there.
+     * </ol>
+     */
+    private static boolean hasOutputsOf(ClusterState state, Worker worker, Command.RegisterWorker command) {
+        return command.keptEpoch() == worker.ref().epoch()
+                && command.keptOutputs().stream()
+                        .filter(output -> state.step(output.task().step()).isPresent())
+                        .allMatch(output -> state.task(output.task())
+                                .filter(task -> output.number() < task.started())
+                                .isPresent());
+    }
+
+    /** A process that was only suspected still has all of its outputs. A new one has those that it offers. */
+    private static Reply welcomeBack(CommandContext context, Worker worker, Command.RegisterWorker command) {
+        boolean sameProcess = worker.incarnation().equals(command.incarnation());
+        Set<AttemptId> offered = new TreeSet<>(command.keptOutputs());
+        if (worker.isTrusted()) {
+            LossDecisions.suspect(context, worker, "its process restarted", List.of());
+        }
+        context.emit(new Event.WorkerReturned(worker.ref(), command.incarnation(), command.profile()));
+        RecoveryDecisions.returned(context, worker, output -> sameProcess || offered.contains(output.id()));
+        return new Reply.WorkerAccepted(worker.ref());
     }
 
     /**
@@ -100,6 +139,9 @@ final class WorkerDecisions {
                         Refusal.LIMIT,
                         Limits.WORKERS + " workers are already running: stop one before you start another");
             }
+            if (departed.get().isSuspected()) {
+                LossDecisions.fence(context, departed.get(), "a new worker needed its place");
+            }
             context.emit(new Event.WorkerForgotten(departed.get().ref()));
         }
         long generation = Generations.of(context.position().term());
@@ -107,11 +149,13 @@ final class WorkerDecisions {
         return enroll(context, new WorkerRef(command.worker(), floor + 1), command);
     }
 
-    /** Returns the worker that left first. Drained workers come last, because their processes may still be running. */
+    /** Returns the worker that left first. Drained and suspected workers come last, because their processes may still be running. */
     private static Optional<Worker> firstToForget(ClusterState state) {
         return state.workers().stream()
                 .filter(worker -> !worker.isTrusted())
-                .min(Comparator.comparing(Worker::isDrained).thenComparingLong(Worker::sinceMillis));
+                .min(Comparator.comparing(Worker::isSuspected)
+                        .thenComparing(Worker::isDrained)
+                        .thenComparingLong(Worker::sinceMillis));
     }
 
     private static Reply enroll(CommandContext context, WorkerRef ref, Command.RegisterWorker command) {
@@ -126,6 +170,9 @@ final class WorkerDecisions {
         }
         if (profile.slots() > Limits.SLOTS) {
             return Optional.of("a worker may have at most " + Limits.SLOTS + " slots, but has " + profile.slots());
+        }
+        if (command.keptOutputs().size() > Limits.OFFERED_OUTPUTS) {
+            return Optional.of("a worker may offer at most " + Limits.OFFERED_OUTPUTS + " outputs");
         }
         boolean bounded = profile.address().length() <= TEXT_LENGTH
                 && profile.hostId().length() <= TEXT_LENGTH
@@ -147,7 +194,7 @@ final class WorkerDecisions {
                 yield CommandContext.accepted();
             }
             case DRAINING -> CommandContext.accepted();
-            case FENCED, GONE ->
+            case SUSPECTED, FENCED, GONE ->
                 CommandContext.refused(
                         Refusal.WRONG_STATE,
                         "worker " + command.worker() + " is " + found.get().state() + ": there is nothing to drain");
@@ -172,17 +219,27 @@ final class WorkerDecisions {
                         Refusal.WRONG_STATE, "worker " + worker.id() + " is " + worker.state() + ": restart it");
     }
 
+    static Reply suspect(CommandContext context, Command.SuspectWorker command) {
+        WorkerRef ref = command.worker();
+        Optional<Worker> worker = context.state().trusted(ref);
+        if (worker.isEmpty()) {
+            return context.state().worker(ref.worker()).isEmpty() ? unknown(ref.worker()) : stale(ref);
+        }
+        LossDecisions.suspect(
+                context, worker.get(), Limits.truncate(command.reason(), Limits.REASON_LENGTH), command.logs());
+        return CommandContext.accepted();
+    }
+
     static Reply fence(CommandContext context, Command.FenceWorker command) {
         WorkerRef ref = command.worker();
         if (context.state().worker(ref.worker()).isEmpty()) {
             return unknown(ref.worker());
         }
-        Optional<Worker> worker = context.state().trusted(ref);
+        Optional<Worker> worker = context.state().holder(ref);
         if (worker.isEmpty()) {
             return stale(ref);
         }
-        LossDecisions.fence(
-                context, worker.get(), Limits.truncate(command.reason(), Limits.REASON_LENGTH), command.logs());
+        LossDecisions.fence(context, worker.get(), Limits.truncate(command.reason(), Limits.REASON_LENGTH));
         return CommandContext.accepted();
     }
 
@@ -211,12 +268,15 @@ final class WorkerDecisions {
                                 "worker " + worker.id() + " is still needed for "
                                         + worker.live().size() + " live attempts and " + worker.neededOutputs()
                                         + " map outputs");
+            case SUSPECTED ->
+                CommandContext.refused(Refusal.WRONG_STATE, "worker " + worker.id() + " is SUSPECTED, and may return");
             case FENCED -> retire(context, worker);
             case GONE -> CommandContext.accepted();
         };
     }
 
     private static Reply retire(CommandContext context, Worker worker) {
+        RecoveryDecisions.releaseUndoneOn(context, worker.ref());
         context.emit(new Event.WorkerRetired(worker.id()));
         return CommandContext.accepted();
     }
@@ -227,7 +287,7 @@ final class WorkerDecisions {
         if (found.isEmpty()) {
             return unknown(ref.worker());
         }
-        if (found.get().isTrusted() || !found.get().ref().equals(ref)) {
+        if (found.get().state().keepsOutputs() || !found.get().ref().equals(ref)) {
             return CommandContext.refused(
                     Refusal.WRONG_STATE,
                     ref + " cannot be forgotten: " + found.get() + " is "

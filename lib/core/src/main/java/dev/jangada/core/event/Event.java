@@ -355,7 +355,7 @@ public sealed interface Event {
         }
     }
 
-    /** All tasks of a step are committed, and the step waits until its result is stored. */
+    /** All tasks of a step are committed, and the step waits until its result is stored or a suspected worker returns. */
     record ResultAwaited(StepId step) implements Event {
         @Override
         public void accept(Visitor visitor) {
@@ -490,8 +490,58 @@ public sealed interface Event {
         }
     }
 
+    /** A worker's lease expired, or its process restarted. It gets no attempts, and its outputs are kept. */
+    record WorkerSuspected(WorkerRef worker, String reason) implements Event {
+        @Override
+        public void accept(Visitor visitor) {
+            visitor.workerSuspected(this);
+        }
+    }
+
+    /** A suspected worker became active again in its epoch, as the same process or as a new one. */
+    record WorkerReturned(WorkerRef worker, String incarnation, WorkerProfile profile) implements Event {
+        @Override
+        public void accept(Visitor visitor) {
+            visitor.workerReturned(this);
+        }
+    }
+
+    /** An event that lets a job use the outputs of a worker that it has stopped waiting for. */
+    sealed interface OfRecovery extends Event {
+        /** Returns the job. */
+        JobId job();
+
+        @Override
+        default void accept(Visitor visitor) {
+            visitor.recoveryChanged(this);
+        }
+    }
+
+    /**
+     * Outputs of the current step that were given up count as committed again. The other outputs that were given up on
+     * {@code holder} are lost for good.
+     */
+    record OutputsRestored(JobId job, WorkerRef holder, List<AttemptId> outputs) implements OfRecovery {
+        public OutputsRestored {
+            outputs = List.copyOf(outputs);
+        }
+    }
+
+    /** A job is about to roll back, and keeps a copy of its current step and of the results that this step reads. */
+    record UndoneStepsKept(JobId job) implements OfRecovery {}
+
+    /** A job can no longer roll forward, so workers may delete the files of {@code steps}. */
+    record UndoneStepsReleased(JobId job, List<StepId> steps) implements OfRecovery {
+        public UndoneStepsReleased {
+            steps = List.copyOf(steps);
+        }
+    }
+
+    /** A job continues with the step that it left in a rollback, because {@code holder} has returned. */
+    record RolledForward(JobId job, StepId step, WorkerRef holder) implements OfRecovery {}
+
     /** A worker was fenced. Its attempts and outputs of this epoch are invalid. */
-    record WorkerFenced(WorkerRef worker, String reason) implements Event {
+    record WorkerFenced(WorkerRef worker, String reason, boolean wasSuspected) implements Event {
         @Override
         public void accept(Visitor visitor) {
             visitor.workerFenced(this);
@@ -613,6 +663,12 @@ public sealed interface Event {
         void timeRecorded(TimeRecorded event);
 
         void revoked(Revoked event);
+
+        void workerSuspected(WorkerSuspected event);
+
+        void workerReturned(WorkerReturned event);
+
+        void recoveryChanged(OfRecovery event);
 
         void workerFenced(WorkerFenced event);
 

@@ -190,6 +190,19 @@ public sealed interface JobHistoryEvent {
         }
     }
 
+    /**
+     * A worker returned with outputs that the job had given up.
+     *
+     * @param tasks the number of tasks that need not run again; 0 if the job rolled forward
+     * @param position the step to which the job rolled forward, as users count steps; 0 if it did not
+     */
+    record OutputsRestored(WorkerRef holder, int tasks, int position) implements JobHistoryEvent {
+        @Override
+        public <R> R accept(Visitor<R> visitor) {
+            return visitor.outputsRestored(this);
+        }
+    }
+
     /** Has one method for each event type. */
     interface Visitor<R> {
         R jobStateChanged(JobStateChanged event);
@@ -215,6 +228,8 @@ public sealed interface JobHistoryEvent {
         R stepBegan(StepBegan event);
 
         R stepsUndone(StepsUndone event);
+
+        R outputsRestored(OutputsRestored event);
 
         R uploadFailed(UploadFailed event);
 

@@ -4,7 +4,7 @@ package dev.jangada.core.event;
 public enum RetryReason {
     /** Its attempt failed. */
     ATTEMPT_FAILED,
-    /** Its attempt's worker was fenced. */
+    /** Its attempt's worker was suspected or fenced. */
     ATTEMPT_LOST,
     /** Its attempt could not fetch a map output. */
     FETCH_FAILED,
@@ -14,6 +14,8 @@ public enum RetryReason {
     PREEMPTED,
     /** Its job was paused or held before it finished. */
     JOB_SUSPENDED,
+    /** Its job rolled back, and may return to its step. */
+    JOB_ROLLED_BACK,
     /** Its committed output was lost. */
     OUTPUT_LOST,
     /** It read a nondeterministic map output that is now lost. */

@@ -6,6 +6,8 @@ public enum StopCause {
     JOB_ENDS,
     /** Its job was paused or held. */
     JOB_SUSPENDED,
+    /** Its job rolled back, and may return to its step. */
+    JOB_ROLLED_BACK,
     /** Another attempt of its task committed first, or got the right to commit. */
     LOST_THE_RACE,
     /** It was released, so that its task can run elsewhere. */

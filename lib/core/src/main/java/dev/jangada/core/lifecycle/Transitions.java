@@ -68,7 +68,7 @@ public final class Transitions<S extends Enum<S> & DocumentedState> {
             .edge(TaskState.BLOCKED, TaskState.READY, "the tasks that it depends on are committed")
             .edge(TaskState.READY, TaskState.BLOCKED, "it is a reduce task, and a map output is lost")
             .edge(TaskState.READY, TaskState.RUNNING, "an attempt is assigned")
-            .edge(TaskState.RUNNING, TaskState.COMMITTED, "an attempt commits")
+            .edge(TaskState.RUNNING, TaskState.COMMITTED, "an attempt commits, or a worker returns with its output")
             .edge(TaskState.RUNNING, TaskState.READY, "its last live attempt ends without a result, within the budget")
             .edge(
                     TaskState.RUNNING,
@@ -79,6 +79,8 @@ public final class Transitions<S extends Enum<S> & DocumentedState> {
                     TaskState.COMMITTED,
                     TaskState.READY,
                     "its output is lost, and a reduce task or a later step needs it")
+            .edge(TaskState.READY, TaskState.COMMITTED, "a worker returns with its output")
+            .edge(TaskState.BLOCKED, TaskState.COMMITTED, "a worker returns with its output")
             .edge(TaskState.COMMITTED, TaskState.BLOCKED, "it read a nondeterministic map output that is now lost")
             .edge(TaskState.READY, TaskState.FAILED, "its output was lost too often")
             .edge(TaskState.BLOCKED, TaskState.DROPPED, "its job is cancelled or fails, or its step is discarded")
@@ -93,8 +95,14 @@ public final class Transitions<S extends Enum<S> & DocumentedState> {
             .edge(AttemptState.RUNNING, AttemptState.COMMITTED, "it is the first to commit")
             .edge(AttemptState.ASSIGNED, AttemptState.FAILED, "its worker reports a failure, or it times out")
             .edge(AttemptState.RUNNING, AttemptState.FAILED, "its worker reports a failure, or it times out")
-            .edge(AttemptState.ASSIGNED, AttemptState.LOST, "its worker is fenced, or its shared executor dies")
-            .edge(AttemptState.RUNNING, AttemptState.LOST, "its worker is fenced, or its shared executor dies")
+            .edge(
+                    AttemptState.ASSIGNED,
+                    AttemptState.LOST,
+                    "its worker is suspected or fenced, or its shared executor dies")
+            .edge(
+                    AttemptState.RUNNING,
+                    AttemptState.LOST,
+                    "its worker is suspected or fenced, or its shared executor dies")
             .edge(
                     AttemptState.ASSIGNED,
                     AttemptState.STOPPED,
@@ -104,6 +112,7 @@ public final class Transitions<S extends Enum<S> & DocumentedState> {
                     AttemptState.STOPPED,
                     "its job is stopped, another attempt commits first or gets the right to commit, or it is preempted or released")
             .edge(AttemptState.COMMITTED, AttemptState.OUTPUT_LOST, "its output is lost while it is still needed")
+            .edge(AttemptState.OUTPUT_LOST, AttemptState.COMMITTED, "its worker returns before its task commits again")
             .edge(AttemptState.COMMITTED, AttemptState.VOIDED, "it read a nondeterministic map output that is now lost")
             .build();
 
@@ -111,8 +120,15 @@ public final class Transitions<S extends Enum<S> & DocumentedState> {
     public static final Transitions<WorkerState> WORKER = new Builder<>("Worker", WorkerState.class)
             .startsIn(WorkerState.ACTIVE)
             .edge(WorkerState.ACTIVE, WorkerState.DRAINING, "an operator drains it")
-            .edge(WorkerState.ACTIVE, WorkerState.FENCED, "its lease expires, or a new process registers with its id")
-            .edge(WorkerState.DRAINING, WorkerState.FENCED, "its lease expires, or a new process registers with its id")
+            .edge(WorkerState.ACTIVE, WorkerState.SUSPECTED, "its lease expires, or its process restarts")
+            .edge(WorkerState.DRAINING, WorkerState.SUSPECTED, "its lease expires, or its process restarts")
+            .edge(WorkerState.SUSPECTED, WorkerState.ACTIVE, "it returns with its outputs, in the same epoch")
+            .edge(
+                    WorkerState.SUSPECTED,
+                    WorkerState.FENCED,
+                    "it stays away, or a process without its outputs registers with its id")
+            .edge(WorkerState.ACTIVE, WorkerState.FENCED, "a process without its outputs registers with its id")
+            .edge(WorkerState.DRAINING, WorkerState.FENCED, "a process without its outputs registers with its id")
             .edge(WorkerState.DRAINING, WorkerState.ACTIVE, "an operator resumes it")
             .edge(WorkerState.DRAINING, WorkerState.GONE, "it is retired, because no job needs it any more")
             .edge(WorkerState.FENCED, WorkerState.ACTIVE, "it registers again, with the next epoch")

@@ -28,8 +28,8 @@ import java.util.stream.Stream;
 /**
  * Excludes a worker from new tasks when tasks fail on it and succeed elsewhere.
  *
- * <p>A task is evidence against a worker if it failed there in the worker's current epoch and committed on another
- * worker. Two such tasks exclude the worker from their job. Evidence from three jobs within ten minutes excludes it
+ * <p>A task is evidence against a worker if it failed there since the worker last joined or returned, and committed
+ * on another worker. Two such tasks exclude the worker from their job. Evidence from three jobs within ten minutes excludes it
  * from all jobs, until ten minutes after the last failure. A failure counts for as long as its job retains it.
  *
  * <p>At most half of the active workers are excluded, those with the most evidence first, because flaky user code fails
@@ -225,10 +225,15 @@ public final class Exclusion {
     private static boolean concernsWorker(ClusterState state, FailedAttempt failed) {
         Failure.Kind kind = failed.failure().kind();
         boolean isOthersFault = kind == Failure.Kind.FETCH || kind == Failure.Kind.EXECUTOR_LOST;
+        long failedMillis =
+                state.attempt(failed.attempt()).map(Attempt::endedMillis).orElse(Long.MAX_VALUE);
+        // A worker that is repaired and restarted keeps its epoch if it has outputs.
         // An unshared path says nothing about jobs with other paths.
         return !isOthersFault
                 && kind != Failure.Kind.UNSHARED
-                && state.trusted(failed.worker()).isPresent();
+                && state.trusted(failed.worker())
+                        .filter(worker -> worker.sinceMillis() <= failedMillis)
+                        .isPresent();
     }
 
     /** Returns the failed attempt if another worker has committed its task. */

@@ -28,26 +28,22 @@ public record Liveness(long leaseMillis, long reconnectMillis) {
     public record LastContact(long lastHeardMillis, boolean connected) {}
 
     /**
-     * Returns commands that fence the overdue workers.
+     * Returns commands that suspect the overdue workers.
      *
-     * <p>After an election or a pause of the leader, workers have a grace period of one lease to reconnect. A worker
-     * that has not been heard during that period is not fenced before it ends.
+     * <p>After a pause of the leader, all workers have a grace period.
      *
      * @param seen the workers that were heard in this term
      * @param notBeforeMillis the end of the grace period
      */
-    public List<Command.FenceWorker> overdue(
+    public List<Command.SuspectWorker> overdue(
             ClusterState state, Map<WorkerId, LastContact> seen, long notBeforeMillis, long nowMillis) {
-        List<Command.FenceWorker> overdue = new ArrayList<>();
-        long graceBeganMillis = notBeforeMillis - leaseMillis;
+        List<Command.SuspectWorker> overdue = new ArrayList<>();
         for (Worker worker : state.workers()) {
-            if (worker.isTrusted()) {
-                LastContact contact = seen.get(worker.id());
-                boolean hasGrace = contact == null || contact.lastHeardMillis() < graceBeganMillis;
-                boolean isMissed = contact == null || isOverdue(contact, nowMillis);
-                if (isMissed && !(hasGrace && nowMillis < notBeforeMillis)) {
-                    overdue.add(new Command.FenceWorker(worker.ref(), reason(contact, nowMillis)));
-                }
+            LastContact contact = seen.get(worker.id());
+            if (worker.isTrusted()
+                    && nowMillis >= notBeforeMillis
+                    && (contact == null || isOverdue(contact, nowMillis))) {
+                overdue.add(new Command.SuspectWorker(worker.ref(), reason(contact, nowMillis)));
             }
         }
         return overdue;
@@ -57,7 +53,7 @@ public record Liveness(long leaseMillis, long reconnectMillis) {
      * Returns whether the leader's own network is the likely cause of the silence: several workers are silent on open
      * connections, and no worker is heard.
      *
-     * <p>Fencing them would discard their work, and no other worker could take it over. The caller therefore extends
+     * <p>Suspecting them would stop their attempts, and no other worker could take those over. The caller therefore extends
      * the grace period until it hears a worker, or until {@link #maxCutOffMillis} have passed.
      */
     public boolean isLeaderCutOff(ClusterState state, Map<WorkerId, LastContact> seen, long nowMillis) {

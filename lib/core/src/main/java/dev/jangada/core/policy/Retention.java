@@ -27,10 +27,10 @@ import java.util.function.Predicate;
  * @param jobsKeptMillis how long a finished job is kept
  * @param maxJobs the maximum number of finished jobs
  * @param maxSummaryBytes the maximum size of the summarized jobs
- * @param fencedKeptMillis how long a worker stays fenced before it is retired
+ * @param suspectedKeptMillis how long a worker stays suspected before it is fenced, if no job can use its outputs
  */
 public record Retention(
-        Details details, long jobsKeptMillis, int maxJobs, long maxSummaryBytes, long fencedKeptMillis) {
+        Details details, long jobsKeptMillis, int maxJobs, long maxSummaryBytes, long suspectedKeptMillis) {
 
     /**
      * The limits within which finished jobs keep their tasks and attempts.
@@ -62,7 +62,7 @@ public record Retention(
 
     /**
      * Keeps jobs for 30 days, up to 3,000 jobs and 16 MiB of summaries. The last 200 jobs and those of the last hour keep
-     * their details, up to 1,000 and fewer if they are large. Retires workers that have been fenced for 10 minutes.
+     * their details, up to 1,000 and fewer if they are large. Fences a worker after 10 minutes of suspicion.
      */
     public static final Retention DEFAULT = new Retention(
             new Details(200, 3_600_000, 1_000, Limits.STATE_BYTES / 2),
@@ -73,25 +73,38 @@ public record Retention(
 
     /** Returns a copy that keeps finished jobs for {@code millis}, and at least for 30 seconds. */
     public Retention keepingJobsFor(long millis) {
-        return new Retention(details, millis, maxJobs, maxSummaryBytes, fencedKeptMillis);
+        return new Retention(details, millis, maxJobs, maxSummaryBytes, suspectedKeptMillis);
     }
 
-    /** Returns commands that summarize or forget old jobs, and that retire drained or long-fenced workers. */
+    /**
+     * Returns commands that summarize or forget old jobs, that fence long-suspected workers, and that retire drained and
+     * fenced ones.
+     */
     public List<Command> expired(ClusterState state, long nowMillis) {
         List<Command> commands = new ArrayList<>();
         dropJobs(state, nowMillis, commands);
         for (Worker worker : state.workers()) {
             boolean unused = worker.live().isEmpty() && worker.neededOutputs() == 0;
             boolean goes = switch (worker.state()) {
-                case ACTIVE, GONE -> false;
+                case ACTIVE, SUSPECTED, GONE -> false;
                 case DRAINING -> unused;
-                case FENCED -> nowMillis - worker.sinceMillis() > fencedKeptMillis;
+                case FENCED -> true;
             };
             if (goes) {
                 commands.add(new Command.RetireWorker(worker.id()));
+            } else if (worker.isSuspected() && hasStayedAway(state, worker, nowMillis)) {
+                commands.add(new Command.FenceWorker(worker.ref(), worker.reason()));
             }
         }
         return commands;
+    }
+
+    /** A fence destroys the worker's outputs, so it waits for up to a day while a job that may have some there is live. */
+    private boolean hasStayedAway(ClusterState state, Worker worker, long nowMillis) {
+        long awayMillis = nowMillis - worker.sinceMillis();
+        return awayMillis > suspectedKeptMillis
+                && (awayMillis > DEPARTED_KEPT_MILLIS
+                        || state.liveJobs().stream().noneMatch(job -> job.submittedMillis() <= worker.sinceMillis()));
     }
 
     /**
@@ -102,7 +115,7 @@ public record Retention(
     public static List<Command.ForgetWorker> departed(
             ClusterState state, Predicate<WorkerId> isAttached, long nowMillis) {
         List<Worker> departed = state.workers().stream()
-                .filter(worker -> !worker.isTrusted() && !isAttached.test(worker.id()))
+                .filter(worker -> !worker.state().keepsOutputs() && !isAttached.test(worker.id()))
                 .sorted(Comparator.comparingLong(Worker::sinceMillis))
                 .toList();
         List<Command.ForgetWorker> commands = new ArrayList<>();

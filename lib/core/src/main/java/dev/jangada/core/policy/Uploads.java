@@ -28,8 +28,8 @@ public final class Uploads {
         List<Attempt> mapOutputs = new ArrayList<>();
         worker.unstoredOutputs().forEach((id, outputs) -> {
             Step step = state.step(id).orElseThrow();
-            boolean storesAll = StoredOutputs.isPossible(step) && storesAll(worker, step);
-            if (storesAll || StoredOutputs.isAwaited(step)) {
+            boolean storesAll = storesAll(worker, step);
+            if (StoredOutputs.isPossible(step) && (storesAll || StoredOutputs.isAwaited(step))) {
                 TaskKind producer = StepResult.producerKind(step);
                 for (Attempt output : outputs) {
                     if (output.task().kind() == producer) {

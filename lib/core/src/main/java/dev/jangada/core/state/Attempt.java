@@ -37,6 +37,7 @@ public final class Attempt {
     private boolean isStored;
     private int uploadFailures;
     private boolean holdsCommitRight;
+    private boolean isRecoverable;
     private long consumedVersion;
     private @Nullable PartMetadata part;
     private long[] counters = NO_COUNTERS;
@@ -75,6 +76,7 @@ public final class Attempt {
         attempt.isStored = image.isStored();
         attempt.uploadFailures = image.uploadFailures();
         attempt.holdsCommitRight = image.holdsCommitRight();
+        attempt.isRecoverable = image.isRecoverable();
         attempt.consumedVersion = image.consumedVersion();
         attempt.part = image.part().orElse(null);
         attempt.counters = image.counters().isEmpty()
@@ -107,7 +109,8 @@ public final class Attempt {
                 statistics,
                 isStored,
                 uploadFailures,
-                holdsCommitRight);
+                holdsCommitRight,
+                isRecoverable);
     }
 
     /** Returns the id. Each call allocates a new object. */
@@ -230,6 +233,31 @@ public final class Attempt {
         return holdsCommitRight;
     }
 
+    /** Returns whether the output was given up on a suspected worker, and counts again if that worker returns. */
+    public boolean isRecoverable() {
+        return isRecoverable;
+    }
+
+    /** Marks the committed result as lost, but remembers it. */
+    void giveUp(String why) {
+        state = AttemptState.OUTPUT_LOST;
+        endReason = why;
+        isRecoverable = true;
+    }
+
+    void restore() {
+        state = AttemptState.COMMITTED;
+        endReason = "";
+        isRecoverable = false;
+    }
+
+    /** Forgets a result that was given up. Does nothing for any other attempt. */
+    void loseForGood() {
+        if (isRecoverable) {
+            uncommit(state, endReason);
+        }
+    }
+
     void grantCommit() {
         holdsCommitRight = true;
     }
@@ -278,6 +306,7 @@ public final class Attempt {
         part = null;
         outputBytes = 0;
         isStored = false;
+        isRecoverable = false;
         consumedVersion = 0;
         counters = NO_COUNTERS;
     }

@@ -95,6 +95,7 @@ public record ClusterImage(
      * @param historyDropped the number of entries omitted between them
      * @param resume the state of a job that has been paused or held
      * @param summarized the totals of its output if the job is summarized; otherwise empty
+     * @param undone the steps to which the job may roll forward
      */
     public record JobImage(
             JobId id,
@@ -117,12 +118,20 @@ public record ClusterImage(
             Checkpoints checkpoints,
             StepSummaries summaries,
             ResumeState resume,
-            Optional<OutputTotals> summarized) {
+            Optional<OutputTotals> summarized,
+            Optional<UndoneImage> undone) {
         public JobImage {
             steps = List.copyOf(steps);
             stages = List.copyOf(stages);
             recentFailures = List.copyOf(recentFailures);
             history = List.copyOf(history);
+        }
+    }
+
+    /** An immutable copy of {@link UndoneSteps}. */
+    public record UndoneImage(List<StepImage> steps, StepsTaken taken, Checkpoints checkpoints) {
+        public UndoneImage {
+            steps = List.copyOf(steps);
         }
     }
 
@@ -208,7 +217,8 @@ public record ClusterImage(
             AttemptStatistics statistics,
             boolean isStored,
             int uploadFailures,
-            boolean holdsCommitRight) {
+            boolean holdsCommitRight,
+            boolean isRecoverable) {
         public AttemptImage {
             counters = List.copyOf(counters);
         }

@@ -56,6 +56,9 @@ public final class ClusterState {
     private final Map<String, Job> byToken = new TreeMap<>();
     private final Map<String, Job> byOutput = new TreeMap<>();
 
+    /** The suspected workers, which are derived from the workers. */
+    private final Map<WorkerId, Worker> suspected = new TreeMap<>();
+
     private final EventApplier applier;
 
     /** Creates the state of an empty cluster. */
@@ -88,6 +91,7 @@ public final class ClusterState {
         image.revocations().forEach(each -> state.revoke(each.subject(), each.issuedBeforeMillis()));
         image.forgotten().forEach(job -> state.forgotten.put(job.token(), job));
         image.workers().forEach(worker -> state.workers.put(worker.ref().worker(), Worker.of(worker)));
+        state.workers.values().forEach(state::index);
         image.jobs().forEach(job -> state.index(Job.of(job)));
         return state;
     }
@@ -207,13 +211,35 @@ public final class ClusterState {
 
     /**
      * Returns whether the ready tasks of a stage may be assigned. A suspended job runs only its check. A job that
-     * replaces a held job waits until that job is cleaned up.
+     * replaces a held job waits until that job is cleaned up. A task waits while its input is on a suspected worker.
      */
     public boolean isAssignable(Job job, TaskKind kind) {
         if (job.isSuspended()) {
             return kind == TaskKind.CHECK;
         }
-        return kind != TaskKind.PLAN || predecessor(job).isEmpty();
+        return (kind != TaskKind.PLAN || predecessor(job).isEmpty())
+                && awaitedWorker(job, kind).isEmpty();
+    }
+
+    /** Returns a suspected worker that has the only copy of something that the job's tasks of this kind may read. */
+    public Optional<Worker> awaitedWorker(Job job, TaskKind kind) {
+        if (suspected.isEmpty() || kind.belongsToJob()) {
+            return Optional.empty();
+        }
+        Step step = job.currentStep();
+        return suspected.values().stream()
+                .filter(worker ->
+                        worker.holdsInputOf(step) || (kind == TaskKind.REDUCE && worker.holds(step, TaskKind.MAP)))
+                .findFirst();
+    }
+
+    /** Returns whether workers must keep the description and the files of a step. */
+    public boolean isNeededOnWorkers(StepId id) {
+        return step(id).filter(Step::isNeededOnWorkers).isPresent()
+                || job(id.job())
+                        .flatMap(Job::undone)
+                        .filter(undone -> undone.ids().contains(id))
+                        .isPresent();
     }
 
     /** Returns the earlier live job with the same output, whose cleanup {@code job} waits for. */
@@ -283,7 +309,18 @@ public final class ClusterState {
         return workers.get(id);
     }
 
-    /** Returns the worker if {@code ref} names its current epoch and that epoch is valid. */
+    /** Returns the suspected workers, sorted by id. */
+    public Collection<Worker> suspected() {
+        return Collections.unmodifiableCollection(suspected.values());
+    }
+
+    /** Returns the worker if {@code ref} names its current epoch and that epoch is valid. It may be suspected. */
+    public Optional<Worker> holder(WorkerRef ref) {
+        return worker(ref.worker())
+                .filter(worker -> worker.state().keepsOutputs() && worker.ref().equals(ref));
+    }
+
+    /** Returns the worker if {@code ref} names its current epoch, and it is active or draining. */
     public Optional<Worker> trusted(WorkerRef ref) {
         Worker worker = workers.get(ref.worker());
         return worker != null && worker.isTrusted() && worker.ref().equals(ref)
@@ -318,6 +355,11 @@ public final class ClusterState {
 
     void add(Worker worker) {
         workers.put(worker.id(), worker);
+    }
+
+    /** Updates the index of suspected workers after a change of state. */
+    void index(Worker worker) {
+        suspected.compute(worker.id(), (id, before) -> worker.isSuspected() ? worker : null);
     }
 
     void forget(Worker worker) {

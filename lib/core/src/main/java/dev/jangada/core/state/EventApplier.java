@@ -132,6 +132,11 @@ final class EventApplier implements Event.Visitor {
     }
 
     @Override
+    public void recoveryChanged(Event.OfRecovery event) {
+        new RecoveryApplier(cluster, job(event.job()), now, listener).apply(event);
+    }
+
+    @Override
     public void jobForgotten(Event.JobForgotten event) {
         Job job = job(event.job());
         require(job.isEnded(), job, "is forgotten in state " + job.state());
@@ -248,6 +253,7 @@ final class EventApplier implements Event.Visitor {
         Worker worker = worker(attempt.worker());
         require(task.committed().isEmpty(), task, "is committed twice");
         step.measure(task, event.result().shuffled());
+        task.attempts().forEach(Attempt::loseForGood);
         boolean needed = step.needsMapOutputs();
         listener.onTransition(Transitions.ATTEMPT.edge(attempt.state(), AttemptState.COMMITTED, attempt));
         worker.removeLive(attempt);
@@ -417,7 +423,13 @@ final class EventApplier implements Event.Visitor {
         listener.onTransition(Transitions.ATTEMPT.edge(attempt.state(), AttemptState.OUTPUT_LOST, attempt));
         dropOutput(step, attempt);
         step.counterTable().subtract(attempt.counters());
-        attempt.uncommit(AttemptState.OUTPUT_LOST, cause);
+        boolean mayReturn =
+                cluster.holder(attempt.worker()).filter(Worker::isSuspected).isPresent();
+        if (mayReturn && !attempt.isStored() && !step.job().isSuspended()) {
+            attempt.giveUp(cause);
+        } else {
+            attempt.uncommit(AttemptState.OUTPUT_LOST, cause);
+        }
         task.countLoss();
     }
 
@@ -607,6 +619,20 @@ final class EventApplier implements Event.Visitor {
     }
 
     @Override
+    public void workerSuspected(Event.WorkerSuspected event) {
+        cluster.liveJobs().forEach(job -> job.currentStep().fetchFailureLog().forget(event.worker()));
+        move(worker(event.worker()), WorkerState.SUSPECTED, event.reason());
+    }
+
+    @Override
+    public void workerReturned(Event.WorkerReturned event) {
+        Worker worker = worker(event.worker());
+        require(worker.isSuspected(), worker, "returns, but is not suspected");
+        worker.register(event.worker(), event.incarnation(), event.profile());
+        move(worker, WorkerState.ACTIVE, "");
+    }
+
+    @Override
     public void workerFenced(Event.WorkerFenced event) {
         cluster.liveJobs().forEach(job -> job.currentStep().fetchFailureLog().forget(event.worker()));
         move(worker(event.worker()), WorkerState.FENCED, event.reason());
@@ -621,13 +647,14 @@ final class EventApplier implements Event.Visitor {
     @Override
     public void workerForgotten(Event.WorkerForgotten event) {
         Worker worker = worker(event.worker());
-        require(!worker.isTrusted(), worker, "is forgotten while its epoch is valid");
+        require(!worker.state().keepsOutputs(), worker, "is forgotten while its epoch is valid");
         cluster.forget(worker);
     }
 
     private void move(Worker worker, WorkerState to, String reason) {
         listener.onTransition(Transitions.WORKER.edge(worker.state(), to, worker));
         worker.transitionTo(to, Limits.truncate(reason, Limits.REASON_LENGTH), now);
+        cluster.index(worker);
     }
 
     /** Drops the log tail if the state is full, because a failure cannot be refused. */

@@ -108,6 +108,21 @@ public final class Invariants {
         checkOutcome(job);
         checkSuspension(job);
         new StepInvariants(this::require).check(job);
+        job.undone().ifPresent(undone -> checkUndone(job, undone));
+    }
+
+    /** A job keeps the steps that it rolled back only for as long as it could continue with them. */
+    private void checkUndone(Job job, UndoneSteps undone) {
+        require(
+                job.state().isWorking()
+                        && !job.isSuspended()
+                        && job.position() <= undone.taken().counted(),
+                "it keeps undone steps to which it cannot return",
+                job);
+        require(undone.current().counts().live() == 0, "a step that it has rolled back has live attempts", job);
+        for (Attempt output : undone.unstoredOutputs()) {
+            require(state.holder(output.worker()).isPresent(), "it is kept for a roll forward, but is lost", output);
+        }
     }
 
     private void checkStep(Step step) {
@@ -250,6 +265,12 @@ public final class Invariants {
                     !attempt.holdsCommitRight() || attempt.isLive(),
                     "it has ended but holds the right to commit",
                     attempt);
+            require(
+                    !attempt.isRecoverable()
+                            || (attempt.state() == AttemptState.OUTPUT_LOST
+                                    && task.committed().isEmpty()),
+                    "its output may be restored beside a committed one",
+                    attempt);
             if (attempt.isLive()) {
                 live++;
                 Worker worker = state.workerOrNull(attempt.worker().worker());
@@ -261,7 +282,7 @@ public final class Invariants {
                         attempt);
             } else if (attempt.keepsRunFile() && StepResult.isOutputNeeded(step, task.kind())) {
                 require(
-                        attempt.isStored() || state.trusted(attempt.worker()).isPresent(),
+                        attempt.isStored() || state.holder(attempt.worker()).isPresent(),
                         "its needed output is on a fenced worker",
                         attempt);
             }
@@ -423,7 +444,14 @@ public final class Invariants {
     private void checkWorker(Worker worker) {
         require(!worker.isDrained() || worker.state() == WorkerState.GONE, "it is drained but not retired", worker);
         require(worker.isTrusted() || worker.live().isEmpty(), "it has a live attempt in an invalid epoch", worker);
-        require(worker.isTrusted() || worker.neededOutputs() == 0, "it has needed outputs in an invalid epoch", worker);
+        require(
+                worker.state().keepsOutputs() || worker.neededOutputs() == 0,
+                "it has needed outputs in an invalid epoch",
+                worker);
+        require(
+                worker.isSuspected() == state.suspected().contains(worker),
+                "the index of suspected workers is wrong",
+                worker);
         for (Attempt attempt : worker.live()) {
             require(
                     attempt.isLive() && attempt.worker().equals(worker.ref()),

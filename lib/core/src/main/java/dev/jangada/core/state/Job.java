@@ -9,6 +9,7 @@ import dev.jangada.core.Limits;
 import dev.jangada.core.StepId;
 import dev.jangada.core.TaskId;
 import dev.jangada.core.TaskKind;
+import dev.jangada.core.collection.JobHistory;
 import dev.jangada.core.command.JobSpec;
 import dev.jangada.core.command.PartMetadata;
 import dev.jangada.core.command.PlanSummary;
@@ -65,6 +66,7 @@ public final class Job {
     private StepSummaries summaries = StepSummaries.NONE;
     private ResumeState resume = ResumeState.NONE;
     private @Nullable OutputTotals summarized;
+    private @Nullable UndoneSteps undone;
 
     /** The following sizes are derived from the other fields. */
     private long specBytes;
@@ -97,6 +99,7 @@ public final class Job {
         job.setSummaries(image.summaries());
         job.resume = image.resume();
         job.summarized = image.summarized().orElse(null);
+        job.undone = image.undone().map(steps -> UndoneSteps.of(job, steps)).orElse(null);
         image.recentFailures().forEach(job::remember);
         image.stages().forEach(stage -> job.stages.put(stage.kind(), Stage.of(StepId.first(job.id), stage)));
         image.steps().forEach(step -> job.steps.put(step.spec().id().number(), Step.of(job, step)));
@@ -128,7 +131,8 @@ public final class Job {
                 checkpoints,
                 summaries,
                 resume,
-                summarized());
+                summarized(),
+                undone().map(UndoneSteps::image));
     }
 
     public JobId id() {
@@ -208,6 +212,7 @@ public final class Job {
         long bytes = specBytes
                 + failureBytes
                 + resume.bytes()
+                + (undone == null ? 0 : undone.stateBytes())
                 + checkpoints.latest().map(Checkpoint::bytes).orElse(0L);
         for (Step step : steps.values()) {
             bytes += step.stateBytes();
@@ -260,6 +265,11 @@ public final class Job {
 
     public Checkpoints checkpoints() {
         return checkpoints;
+    }
+
+    /** Returns the steps that the job left in a rollback, for as long as it may return to them. */
+    public Optional<UndoneSteps> undone() {
+        return Optional.ofNullable(undone);
     }
 
     /** Returns the summaries of the steps that have ended. */
@@ -419,6 +429,20 @@ public final class Job {
     void rollBack(long millis) {
         taken = checkpoints.latest().map(taken::backTo).orElseGet(taken::undo);
         checkpoints = checkpoints.rolledBack(millis);
+    }
+
+    void setUndone(@Nullable UndoneSteps changed) {
+        undone = changed;
+    }
+
+    /** Replaces the current step, which has been discarded, with the steps that the job left in a rollback. */
+    void rollForward(UndoneSteps to) {
+        remove(currentStep());
+        to.steps().forEach(step -> steps.put(step.id().number(), step));
+        taken = taken.forwardTo(to.taken());
+        checkpoints = checkpoints.withLatestOf(to.checkpoints());
+        setSummaries(summaries.before(to.current().id().number()));
+        undone = null;
     }
 
     /** Keeps no steps, the steps of the checkpoint, or all finished steps. */

@@ -41,7 +41,14 @@ final class JournalApplier {
                     joined.worker().worker(),
                     EventKind.WORKER_JOINED,
                     "joined in epoch " + joined.worker().epoch());
-        } else if (fact instanceof Event.WorkerFenced fenced) {
+        } else if (fact instanceof Event.WorkerReturned returned) {
+            return of(
+                    returned.worker().worker(),
+                    EventKind.WORKER_JOINED,
+                    "returned in epoch " + returned.worker().epoch());
+        } else if (fact instanceof Event.WorkerSuspected suspected) {
+            return of(suspected.worker().worker(), EventKind.WORKER_LOST, "was lost: " + suspected.reason());
+        } else if (fact instanceof Event.WorkerFenced fenced && !fenced.wasSuspected()) {
             return of(fenced.worker().worker(), EventKind.WORKER_LOST, "was lost: " + fenced.reason());
         } else if (fact instanceof Event.WorkerDraining draining) {
             return of(draining.worker(), EventKind.WORKER_DRAINED, "drains: it gets no new tasks");

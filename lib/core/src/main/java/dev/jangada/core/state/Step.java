@@ -5,6 +5,8 @@ import dev.jangada.core.CounterSet;
 import dev.jangada.core.Limits;
 import dev.jangada.core.StepId;
 import dev.jangada.core.TaskKind;
+import dev.jangada.core.collection.FetchFailures;
+import dev.jangada.core.collection.MapOutputLog;
 import dev.jangada.core.command.NextStep;
 import dev.jangada.core.command.PlanSummary;
 import dev.jangada.core.command.ShuffleSize;

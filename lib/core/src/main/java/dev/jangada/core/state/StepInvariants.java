@@ -36,7 +36,7 @@ final class StepInvariants {
         report.require(isWorking == job.state().isWorking(), "it must have a running step exactly while it works", job);
         report.require(
                 job.firstStep().id().isFirst()
-                        && current.id().number() == job.taken().last(),
+                        && current.id().number() <= job.taken().last(),
                 "its step numbers are wrong",
                 job);
         job.steps().forEach(step -> check(step, current));

@@ -1,6 +1,7 @@
 package dev.jangada.core.state;
 
 import dev.jangada.core.TaskKind;
+import dev.jangada.core.WorkerRef;
 import dev.jangada.core.lifecycle.StepState;
 import java.util.ArrayList;
 import java.util.List;
@@ -20,8 +21,13 @@ public final class StepResult {
 
     /** Returns the committed attempts whose run files form the result, in task order. */
     public static List<Attempt> parts(Step step) {
+        return outputs(step, producerKind(step));
+    }
+
+    /** Returns the committed attempts of one stage that have a run file, in task order. */
+    public static List<Attempt> outputs(Step step, TaskKind kind) {
         List<Attempt> parts = new ArrayList<>();
-        Stage stage = step.stageOrNull(producerKind(step));
+        Stage stage = step.stageOrNull(kind);
         for (int i = 0; stage != null && i < stage.size(); i++) {
             Task task = stage.taskOrNull(i);
             if (task != null) {
@@ -29,6 +35,22 @@ public final class StepResult {
             }
         }
         return parts;
+    }
+
+    /** Returns the attempts whose outputs were given up on {@code holder}: those of maps, and then those of reduces. */
+    public static List<Attempt> recoverable(Step step, WorkerRef holder) {
+        List<Attempt> outputs = new ArrayList<>();
+        for (Stage stage : step.stages()) {
+            for (int i = 0; i < stage.size(); i++) {
+                Task task = stage.taskOrNull(i);
+                for (Attempt attempt : task == null ? List.<Attempt>of() : task.attempts()) {
+                    if (attempt.isRecoverable() && attempt.worker().equals(holder)) {
+                        outputs.add(attempt);
+                    }
+                }
+            }
+        }
+        return outputs;
     }
 
     /** Returns whether the run files of the committed tasks of {@code kind} may still be read. */

@@ -186,12 +186,14 @@ public final class Task {
         }
     }
 
-    /** Resets the budgets. Skipped records are tried again, because the code or the records may have changed. */
+    /** Resets the budgets. The code or the records may have changed, so skipped records are tried again, and outputs that
+     * were given up stay lost. */
     void forgetFailures() {
         failures = 0;
         losses = 0;
         releases = 0;
         restrictions = RetryRestrictions.NONE;
+        attempts.forEach(Attempt::loseForGood);
     }
 
     void countFailure() {

@@ -3,6 +3,7 @@ package dev.jangada.core.state;
 import dev.jangada.core.EntryPosition;
 import dev.jangada.core.Limits;
 import dev.jangada.core.StepId;
+import dev.jangada.core.TaskKind;
 import dev.jangada.core.WorkerId;
 import dev.jangada.core.WorkerRef;
 import dev.jangada.core.command.WorkerProfile;
@@ -78,9 +79,14 @@ public final class Worker {
         return state;
     }
 
-    /** Returns whether the epoch is valid, so that the worker's reports are accepted and its outputs may be read. */
+    /** Returns whether the worker counts as running, so that its reports are accepted and its outputs may be read. */
     public boolean isTrusted() {
         return state.isTrusted();
+    }
+
+    /** Returns whether the worker's lease has expired, while its outputs are kept. */
+    public boolean isSuspected() {
+        return state == WorkerState.SUSPECTED;
     }
 
     /** Returns when the worker entered its current state. */
@@ -88,7 +94,7 @@ public final class Worker {
         return sinceMillis;
     }
 
-    /** Returns why the worker was last fenced. */
+    /** Returns why the worker is suspected or was fenced, or an empty string. */
     public String reason() {
         return reason;
     }
@@ -127,6 +133,17 @@ public final class Worker {
     /** Returns the number of committed outputs on this worker that {@code step} still needs and that are not stored. */
     public int neededOutputs(StepId step) {
         return outputs.getOrDefault(step, Set.of()).size();
+    }
+
+    /** Returns whether {@code step} needs an output of a task of this kind that only this worker has. */
+    public boolean holds(Step step, TaskKind kind) {
+        return outputs.getOrDefault(step.id(), Set.of()).stream()
+                .anyMatch(output -> output.task().kind() == kind);
+    }
+
+    /** Returns whether {@code step} may read a part of an earlier result that only this worker has. */
+    public boolean holdsInputOf(Step step) {
+        return step.spec().reads().stream().anyMatch(outputs::containsKey);
     }
 
     /**

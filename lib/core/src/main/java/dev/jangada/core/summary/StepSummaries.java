@@ -39,6 +39,15 @@ public record StepSummaries(List<StepSummary> steps, List<StepDetails> details, 
         return new StepSummaries(moreSteps, moreDetails, nowUpcoming, dropped);
     }
 
+    /** Returns a copy without the step of this number and the later ones. */
+    public StepSummaries before(int number) {
+        return new StepSummaries(
+                steps.stream().filter(step -> step.number() < number).toList(),
+                details.stream().filter(step -> step.number() < number).toList(),
+                upcoming,
+                dropped);
+    }
+
     /** Returns a copy whose {@link #bytes} are at most {@code maxBytes}. */
     public StepSummaries within(long maxBytes) {
         Blob next = upcoming.size() <= maxBytes / 8 ? upcoming : Blob.EMPTY;

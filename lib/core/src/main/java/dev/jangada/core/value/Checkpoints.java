@@ -52,6 +52,10 @@ public record Checkpoints(
         return new Checkpoints(Optional.empty(), written, lastStep, sinceMillis, rollbackMillis, rollbacks);
     }
 
+    public Checkpoints withLatestOf(Checkpoints earlier) {
+        return new Checkpoints(earlier.latest, written, lastStep, sinceMillis, rollbackMillis, rollbacks);
+    }
+
     public Checkpoints since(long millis) {
         return new Checkpoints(latest, written, lastStep, millis, rollbackMillis, rollbacks);
     }

@@ -39,6 +39,11 @@ public record StepsTaken(int since, int last, int undone, CounterSet counters, i
         return new StepsTaken(last + 1 - to.steps(), last, undone + 1, to.counters(), to.skips());
     }
 
+    /** Records the return to a step that was rolled back. The numbers of the steps since then stay used. */
+    public StepsTaken forwardTo(StepsTaken then) {
+        return new StepsTaken(last + 1 - then.counted(), last, undone, then.counters, then.skips);
+    }
+
     /** Records a rollback to the job's beginning. */
     public StepsTaken undo() {
         return new StepsTaken(last + 1, last, undone + 1, CounterSet.EMPTY, 0);

@@ -17,31 +17,31 @@ class LivenessTest {
     private final Map<WorkerId, LastContact> seen = new TreeMap<>();
 
     @Test
-    void noWorkerIsFencedDuringTheGracePeriod() {
+    void noWorkerIsSuspectedDuringTheGracePeriod() {
         seen.put(w1.worker(), new LastContact(0, false));
         assertThat(liveness.overdue(world.state(), seen, 10_000, 9_999)).isEmpty();
         assertThat(liveness.overdue(world.state(), seen, 10_000, 10_000)).hasSize(1);
     }
 
     @Test
-    void workerThatReconnectedLosesItsGracePeriod() {
+    void workerThatWasHeardKeepsItsGracePeriod() {
         seen.put(w1.worker(), new LastContact(6_000, false));
-        assertThat(liveness.overdue(world.state(), seen, 10_000, 7_000)).isEmpty();
-        assertThat(liveness.overdue(world.state(), seen, 10_000, 7_001)).hasSize(1);
+        assertThat(liveness.overdue(world.state(), seen, 10_000, 9_999)).isEmpty();
+        assertThat(liveness.overdue(world.state(), seen, 10_000, 10_000)).hasSize(1);
     }
 
     @Test
-    void workerThatNeverCameIsFencedAfterTheGrace() {
+    void workerThatNeverCameIsSuspectedAfterTheGrace() {
         assertThat(liveness.overdue(world.state(), seen, 10_000, 10_000))
-                .containsExactly(new Command.FenceWorker(w1, "it did not come to the new leader"));
+                .containsExactly(new Command.SuspectWorker(w1, "it did not come to the new leader"));
     }
 
     @Test
-    void silentWorkerIsFencedByItsLease() {
+    void silentWorkerIsSuspectedByItsLease() {
         seen.put(w1.worker(), new LastContact(10_000, true));
         assertThat(liveness.overdue(world.state(), seen, 0, 15_000)).isEmpty();
         assertThat(liveness.overdue(world.state(), seen, 0, 15_001))
-                .containsExactly(new Command.FenceWorker(w1, "silent for 5001 ms"));
+                .containsExactly(new Command.SuspectWorker(w1, "silent for 5001 ms"));
     }
 
     @Test
@@ -49,7 +49,7 @@ class LivenessTest {
         seen.put(w1.worker(), new LastContact(10_000, false));
         assertThat(liveness.overdue(world.state(), seen, 0, 11_000)).isEmpty();
         assertThat(liveness.overdue(world.state(), seen, 0, 11_001))
-                .containsExactly(new Command.FenceWorker(w1, "its connection broke, and it was silent for 1001 ms"));
+                .containsExactly(new Command.SuspectWorker(w1, "its connection broke, and it was silent for 1001 ms"));
     }
 
     @Test
@@ -73,8 +73,8 @@ class LivenessTest {
     }
 
     @Test
-    void fencedWorkerIsNotFencedAgain() {
-        world.apply(new Command.FenceWorker(w1, "silent"));
+    void suspectedWorkerIsNotSuspectedAgain() {
+        world.apply(new Command.SuspectWorker(w1, "silent"));
         assertThat(liveness.overdue(world.state(), seen, 0, 10_000)).isEmpty();
     }
 }

@@ -62,12 +62,14 @@ class RetentionTest {
     }
 
     @Test
-    void fencedWorkerIsRetiredAfterAWhile() {
+    void suspectedWorkerIsFencedAfterAWhileAndThenRetired() {
         WorkerRef worker = world.worker("w1");
-        world.apply(new Command.FenceWorker(worker, "silent"));
+        world.apply(new Command.SuspectWorker(worker, "silent"));
         assertThat(retention.expired(world.state(), 1_500)).isEmpty();
-        assertThat(retention.expired(world.state(), 1_501))
-                .containsExactly(new Command.RetireWorker(new WorkerId("w1")));
+        Command fence = new Command.FenceWorker(worker, "silent");
+        assertThat(retention.expired(world.state(), 1_501)).containsExactly(fence);
+        world.apply(fence);
+        assertThat(retention.expired(world.state(), 1_501)).containsExactly(new Command.RetireWorker(worker.worker()));
     }
 
     @Test

@@ -7,6 +7,7 @@ import dev.jangada.protocol.v1.Directive;
 import dev.jangada.protocol.v1.JobDescription;
 import dev.jangada.protocol.v1.LeaderMessage;
 import dev.jangada.protocol.v1.MapOutputs;
+import dev.jangada.protocol.v1.SuspectedWorkers;
 import dev.jangada.protocol.v1.WorkerToken;
 import java.util.ArrayList;
 import java.util.List;
@@ -60,6 +61,14 @@ public final class DirectiveBuilder {
     /** Tells the readers of a step that these workers have left. */
     public void departed(String step, List<WorkerToken> workers) {
         mapOutputs(MapOutputs.newBuilder().setJob(step).addAllDeparted(workers).build());
+    }
+
+    /** Tells the readers of a step that exactly these workers are suspected. */
+    public void suspected(String step, List<WorkerToken> workers) {
+        mapOutputs(MapOutputs.newBuilder()
+                .setJob(step)
+                .setSuspected(SuspectedWorkers.newBuilder().addAllWorkers(workers))
+                .build());
     }
 
     public void settled(AttemptRef attempt) {

@@ -35,10 +35,19 @@ public final class MapOutputLists {
     private final Map<CacheKey, List<MapOutputs>> lists = new HashMap<>();
     private final Map<WorkerToken, WorkerLocation> locations = new HashMap<>();
 
+    private final List<WorkerToken> suspected;
+
     private record CacheKey(StepId step, long version) {}
 
     public MapOutputLists(ClusterState state) {
         this.state = state;
+        this.suspected =
+                state.suspected().stream().map(Worker::ref).map(IdCodec::encode).toList();
+    }
+
+    /** Returns the suspected workers, sorted by id. */
+    public List<WorkerToken> suspected() {
+        return suspected;
     }
 
     /**
@@ -102,7 +111,7 @@ public final class MapOutputLists {
         }
         held.values().forEach(packer -> list.addHeld(packer.encode()));
         held.keySet().stream()
-                .filter(holder -> state.trusted(holder).isEmpty())
+                .filter(holder -> state.holder(holder).isEmpty())
                 .forEach(holder -> list.addDeparted(IdCodec.encode(holder)));
         return list;
     }
@@ -120,11 +129,11 @@ public final class MapOutputLists {
                 .orElseThrow();
     }
 
-    /** A drained worker keeps its address, because it may be resumed in the same epoch. */
+    /** A suspected or drained worker keeps its address, because it may continue in the same epoch. */
     static WorkerLocation locate(ClusterState state, WorkerRef holder) {
         WorkerToken token = IdCodec.encode(holder);
         Worker worker = state.worker(holder.worker())
-                .filter(known -> known.ref().equals(holder) && (known.isTrusted() || known.isDrained()))
+                .filter(known -> known.ref().equals(holder) && (known.state().keepsOutputs() || known.isDrained()))
                 .orElse(null);
         if (worker == null) {
             return WorkerLocation.newBuilder()

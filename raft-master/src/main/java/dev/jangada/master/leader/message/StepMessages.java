@@ -43,9 +43,12 @@ final class StepMessages {
                     results.get(results.size() - 1).counters().values());
         }
         addCheckpoint(step.spec(), state, job.checkpoints(), description);
-        // The task of a tentative plan has already passed records to user code.
+        // The task of a tentative plan has already passed records to user code. So have the steps that a roll forward
+        // skips.
+        boolean hasRolledForward = step.id().number() < job.taken().last();
         return description
-                .setRollbacks(job.taken().undone() + (job.hasOutgrownOneTask() ? 1 : 0))
+                .setRollbacks(
+                        2 * job.taken().undone() + (hasRolledForward ? 1 : 0) + (job.hasOutgrownOneTask() ? 1 : 0))
                 .build();
     }
 
@@ -74,6 +77,9 @@ final class StepMessages {
     /** No other output of an earlier step can ever be needed again, so a late deletion by the planner is safe. */
     private static Pruning.Builder pruning(StepSpec step, ClusterState state, Checkpoints checkpoints) {
         Pruning.Builder pruning = Pruning.newBuilder();
+        state.job(step.id().job())
+                .flatMap(Job::undone)
+                .ifPresent(undone -> undone.storedIds().forEach(kept -> pruning.addRetained(kept.value())));
         for (StepId read : checkpoints.missing(step.reads())) {
             pruning.addRetained(read.value());
             if (state.step(read).map(StepResult::producerKind).orElse(TaskKind.MAP) == TaskKind.REDUCE) {
@@ -102,7 +108,7 @@ final class StepMessages {
         held.forEach((holder, packer) -> {
             places.addHeld(packer.encode());
             places.addWorkers(MapOutputLists.locate(state, holder));
-            if (state.trusted(holder).isEmpty()) {
+            if (state.holder(holder).isEmpty()) {
                 places.addDeparted(IdCodec.encode(holder));
             }
         });

@@ -59,7 +59,8 @@ public final class RaftSettings {
         RaftServerConfigKeys.Rpc.setTimeoutMax(properties, millis(tuning.electionTimeoutMax()));
         RaftServerConfigKeys.Rpc.setFirstElectionTimeoutMin(properties, millis(tuning.firstElectionMin()));
         RaftServerConfigKeys.Rpc.setFirstElectionTimeoutMax(properties, millis(tuning.firstElectionMax()));
-        RaftServerConfigKeys.Rpc.setRequestTimeout(properties, TimeDuration.valueOf(1, TimeUnit.SECONDS));
+        RaftServerConfigKeys.Rpc.setRequestTimeout(
+                properties, millis(tuning.electionTimeoutMin().multipliedBy(2)));
         // Without a pre-vote, a master that is cut off raises its term at every timeout. When it returns, its higher
         // term deposes a healthy leader.
         RaftServerConfigKeys.LeaderElection.setPreVote(properties, true);

@@ -77,6 +77,25 @@ public record RaftTuning(
                 64 * MIB);
     }
 
+    /** Returns a copy in which masters wait {@code factor} times as long for each other. */
+    public RaftTuning scaled(int factor) {
+        return new RaftTuning(
+                electionTimeoutMin.multipliedBy(factor),
+                electionTimeoutMax.multipliedBy(factor),
+                firstElectionMin,
+                firstElectionMax,
+                stepDownAfter.multipliedBy(factor),
+                closeAfterPause.multipliedBy(factor),
+                segmentBytes,
+                preallocatedBytes,
+                snapshotEntries,
+                retainedSnapshots,
+                retainedEntries,
+                snapshotAtStop,
+                reconnects,
+                freeSpaceMinBytes);
+    }
+
     /** Returns a copy with another snapshot interval. */
     public RaftTuning withSnapshots(SnapshotInterval interval) {
         return withSnapshots(interval.entries(), interval.kept(), interval.segmentBytes(segmentBytes));

@@ -135,7 +135,7 @@ class MapOutputListsTest {
 
     @Test
     void workerWithAKnownVersionReceivesOnlyChanges() {
-        apply(new Command.FenceWorker(worker(1), "silent", List.of()));
+        apply(new Command.FenceWorker(worker(1), "silent"));
         commitMap(1, worker(2), 1);
         MapOutputs changes = told(new MapOutputLists(coordinator.state()), MAPS, located);
 

@@ -187,13 +187,13 @@ class IncidentsIT {
                     .until(() -> OPERATOR.json(cluster.leader(), "/v1/workers")
                             .at("/workers/1/state")
                             .asText()
-                            .equals("FENCED"));
+                            .equals("SUSPECTED"));
             cluster.start("w2");
             cluster.awaitHealthy();
         }
         wakeUp("Worker w2 is flapping", "jangada workers drain w2");
         browser.click("Details of w2");
-        browser.sees("td", "Worker w2 was lost: ", "joined in epoch 4", "Worker w2 is flapping");
+        browser.sees("td", "Worker w2 was lost: ", " in epoch ", "Worker w2 is flapping");
         allAgree("worker-flaps", 1, "Worker w2 is flapping", "JangadaWorkerFlapping", Map.of());
     }
 

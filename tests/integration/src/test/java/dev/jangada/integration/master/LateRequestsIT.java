@@ -146,14 +146,13 @@ class LateRequestsIT {
     }
 
     /**
-     * The worker is fenced while its report is delayed. The report arrives after the leader has reassigned the task.
+     * The worker is suspected while its report is delayed. The report arrives after the leader has reassigned the task.
      */
     @Test
-    void outcomeFromAFencedEpochIsIgnored() {
+    void outcomeOfALostAttemptIsIgnored() {
         JobHandle job = RUNS.startGated("outcome");
         String victim = RUNS.worker("w1").liveAttempts() > 0 ? "w1" : "w2";
         String other = victim.equals("w1") ? "w2" : "w1";
-        long epoch = RUNS.worker(victim).epoch();
         Hook keeps = Hook.pause("dev.jangada.worker.local.JobDirectory#keep", Position.ENTRY);
         Hook ended = Hook.note("dev.jangada.worker.session.WorkerCore#finished", Position.EXIT);
         cluster.hook(other, keeps);
@@ -164,11 +163,12 @@ class LateRequestsIT {
                         .collect(Collectors.toMap(master -> new Link(victim, master), master -> LinkRule.HOLD)));
         RUNS.openGate("outcome");
         cluster.awaitReached(victim, ended);
-        cluster.awaitThat("it is fenced", () -> RUNS.worker(victim).state().equals("FENCED"));
+        cluster.awaitThat("it is suspected", () -> RUNS.worker(victim).state().equals("SUSPECTED"));
         cluster.heal();
         cluster.awaitThat(
                 "it is back",
-                () -> RUNS.worker(victim).epoch() > epoch && RUNS.worker(victim).attached());
+                () -> RUNS.worker(victim).state().equals("ACTIVE")
+                        && RUNS.worker(victim).attached());
         cluster.release(other, keeps);
         RUNS.awaitSameWithWorkDoneAgain("outcome", job);
         assertThat(job.status().attempts().lost()).isPositive();

@@ -75,13 +75,15 @@ class TimeFaultIT {
     void workerWhoseClockJumpsKeepsItsLeaseAndItsWork() {
         FakeClock clock = clock("worker");
         cluster.cluster().overrideOptions(WORKER, clock::on);
-        long before = RUNS.worker(WORKER).epoch();
+        int before = RUNS.worker(WORKER).recentLosses();
         cluster.restart(WORKER);
         // The leader may not have noticed yet that the previous process is dead.
         cluster.awaitThat(
-                "another process is that worker", () -> RUNS.worker(WORKER).epoch() > before);
+                "another process is that worker",
+                () -> RUNS.worker(WORKER).recentLosses() > before
+                        && RUNS.worker(WORKER).attached());
         cluster.awaitHealthy();
-        long epoch = RUNS.worker(WORKER).epoch();
+        int losses = RUNS.worker(WORKER).recentLosses();
         Path noted = cluster.data().resolve("worker.time");
         JobHandle job = cluster.submit(RUNS.gatedJob("worker").arg("clock", noted.toString()));
         RUNS.awaitOnlyGated(job);
@@ -92,7 +94,7 @@ class TimeFaultIT {
         }
         RUNS.openGate("worker");
         assertNothingRanAgain("worker", job);
-        assertThat(RUNS.worker(WORKER).epoch()).isEqualTo(epoch);
+        assertThat(RUNS.worker(WORKER).recentLosses()).isEqualTo(losses);
         cluster.cluster().resetOptions(WORKER);
     }
 

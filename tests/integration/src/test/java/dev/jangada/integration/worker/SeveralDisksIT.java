@@ -66,10 +66,12 @@ class SeveralDisksIT {
     }
 
     private static void restartWorker() {
-        long before = RUNS.worker(WORKER).epoch();
+        int before = RUNS.worker(WORKER).recentLosses();
         cluster.restart(WORKER);
         cluster.awaitThat(
-                "the worker has joined again", () -> RUNS.worker(WORKER).epoch() > before);
+                "the worker has joined again",
+                () -> RUNS.worker(WORKER).recentLosses() > before
+                        && RUNS.worker(WORKER).attached());
     }
 
     @ParameterizedTest

@@ -184,8 +184,8 @@ class StragglerIT {
                                 && finding.contains("on w1@")
                                 && finding.endsWith("; it won."));
                 assertThat(jangada.workers())
-                        .as("nobody was fenced")
-                        .allSatisfy(worker -> assertThat(worker.epoch()).isEqualTo(1));
+                        .as("nobody was suspected")
+                        .allSatisfy(worker -> assertThat(worker.recentLosses()).isZero());
             }
             assertCounted(text, "slow");
             assertNobodyRuns(jangada);

@@ -11,6 +11,7 @@ import dev.jangada.client.JobHandle;
 import dev.jangada.client.JobState;
 import dev.jangada.client.JobStatus;
 import dev.jangada.client.WorkerStatus;
+import dev.jangada.storage.fs.FileTrees;
 import dev.jangada.testsupport.Timeouts;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -54,6 +55,8 @@ class WorkerChurnIT {
                 WorkerStatus holder =
                         Collections.max(jangada.workers(), Comparator.comparingInt(WorkerStatus::outputs));
                 cluster.kill(holder.id());
+                FileTrees.delete(cluster.dataDirectory(holder.id()).resolve("epochs"));
+                FileTrees.delete(cluster.dataDirectory(holder.id()).resolve("jobs"));
                 cluster.restart(holder.id());
                 await().atMost(Timeouts.LONG)
                         .until(() -> jangada.workers().stream()

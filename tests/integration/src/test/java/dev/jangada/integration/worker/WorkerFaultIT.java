@@ -99,6 +99,7 @@ class WorkerFaultIT {
     @Tag("scenario:worker-restart-same-address")
     void workerThatStartsAgainUnderItsIdAndAddress() {
         long epoch = RUNS.worker(VICTIM).epoch();
+        int losses = RUNS.worker(VICTIM).recentLosses();
         String address = RUNS.worker(VICTIM).address();
         JobHandle job = startAndStopBeforeFetch("restarted");
         cluster.kill(VICTIM);
@@ -106,10 +107,12 @@ class WorkerFaultIT {
         cluster.start(VICTIM);
         cluster.awaitThat(
                 "it is back",
-                () -> RUNS.worker(VICTIM).epoch() > epoch && RUNS.worker(VICTIM).attached());
+                () -> RUNS.worker(VICTIM).recentLosses() > losses
+                        && RUNS.worker(VICTIM).attached());
         assertThat(RUNS.worker(VICTIM).address()).isEqualTo(address);
+        assertThat(RUNS.worker(VICTIM).epoch()).isEqualTo(epoch);
         cluster.release(OTHER, BEFORE_FETCH);
-        RUNS.awaitSameWithWorkDoneAgain("restarted", job);
+        RUNS.awaitSame("restarted", job);
     }
 
     /**
@@ -123,7 +126,6 @@ class WorkerFaultIT {
         JobHandle job = RUNS.startGated("past-lease");
         String victim = RUNS.busyWorker();
         String other = victim.equals(VICTIM) ? OTHER : VICTIM;
-        long epoch = RUNS.worker(victim).epoch();
         Hook ended = Hook.pause("dev.jangada.worker.session.WorkerCore#finished", Position.EXIT);
         Hook afterMap = Hook.pause("dev.jangada.worker.local.JobDirectory#keep", Position.ENTRY);
         cluster.hook(victim, ended);
@@ -131,12 +133,13 @@ class WorkerFaultIT {
         RUNS.openGate("past-lease");
         cluster.awaitReached(victim, ended);
         cluster.pause(victim);
-        cluster.awaitThat("it is fenced", () -> RUNS.worker(victim).state().equals("FENCED"));
+        cluster.awaitThat("it is suspected", () -> RUNS.worker(victim).state().equals("SUSPECTED"));
         cluster.release(victim, ended);
         cluster.resume(victim);
         cluster.awaitThat(
                 "it is back",
-                () -> RUNS.worker(victim).epoch() > epoch && RUNS.worker(victim).attached());
+                () -> RUNS.worker(victim).state().equals("ACTIVE")
+                        && RUNS.worker(victim).attached());
         assertThat(job.status().isTerminal()).isFalse();
         cluster.release(other, afterMap);
         RUNS.awaitSameWithWorkDoneAgain("past-lease", job);
@@ -184,7 +187,7 @@ class WorkerFaultIT {
                 () -> GeneratedRuns.committed(job, Stage.REDUCE) == RandomStamps.REDUCES - 1);
         assertThat(RUNS.worker(VICTIM).outputs()).isPositive();
         cluster.kill(VICTIM);
-        cluster.awaitThat("it is fenced", () -> RUNS.worker(VICTIM).state().equals("FENCED"));
+        cluster.awaitThat("it is suspected", () -> RUNS.worker(VICTIM).state().equals("SUSPECTED"));
         cluster.release(OTHER, first);
         JobStatus end = job.await();
         assertThat(end.attempts().started()).isGreaterThan(RandomStamps.MAPS + RandomStamps.REDUCES + 2);

@@ -21,7 +21,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Tests that lost workers are detected, and that healthy workers are not fenced. */
+/** Tests that lost workers are detected, and that healthy workers are not suspected. */
 @Tag("nightly")
 class WorkerLossIT {
     private static final Duration THREE_LEASES = Duration.ofSeconds(15);
@@ -72,20 +72,20 @@ class WorkerLossIT {
             ProcessHandle stopped = worker("w2");
             signal("STOP", stopped);
             await().atMost(Timeouts.LONG)
-                    .until(() -> status(jangada, "w1").state().equals("FENCED"));
+                    .until(() -> status(jangada, "w1").state().equals("SUSPECTED"));
             assertThat(status(jangada, "w1").reason()).startsWith("its connection broke");
             await().atMost(Timeouts.LONG)
-                    .until(() -> status(jangada, "w2").state().equals("FENCED"));
+                    .until(() -> status(jangada, "w2").state().equals("SUSPECTED"));
             assertThat(status(jangada, "w2").reason()).startsWith("silent for ");
             signal("CONT", stopped);
             await().atMost(Timeouts.LONG)
                     .until(() -> status(jangada, "w2").state().equals("ACTIVE")
-                            && status(jangada, "w2").epoch() == 2);
+                            && status(jangada, "w2").epoch() == 1);
         }
     }
 
     @Test
-    void noWorkerIsFencedWhileEveryProcessorIsBusy() throws IOException {
+    void noWorkerIsSuspectedWhileEveryProcessorIsBusy() throws IOException {
         int loops = 4 * Runtime.getRuntime().availableProcessors();
         try (Jangada jangada = Jangada.connect(masters)) {
             for (int i = 0; i < loops; i++) {
@@ -95,12 +95,12 @@ class WorkerLossIT {
                     .atMost(Timeouts.LONG)
                     .until(() -> jangada.workers().stream()
                             .allMatch(worker ->
-                                    worker.epoch() == 1 && worker.state().equals("ACTIVE")));
+                                    worker.recentLosses() == 0 && worker.state().equals("ACTIVE")));
             assertThat(jangada.run(Job.builtIn("noop").arg("tasks", "500")).state())
                     .isEqualTo(JobState.SUCCEEDED);
             assertThat(busy).allSatisfy(loop -> assertThat(loop.isAlive()).isTrue());
             assertThat(jangada.workers())
-                    .allSatisfy(worker -> assertThat(worker.epoch()).isEqualTo(1));
+                    .allSatisfy(worker -> assertThat(worker.recentLosses()).isZero());
         }
     }
 }

@@ -7,6 +7,7 @@ import dev.jangada.protocol.v1.PoisonRecord;
 import dev.jangada.worker.job.ExecutorContext;
 import dev.jangada.worker.local.CurrentRecordFile;
 import dev.jangada.worker.local.JobDirectory;
+import dev.jangada.worker.local.KeptOutputs;
 import dev.jangada.worker.local.SandboxDirectory;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -60,7 +61,7 @@ final class JobLauncher {
             ChildProcess child = directory == null ? adoptSpare(resources, request, log) : null;
             try {
                 if (child == null && directory == null) {
-                    assign(resources.commandBuilder().newDirectory(context));
+                    assign(resources.commandBuilder().newDirectory(context), true);
                 }
                 SandboxDirectory own = directory;
                 ExecutorSetup setup = setup(own, own == null ? jars : own.addJars(jars));
@@ -80,6 +81,9 @@ final class JobLauncher {
         // If a job needs a second child, the state that earlier jobs left in the first may be the cause.
         Optional<ReuseGroup> group = ReuseGroup.of(request).filter(found -> found.isBuiltIn() || !hasLaunched);
         hasLaunched = true;
+        if (resources.commandBuilder().sandbox().isEnabled() && KeptOutputs.existFor(context.directory(), job)) {
+            return null;
+        }
         ChildProcess spare = resources.spares().take(group, log).orElse(null);
         SandboxDirectory own = spare == null ? null : spare.directory();
         if (spare == null || own == null) {
@@ -89,7 +93,7 @@ final class JobLauncher {
             return null; // The spare has just exited.
         }
         try {
-            assign(own);
+            assign(own, false);
             return spare;
         } catch (IOException e) {
             spare.kill();
@@ -98,9 +102,12 @@ final class JobLauncher {
     }
 
     /** Assigns a sandbox directory to the job, and takes over the caller's reference. */
-    private void assign(@Nullable SandboxDirectory own) throws IOException {
+    private void assign(@Nullable SandboxDirectory own, boolean isNew) throws IOException {
         if (own != null) {
             try {
+                if (isNew) {
+                    own.addKeptOutputs(job);
+                }
                 own.assign(job);
                 directory = own;
             } catch (IOException e) {

@@ -1,4 +1,4 @@
-package dev.jangada.core.state;
+package dev.jangada.core.collection;
 
 import dev.jangada.core.Limits;
 import dev.jangada.core.event.HistoryEntry;
@@ -8,21 +8,21 @@ import java.util.List;
 
 /**
  * A job's bounded history: its first entries, its last entries, and the number dropped in between. Owned by its
- * {@link Job}.
+ * job.
  */
-final class JobHistory {
+public final class JobHistory {
     private final ArrayList<HistoryEntry> head = new ArrayList<>();
     private final ArrayDeque<HistoryEntry> tail = new ArrayDeque<>();
     private long dropped;
 
-    static JobHistory of(List<HistoryEntry> entries, long dropped) {
+    public static JobHistory of(List<HistoryEntry> entries, long dropped) {
         JobHistory history = new JobHistory();
         entries.forEach(history::add);
         history.dropped = dropped;
         return history;
     }
 
-    void add(HistoryEntry entry) {
+    public void add(HistoryEntry entry) {
         if (head.size() < Limits.HISTORY_HEAD) {
             head.add(entry);
             return;
@@ -34,23 +34,23 @@ final class JobHistory {
         tail.addLast(entry);
     }
 
-    List<HistoryEntry> entries() {
+    public List<HistoryEntry> entries() {
         List<HistoryEntry> all = new ArrayList<>(head);
         all.addAll(tail);
         return all;
     }
 
-    int size() {
+    public int size() {
         return head.size() + tail.size();
     }
 
     /** Returns a copy with only the last {@code count} entries. */
-    JobHistory last(int count) {
+    public JobHistory last(int count) {
         int more = Math.max(0, size() - count);
         return of(entries().subList(more, size()), dropped + more);
     }
 
-    long dropped() {
+    public long dropped() {
         return dropped;
     }
 }

@@ -1,4 +1,4 @@
-package dev.jangada.core.state;
+package dev.jangada.core.collection;
 
 import dev.jangada.core.Limits;
 import dev.jangada.core.WorkerRef;
@@ -10,33 +10,33 @@ import java.util.Set;
 
 /**
  * The recent fetch failures of a job, oldest first. An entry is removed when its reader later fetches successfully, or
- * when either worker is fenced. Mutable and owned by its {@link Job}.
+ * when either worker is fenced. Mutable and owned by its job.
  */
-final class FetchFailures {
+public final class FetchFailures {
     private final Set<FetchFailure> failures = new LinkedHashSet<>();
 
-    void add(FetchFailure failure) {
+    public void add(FetchFailure failure) {
         if (failures.add(failure) && failures.size() > Limits.FETCH_FAILURES_PER_JOB) {
             failures.remove(failures.iterator().next());
         }
     }
 
     /** Removes the entries of a reader that has just fetched all map outputs. */
-    void reachedAll(WorkerRef reader) {
+    public void reachedAll(WorkerRef reader) {
         failures.removeIf(failure -> failure.reader().equals(reader));
     }
 
     /** Removes the entries that involve a fenced worker. */
-    void forget(WorkerRef worker) {
+    public void forget(WorkerRef worker) {
         failures.removeIf(
                 failure -> failure.reader().equals(worker) || failure.holder().equals(worker));
     }
 
-    void clear() {
+    public void clear() {
         failures.clear();
     }
 
-    Collection<FetchFailure> all() {
+    public Collection<FetchFailure> all() {
         return Collections.unmodifiableSet(failures);
     }
 }

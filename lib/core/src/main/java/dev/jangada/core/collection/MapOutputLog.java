@@ -1,4 +1,4 @@
-package dev.jangada.core.state;
+package dev.jangada.core.collection;
 
 import java.util.Arrays;
 
@@ -6,9 +6,9 @@ import java.util.Arrays;
  * Records which map task changed at each version of a step's map outputs, in one int per version. Listing the changes
  * since a version therefore takes time proportional to their number.
  *
- * <p>It is derived from the tasks and owned by its {@link Job}.
+ * <p>It is derived from the tasks and owned by its job.
  */
-final class MapOutputLog {
+public final class MapOutputLog {
     private static final int NONE = -1;
 
     /** Element {@code i} is the map that changed at version {@code i + 1}. */
@@ -16,7 +16,7 @@ final class MapOutputLog {
 
     private int size;
 
-    void append(int map) {
+    public void append(int map) {
         if (size == maps.length) {
             maps = Arrays.copyOf(maps, Math.max(16, size + (size >> 1)));
         }
@@ -24,13 +24,13 @@ final class MapOutputLog {
     }
 
     /** Resets the log to {@code versions} unknown changes. */
-    void resetTo(long versions) {
+    public void resetTo(long versions) {
         maps = new int[Math.toIntExact(versions)];
         Arrays.fill(maps, NONE);
         size = maps.length;
     }
 
-    void set(long version, int map) {
+    public void set(long version, int map) {
         maps[Math.toIntExact(version) - 1] = map;
     }
 
@@ -38,7 +38,7 @@ final class MapOutputLog {
      * Returns the map that changed at {@code version}, which starts at 1. Returns -1 if the log was rebuilt from a
      * snapshot and that map has changed again since.
      */
-    int mapAt(long version) {
+    public int mapAt(long version) {
         return maps[(int) version - 1];
     }
 }
