@@ -143,6 +143,8 @@
     <!-- Defaults for clusters in tests, which start faster this way. -Pnightly uses the defaults that users get. -->
     <test.security>none</test.security>
     <test.sandbox>none</test.sandbox>
+    <!-- Where sandboxed jobs may write. Many tests hold or observe their jobs through temporary files. -->
+    <test.writable />
     <!-- The number of JVMs that run integration tests in parallel. One cluster keeps a core busy, so on 2 cores a
          third JVM saves no time and causes timeouts. -->
     <test.processes>2</test.processes>
@@ -813,6 +815,7 @@
             <JANGADA_SPARE_EXECUTORS>0</JANGADA_SPARE_EXECUTORS>
             <JANGADA_SECURITY>${test.security}</JANGADA_SECURITY>
             <JANGADA_SANDBOX>${test.sandbox}</JANGADA_SANDBOX>
+            <JANGADA_ALLOW_WRITE>${test.writable}</JANGADA_ALLOW_WRITE>
             <LC_ALL>C.UTF-8</LC_ALL>
             <TEST_JVM_ID>${test.jvm.id} integration ${surefire.forkNumber}</TEST_JVM_ID>
           </environmentVariables>
@@ -884,6 +887,7 @@
         <checks.errorprone.tests>${checks.errorprone} -XepDisableAllWarnings</checks.errorprone.tests>
         <test.security>certificates</test.security>
         <test.sandbox>auto</test.sandbox>
+        <test.writable>${java.io.tmpdir}</test.writable>
         <test.executor.jvm>-XX:+TieredCompilation</test.executor.jvm>
       </properties>
     </profile>

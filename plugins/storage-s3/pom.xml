@@ -30,11 +30,10 @@
       <groupId>software.amazon.awssdk</groupId>
       <artifactId>url-connection-client</artifactId>
     </dependency>
-    <!-- Needed for the credentials of Kubernetes pods. The SDK loads it by reflection. -->
+    <!-- Needed for the temporary credentials of jobs and of Kubernetes pods. -->
     <dependency>
       <groupId>software.amazon.awssdk</groupId>
       <artifactId>sts</artifactId>
-      <scope>runtime</scope>
     </dependency>
   </dependencies>
 </project>

@@ -11,6 +11,8 @@ import dev.jangada.protocol.v1.JobDescription;
 import dev.jangada.protocol.v1.WorkerMetrics;
 import dev.jangada.protocol.v1.WorkerToken;
 import dev.jangada.security.Security;
+import dev.jangada.storage.StorageProvider;
+import dev.jangada.storage.routing.Storages;
 import dev.jangada.worker.artifact.ArtifactCache;
 import dev.jangada.worker.attempt.AttemptListener;
 import dev.jangada.worker.executor.Executor;
@@ -103,6 +105,10 @@ final class LocalWorkerEnvironment implements WorkerEnvironment, Closeable {
         WorkerMetrics.Builder metrics = HostUsage.addTo(WorkerMetrics.newBuilder())
                 .setTotalHeapUsedBytes(heaps.getSum() + ResourceUse.ofHeap().getHeapUsedBytes());
         security().credentials().map(Transport::describe).ifPresent(metrics::setCertificate);
+        Storages.providers().stream()
+                .map(StorageProvider::sharedCredentials)
+                .filter(reason -> !reason.isEmpty())
+                .forEach(metrics::setSharedCredentials);
         return metrics.setUnsandboxed(configuration.executors().sandbox().warning())
                 .setShuffleServedBytes(shuffle.bytesServed())
                 .setExecutors((int) heaps.getCount())

@@ -127,7 +127,9 @@ public final class Host {
         words.addAll(command);
         ProcessBuilder builder = new ProcessBuilder(words);
         // The build turns these off for most tests. Hosts get the defaults that users get.
-        builder.environment().keySet().removeAll(List.of("JANGADA_SECURITY", "JANGADA_SANDBOX", "JANGADA_MASTERS"));
+        builder.environment()
+                .keySet()
+                .removeAll(List.of("JANGADA_SECURITY", "JANGADA_SANDBOX", "JANGADA_ALLOW_WRITE", "JANGADA_MASTERS"));
         return builder;
     }
 

@@ -103,7 +103,9 @@ public final class WorkerCommand extends ServerCommand {
                     "sandbox",
                     "auto|required|none",
                     "auto",
-                    "whether bubblewrap isolates jobs from the worker's key; auto uses it where it works"),
+                    "whether bubblewrap confines each job to its inputs and output; auto uses it where it works"),
+            Setting.of("allow-read", "PATH,...", "", "paths and S3 prefixes that every job in the sandbox may read"),
+            Setting.of("allow-write", "PATH,...", "", "paths and S3 prefixes that every job in the sandbox may change"),
             Setting.of(
                     "hide",
                     "PATH,...",
@@ -238,7 +240,19 @@ public final class WorkerCommand extends ServerCommand {
         } else if (sandboxMode.equals("required") && !sandbox.warning().isEmpty()) {
             settings.problem("sandbox", sandbox.warning());
         }
-        return sandbox;
+        return sandbox.allowing(allowed(settings, "allow-read"), allowed(settings, "allow-write"));
+    }
+
+    private static List<String> allowed(Settings settings, String name) {
+        List<String> paths = settings.find(name).stream()
+                .flatMap(list -> Stream.of(list.split(",")))
+                .map(String::strip)
+                .filter(path -> !path.isEmpty())
+                .toList();
+        paths.stream()
+                .filter(path -> !path.matches("/.*|s3a?://[^/].*"))
+                .forEach(path -> settings.problem(name, path + " must be an absolute path or s3://BUCKET/PREFIX"));
+        return paths;
     }
 
     private static ExecutorKind executor(String name) {

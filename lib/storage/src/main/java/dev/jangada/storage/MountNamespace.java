@@ -13,6 +13,9 @@ public final class MountNamespace {
     /** The system property through which a worker passes its namespace to a sandboxed executor. */
     public static final String PROPERTY = "jangada.mounts";
 
+    /** The system property that is true in an executor that sees only the paths of its own job. */
+    public static final String CONFINED_PROPERTY = "jangada.confined";
+
     private MountNamespace() {}
 
     /** Returns a value that changes when a file system is mounted or unmounted. It is constant except on Linux. */

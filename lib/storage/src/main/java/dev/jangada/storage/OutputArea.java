@@ -39,6 +39,15 @@ public interface OutputArea {
     }
 
     /**
+     * Returns the access that attempts need to write parts, stored outputs and write-once values. It is empty if the
+     * area is not prepared, so a job gets no access to an output that {@link #prepare} has refused. It is also empty if
+     * the storage cannot restrict a job.
+     */
+    default Storage.Access attemptAccess() throws StorageException {
+        return Storage.Access.NONE;
+    }
+
+    /**
      * Starts writing a part. It is invisible until {@link #publish}.
      *
      * @param partName the final name, such as {@code part-r-00000}

@@ -2,6 +2,7 @@ package dev.jangada.storage;
 
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * A system that holds job inputs and outputs, such as a file system or an object store. To add one, see
@@ -106,5 +107,26 @@ public interface Storage {
     default MetadataStore metadata(String place) throws StorageException {
         throw StorageException.permanent(
                 "Cannot keep data sets at " + place + ": choose a warehouse on a file system, in S3 or in HDFS.");
+    }
+
+    /**
+     * What the code of a job may do in the storages. Each location stands for itself and everything below it. Immutable.
+     *
+     * @param reads the files, directories and globs that it may read
+     * @param writes the locations that it may read, write and delete
+     * @param uploads the locations in an object store to which it may upload, without reading or deleting
+     */
+    record Access(List<String> reads, List<String> writes, List<String> uploads) {
+        /** No access. */
+        public static final Access NONE = new Access(List.of(), List.of(), List.of());
+
+        /** Returns the union with another access. */
+        public Access plus(Access other) {
+            return new Access(join(reads, other.reads), join(writes, other.writes), join(uploads, other.uploads));
+        }
+
+        private static List<String> join(List<String> first, List<String> second) {
+            return Stream.concat(first.stream(), second.stream()).distinct().toList();
+        }
     }
 }

@@ -1,5 +1,9 @@
 package dev.jangada.storage;
 
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 
 /**
@@ -29,5 +33,26 @@ public interface StorageProvider {
      */
     default boolean isSetting(String variable) {
         return false;
+    }
+
+    /** Returns the files and directories that may hold this process's credentials. The sandbox hides them. */
+    default List<Path> credentialFiles() {
+        return List.of();
+    }
+
+    /**
+     * Replaces the credentials in the environment of a sandboxed executor. May block on the network. Thread-safe.
+     *
+     * @param access the limits of the executor, or empty if it runs no user code
+     * @return the action to run when the executor has exited
+     * @throws StorageException if the storage does not issue the credentials
+     */
+    default Runnable grant(Optional<Storage.Access> access, Map<String, String> environment) throws StorageException {
+        return () -> {};
+    }
+
+    /** Returns why {@link #grant} has given user code this process's own credentials, or an empty string. */
+    default String sharedCredentials() {
+        return "";
     }
 }

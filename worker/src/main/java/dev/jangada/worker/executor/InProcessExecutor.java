@@ -34,6 +34,7 @@ import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicBoolean;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Runs attempts in threads of this JVM. If a cancelled attempt does not stop within the grace period, its thread is
@@ -126,6 +127,11 @@ public final class InProcessExecutor implements Executor {
 
     @Override
     public void start(Assignment assignment) {
+        start(assignment, null);
+    }
+
+    /** Starts an attempt, or only its preparation if there is one. */
+    public void start(Assignment assignment, AttemptRunner.@Nullable Preparation preparation) {
         AttemptRef attempt = assignment.getAttempt();
         JobRuntime job = jobs.find(attempt.getJob()).orElse(null);
         if (job == null) {
@@ -134,7 +140,7 @@ public final class InProcessExecutor implements Executor {
             return;
         }
         slots.setKeepAliveTime(SLOT_REST_MILLIS, TimeUnit.MILLISECONDS);
-        Running started = new Running(job, assignment);
+        Running started = new Running(job, assignment, preparation);
         if (running.putIfAbsent(attempt, started) == null) {
             started.pool().execute(started);
         }
@@ -246,6 +252,7 @@ public final class InProcessExecutor implements Executor {
 
         private final JobRuntime job;
         private final Assignment assignment;
+        private final AttemptRunner.@Nullable Preparation preparation;
         private final AttemptRef attempt;
         private final AttemptControl control = new AttemptControl();
         private final AtomicBoolean begun = new AtomicBoolean();
@@ -255,7 +262,8 @@ public final class InProcessExecutor implements Executor {
         private long silentMillis; // Owned by the timer thread.
         private boolean isReplaced; // Guarded by this.
 
-        Running(JobRuntime job, Assignment assignment) {
+        Running(JobRuntime job, Assignment assignment, AttemptRunner.@Nullable Preparation preparation) {
+            this.preparation = preparation;
             this.job = job;
             this.assignment = assignment;
             this.attempt = assignment.getAttempt();
@@ -277,7 +285,7 @@ public final class InProcessExecutor implements Executor {
 
         private Outcome runAttempt() {
             try (Profiler.Watch watch = profiler.watch(job.description(), attempt)) {
-                return new AttemptRunner(job, assignment, control, listener).run();
+                return new AttemptRunner(job, assignment, control, listener).run(preparation);
             }
         }
 

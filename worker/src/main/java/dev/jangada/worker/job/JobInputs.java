@@ -37,8 +37,13 @@ public record JobInputs(List<InputPattern> patterns, Storage storage) {
                 given.stream()
                         .map(each -> new InputNames.Input(each.getName(), each.getDisplayName()))
                         .toList());
+        return of(request, at, storage);
+    }
+
+    /** Returns the inputs without comparing their names with the job's definition. */
+    static JobInputs of(JobRequest request, PlanCursor at, Storage storage) {
         List<InputPattern> patterns = new ArrayList<>();
-        for (InputPath each : given) {
+        for (InputPath each : request.getInputsList()) {
             DataSetRef named = each.getDataSet();
             Optional<DataSetAddress> dataSet = each.hasDataSet()
                     ? Optional.of(new DataSetAddress(named.getWarehouse(), named.getName()))

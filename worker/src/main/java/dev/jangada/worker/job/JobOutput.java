@@ -1,12 +1,14 @@
 package dev.jangada.worker.job;
 
 import dev.jangada.api.error.JobDefinitionException;
+import dev.jangada.api.internal.SchemaCodec;
 import dev.jangada.data.DataSetAddress;
 import dev.jangada.data.OutputNesting;
 import dev.jangada.data.Schemas;
 import dev.jangada.data.Transaction;
 import dev.jangada.engine.source.InputPattern;
 import dev.jangada.planner.JobGraph;
+import dev.jangada.planner.physical.PlanCursor;
 import dev.jangada.protocol.JobRequests;
 import dev.jangada.protocol.v1.DataSetRef;
 import dev.jangada.protocol.v1.JobRequest;
@@ -15,13 +17,16 @@ import dev.jangada.storage.Ancestor;
 import dev.jangada.storage.InputFile;
 import dev.jangada.storage.JobIdentity;
 import dev.jangada.storage.Manifest;
+import dev.jangada.storage.MountNamespace;
 import dev.jangada.storage.OutputArea;
 import dev.jangada.storage.PartSummary;
+import dev.jangada.storage.Storage;
 import dev.jangada.storage.StorageException;
 import dev.jangada.storage.routing.Storages;
 import dev.jangada.storage.upload.UploadedFiles;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Supplier;
 
 /**
  * Prepares, publishes and aborts a job's output, which is a directory or a named data set. All state is in the storage.
@@ -57,7 +62,10 @@ public record JobOutput(JobRequest request, JobIdentity job) {
         return dataSet().isPresent() ? transaction().area() : Storages.byPath().output(directory(), job);
     }
 
-    /** Validates and prepares the output. Called once for all steps of the job. */
+    /**
+     * Validates and prepares the output. Called once for all steps of the job. A confined executor only validates it,
+     * because its worker has called {@link #prepareFromRequest}.
+     */
     public void prepare(JobGraph graph, JobInputs inputs, JobInputs.Listing listing) throws StorageException {
         if (graph.writes() && !request.hasOutput()) {
             throw new JobDefinitionException("the job writes output, but has no output path: give --output DIR");
@@ -66,6 +74,35 @@ public record JobOutput(JobRequest request, JobIdentity job) {
             throw new JobDefinitionException("the job discards its output, so nothing would be written at "
                     + displayName() + ": leave out --output");
         }
+        Supplier<Schemas> schemas = () -> Schemas.of(graph.outputTypes().orElseThrow());
+        if (!Boolean.getBoolean(MountNamespace.CONFINED_PROPERTY)) {
+            prepare(schemas, inputs, listing);
+        } else if (dataSet().isPresent() && !schemas.get().equals(submittedSchemas())) {
+            throw new JobDefinitionException("the job writes " + schemas.get() + " on this worker, but wrote "
+                    + submittedSchemas() + " on the client: make its definition the same on every host");
+        }
+    }
+
+    /** Checks the inputs and prepares the output, without running the job's code. */
+    public void prepareFromRequest(Storage storage) throws StorageException {
+        if (JobLoader.isRuntimeJob(request)) {
+            prepareDirectory();
+        } else {
+            JobInputs inputs = JobInputs.of(request, PlanCursor.START, storage);
+            prepare(this::submittedSchemas, inputs, inputs.list());
+        }
+    }
+
+    private Schemas submittedSchemas() {
+        List<String> texts = JobRequests.workerOptions(request).getSchemasList();
+        if (texts.size() != 2) {
+            throw new JobDefinitionException("the request lacks the schemas of its data set: upgrade the client");
+        }
+        return new Schemas(SchemaCodec.parse(texts.get(0)), SchemaCodec.parse(texts.get(1)));
+    }
+
+    private void prepare(Supplier<Schemas> schemas, JobInputs inputs, JobInputs.Listing listing)
+            throws StorageException {
         if (dataSet().isPresent()) {
             OutputNesting.check(dataSet().get(), job.principal(), Storages.byPath());
         } else if (request.hasOutput()) {
@@ -81,11 +118,8 @@ public record JobOutput(JobRequest request, JobIdentity job) {
                 .toList();
         if (dataSet().isPresent()) {
             transaction().checkDisjoint(places, files);
-            transaction()
-                    .prepare(
-                            mode(dataSet().get(), listing),
-                            Schemas.of(graph.outputTypes().orElseThrow()));
-        } else if (graph.writes()) {
+            transaction().prepare(mode(dataSet().get(), listing), schemas.get());
+        } else if (request.hasOutput()) {
             inputs.storage().checkDisjoint(places, files, directory());
             area().prepare(request.getOutput().getFiles().getOverwrite());
         }
@@ -93,7 +127,7 @@ public record JobOutput(JobRequest request, JobIdentity job) {
 
     /** Prepares the output of a job whose inputs only its plugin knows. */
     public void prepareDirectory() throws StorageException {
-        if (request.hasOutput()) {
+        if (request.hasOutput() && !Boolean.getBoolean(MountNamespace.CONFINED_PROPERTY)) {
             OutputNesting.check(directory(), job.principal(), Storages.byPath());
             area().prepare(false);
         }

@@ -329,11 +329,18 @@ public final class JobRuntime implements Closeable {
 
     /** Returns the identity that the job stores with its output. */
     public JobIdentity identity() {
+        return identity(description);
+    }
+
+    /** Returns the identity of a job, given the description of any of its steps. */
+    public static JobIdentity identity(JobDescription description) {
         return new JobIdentity(
                 description.getClusterId(),
                 description.getClusterIncarnation(),
                 owner(description),
-                new Principal(request().getPrincipal(), request().getOperator()));
+                new Principal(
+                        description.getRequest().getPrincipal(),
+                        description.getRequest().getOperator()));
     }
 
     @Override

@@ -21,7 +21,7 @@ import org.slf4j.LoggerFactory;
  * is known, because a spare executor's mounts are fixed when it starts.
  *
  * <pre>
- * sandboxes/ID/job.writable   acts as the worker's directory for the executors: epochs, logs
+ * sandboxes/ID/job.writable   acts as the worker's directory for the executors: epochs, logs, tmp
  * sandboxes/ID/jars           the job's artifacts, read-only
  * sandboxes/ID/root-N         a link to another job.writable, in memory or on another disk; N counts from 0
  * jobs/JOB                    a link to sandboxes/ID, through which the worker finds the job's files
@@ -68,7 +68,8 @@ public final class SandboxDirectory {
         SandboxDirectory made = new SandboxDirectory(
                 workerDirectory.toRealPath(), UUID.randomUUID().toString(), outputs, disks);
         try {
-            for (Path directory : List.of(made.logs(), made.jars(), made.sharedCache(), made.warmUpSignals())) {
+            for (Path directory :
+                    List.of(made.logs(), made.temporary(), made.jars(), made.sharedCache(), made.warmUpSignals())) {
                 Files.createDirectories(directory);
             }
             List<Path> roots = made.otherRoots();
@@ -167,6 +168,11 @@ public final class SandboxDirectory {
     /** Returns the directory that acts as the worker's directory for the executors. */
     public Path writable() {
         return path.resolve(SandboxFiles.WRITABLE);
+    }
+
+    /** Returns the directory for the temporary files of user code. */
+    public Path temporary() {
+        return writable().resolve("tmp");
     }
 
     /** Returns the directory for map outputs in memory, or empty if they stay on disk. */

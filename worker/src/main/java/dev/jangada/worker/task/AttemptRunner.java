@@ -55,6 +55,8 @@ import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
 
 /** Runs one attempt in the calling thread, from assignment to outcome. */
 public final class AttemptRunner {
@@ -66,6 +68,16 @@ public final class AttemptRunner {
     private static final int TRACE_HEAD = 3_000;
 
     private static final int TRACE_TAIL = 2_000;
+
+    /** How Java, Python, Node, Hadoop, shells and S3 clients report a path that the sandbox withholds. */
+    private static final Pattern DENIAL =
+            Pattern.compile("(?i)read-only file|permission denied|access ?denied|forbidden"
+                    + "|no ?such ?file|file ?not ?found|directory nonexistent|mkdirs failed|credentials");
+
+    private static final String SCOPE =
+            " (in the sandbox, a job can read only its inputs, and write only its output and"
+                    + " temporary files: declare the path as an input (in Hadoop, with jangada.job.side-inputs), or ask the operator to start the workers with"
+                    + " --allow-read PATH or --allow-write PATH)";
 
     private final JobRuntime job;
     private final Assignment assignment;
@@ -96,6 +108,18 @@ public final class AttemptRunner {
      * @throws OutOfMemoryError if the heap is exhausted; the owner of the JVM decides how to handle that
      */
     public Outcome run() {
+        return run(null);
+    }
+
+    /** Work that precedes an attempt, and runs no user code. */
+    @FunctionalInterface
+    public interface Preparation {
+        /** Does the work. A failure is the failure of the attempt. */
+        void run(JobRuntime job) throws IOException;
+    }
+
+    /** Like {@link #run()}, but runs only the preparation if there is one. */
+    public Outcome run(@Nullable Preparation preparation) {
         long begin = System.nanoTime();
         Thread thread = Thread.currentThread();
         ClassLoader before = thread.getContextClassLoader();
@@ -109,7 +133,7 @@ public final class AttemptRunner {
         try {
             listener.started(attempt);
             control.check();
-            outcome = Outcomes.committed(attempt, retries.addTo(work()));
+            outcome = Outcomes.committed(attempt, retries.addTo(work(preparation)));
             // Hadoop's file system creates missing directories, so it would write a part below an empty mount point.
             outcome = withoutStaging().orElse(outcome);
         } catch (TaskException | IOException | InterruptedException | RuntimeException | Error e) {
@@ -128,8 +152,12 @@ public final class AttemptRunner {
         return outcome.toBuilder().setRunMillis(millis).setUsage(usage.read()).build();
     }
 
-    private AttemptOutcome work() throws TaskException, IOException, InterruptedException {
-        if (job.output().isRemoval() && attempt.getStage() != TaskStage.ABORT) {
+    private AttemptOutcome work(@Nullable Preparation preparation)
+            throws TaskException, IOException, InterruptedException {
+        if (preparation != null) {
+            preparation.run(job);
+            return done();
+        } else if (job.output().isRemoval() && attempt.getStage() != TaskStage.ABORT) {
             return remove();
         } else if (JobLoader.isRuntimeJob(job.request())) {
             return runInPlugin();
@@ -157,7 +185,10 @@ public final class AttemptRunner {
                 case MAP -> task.map(usage);
                 case REDUCE -> task.reduce(sources, usage);
                 case PUBLISH -> {
-                    job.runtime().commit(task);
+                    if (!job.request()
+                            .hasOutput()) { // Otherwise this may be the worker's JVM, which runs no user code.
+                        job.runtime().commit(task);
+                    }
                     yield publish(RuntimeTask::hasFiles);
                 }
                 case ABORT -> {
@@ -338,7 +369,9 @@ public final class AttemptRunner {
             byte[] trace = trace(reported).getBytes(StandardCharsets.UTF_8);
             log.write(trace, 0, trace.length);
         }
-        Outcome outcome = failed(failureCause.kind(), failureCause.message());
+        Outcome outcome = failed(
+                failureCause.kind(),
+                thrown instanceof StorageException ? failureCause.message() : explained(failureCause.message()));
         return thrown instanceof UserCodeException user && user.position().isPresent()
                 ? Outcomes.at(
                         outcome,
@@ -385,8 +418,20 @@ public final class AttemptRunner {
         return isCorrupt || thrown instanceof SegmentUnavailableException;
     }
 
+    /** Adds the rules of the sandbox to a message that they may have caused. To user code, other paths do not exist. */
+    private static String explained(String message) {
+        if (!Boolean.getBoolean(MountNamespace.CONFINED_PROPERTY)
+                || !DENIAL.matcher(message).find()) {
+            return message;
+        }
+        return Outcomes.head(message, Outcomes.MESSAGE_LENGTH - 2 * SCOPE.length())
+                        .replaceFirst("\\.$", "")
+                + SCOPE;
+    }
+
     private Outcome failed(FailureKind kind, String message) {
         boolean mayBeHidden = System.getProperty(MountNamespace.PROPERTY) != null
+                && !message.endsWith(SCOPE)
                 && message.matches("(?s).*(Read-only file|[Pp]ermission denied|AccessDenied|broken symbolic link).*");
         String hint = " (the job sandbox also blocks access to the cluster's own files)";
         return Outcomes.failed(attempt, kind, mayBeHidden ? message.replaceFirst("\\.?$", hint) : message, log.tail());

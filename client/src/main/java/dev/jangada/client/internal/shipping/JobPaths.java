@@ -3,6 +3,7 @@ package dev.jangada.client.internal.shipping;
 import dev.jangada.api.error.JobDefinitionException;
 import dev.jangada.api.internal.DataSetNames;
 import dev.jangada.client.Job;
+import dev.jangada.data.Schemas;
 import dev.jangada.data.Warehouse;
 import dev.jangada.planner.JobGraph;
 import dev.jangada.planner.graph.InputNames;
@@ -79,7 +80,7 @@ final class JobPaths {
                                     ? ""
                                     : ". To add to the data set, end the job with append instead of save"));
             WriteMode mode = saveTarget.get().appends() ? WriteMode.APPEND : WriteMode.REPLACE;
-            request.setOutput(JobRequests.dataSet(warehouse(), saveTarget.get().name(), mode));
+            addDataSet(request, saveTarget.get().name(), mode);
             return;
         }
         if (graph.writes() && given.isEmpty()) {
@@ -100,7 +101,7 @@ final class JobPaths {
             graph.intoDataSet();
             String name = dataSetName(given.orElseThrow());
             WriteMode mode = job.appends() ? WriteMode.APPEND : job.overwrites() ? WriteMode.REPLACE : WriteMode.CREATE;
-            request.setOutput(JobRequests.dataSet(warehouse(), name, mode));
+            addDataSet(request, name, mode);
         } else if (resultLimit.isPresent()) {
             request.setOutput(OutputTarget.newBuilder()
                     .setResult(ResultOutput.newBuilder()
@@ -109,6 +110,15 @@ final class JobPaths {
         } else {
             given.ifPresent(path -> request.setOutput(JobRequests.files(absolute(path), job.overwrites())));
         }
+    }
+
+    /** Includes the schemas, because a worker with a sandbox prepares the output before it runs the job's code. */
+    private void addDataSet(JobRequest.Builder request, String name, WriteMode mode) {
+        Schemas schemas = Schemas.of(graph.outputTypes().orElseThrow());
+        JobRequests.changeWorkerOptions(
+                request.setOutput(JobRequests.dataSet(warehouse(), name, mode)),
+                options -> options.addSchemas(schemas.keys().toString())
+                        .addSchemas(schemas.values().toString()));
     }
 
     private void refuseIf(boolean isWrong, String why) {

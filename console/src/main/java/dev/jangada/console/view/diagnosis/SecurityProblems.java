@@ -15,6 +15,8 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.function.Function;
+import java.util.stream.Stream;
 
 /** Reports certificates that expire soon, and insecure configurations. */
 final class SecurityProblems {
@@ -44,10 +46,22 @@ final class SecurityProblems {
         if (masters.stream().noneMatch(MasterInfo::hasCertificate)) {
             return List.of(Security.NONE_WARNING);
         }
+        return Stream.concat(
+                        exposed(state, soft, WorkerMetrics::getUnsandboxed, "can read their worker's key and files"),
+                        exposed(
+                                state,
+                                soft,
+                                WorkerMetrics::getSharedCredentials,
+                                "get their worker's own storage credentials"))
+                .toList();
+    }
+
+    private static Stream<String> exposed(
+            ClusterState state, SoftState soft, Function<WorkerMetrics, String> reason, String consequence) {
         Map<String, List<String>> exposed = new TreeMap<>();
         state.workers()
                 .forEach(worker -> soft.metrics(worker.id())
-                        .map(WorkerMetrics::getUnsandboxed)
+                        .map(reason)
                         .filter(why -> !why.isEmpty())
                         .ifPresent(why -> exposed.computeIfAbsent(why, first -> new ArrayList<>())
                                 .add(worker.id().value())));
@@ -55,7 +69,6 @@ final class SecurityProblems {
                 .limit(3)
                 .map(each -> "Jobs on "
                         + Phrases.list(each.getValue(), each.getValue().size())
-                        + " can read their worker's key and files: " + each.getKey() + ".")
-                .toList();
+                        + " " + consequence + ": " + each.getKey() + ".");
     }
 }

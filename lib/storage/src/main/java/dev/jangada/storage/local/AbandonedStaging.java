@@ -3,13 +3,15 @@ package dev.jangada.storage.local;
 import dev.jangada.storage.JobIdentity;
 import dev.jangada.storage.StorageException;
 import dev.jangada.storage.fs.DurableFiles;
-import dev.jangada.storage.fs.FileTrees;
 import dev.jangada.storage.fs.LocalPaths;
+import dev.jangada.storage.fs.RegularFiles;
+import dev.jangada.storage.fs.UnfollowedLinks;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Stream;
 
@@ -145,6 +147,10 @@ final class AbandonedStaging {
         } catch (NoSuchFileException e) {
             return;
         }
+        if (Files.isSymbolicLink(trash) || RegularFiles.isSpecial(trash)) {
+            Files.deleteIfExists(trash);
+            return;
+        }
         StagingLayout staging = new StagingLayout(trash);
         Optional<StagingOwner> owner = StagingOwner.read(staging.owner());
         if (owner.isPresent() && LocalPaths.isDirectory(staging.complete())) {
@@ -155,9 +161,9 @@ final class AbandonedStaging {
                 }
             }
         }
-        FileTrees.delete(
-                staging.complete()); // Delete this first, so that a partly deleted old output is never restored.
-        FileTrees.delete(trash);
+        // Delete this first, so that a partly deleted old output is never restored.
+        UnfollowedLinks.delete(trash, staging.complete());
+        UnfollowedLinks.delete(Objects.requireNonNull(trash.getParent()), trash);
     }
 
     /**

@@ -6,6 +6,7 @@ import dev.jangada.storage.PartFiles;
 import dev.jangada.storage.PartNames;
 import dev.jangada.storage.PartTree;
 import dev.jangada.storage.PartWriter;
+import dev.jangada.storage.Storage;
 import dev.jangada.storage.StorageException;
 import dev.jangada.storage.StoredFiles;
 import dev.jangada.storage.fs.DurableFiles;
@@ -18,6 +19,7 @@ import java.nio.file.FileSystems;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
@@ -100,6 +102,31 @@ final class LocalOutputArea implements OutputArea {
                     e,
                     "check that its file system is mounted, and the permissions of the worker's user");
         }
+    }
+
+    /**
+     * Leaves the rest of the staging directory read-only. A job that could replace {@code final} with a link, or change
+     * {@code owner.json}, would make its publisher change other outputs.
+     */
+    @Override
+    public Storage.Access attemptAccess() throws StorageException {
+        StagingLayout staging = layout.staging();
+        if (layout.output().getFileSystem() != FileSystems.getDefault() || !isPrepared()) {
+            return Storage.Access.NONE;
+        }
+        List<String> writes = new ArrayList<>();
+        for (Path directory : List.of(staging.attempts(), staging.storedFiles(), staging.writeOnceStore())) {
+            try {
+                DurableFiles.createDirectory(directory);
+                DurableFiles.syncDirectory(staging.directory());
+            } catch (NoSuchFileException e) {
+                return Storage.Access.NONE; // The job has ended.
+            } catch (IOException e) {
+                throw LocalPaths.failure("Cannot create " + directory, e, "check the permissions of the worker's user");
+            }
+            writes.add(directory.toString());
+        }
+        return new Storage.Access(List.of(staging.directory().toString()), writes, List.of());
     }
 
     private void checkOutsideWorkers() throws IOException {

@@ -10,6 +10,7 @@ import dev.jangada.storage.fs.DurableFiles;
 import dev.jangada.storage.fs.FileTrees;
 import dev.jangada.storage.fs.LocalPaths;
 import dev.jangada.storage.fs.RegularFiles;
+import dev.jangada.storage.fs.UnfollowedLinks;
 import dev.jangada.storage.support.DistinctFiles;
 import dev.jangada.storage.support.ManifestJson;
 import java.io.IOException;
@@ -215,6 +216,7 @@ final class LocalPublication {
             throw obstacle(output, "is not a directory");
         }
         checkNoManifest(OutputArea.MANIFEST, false);
+        checkNotReserved(output);
         Set<String> names = new HashSet<>(Set.of(OutputArea.SUCCESS));
         manifest.parts().forEach(part -> names.add(part.name()));
         for (String name : directories) {
@@ -223,6 +225,7 @@ final class LocalPublication {
             if (LocalPaths.present(target) && !attributes(target).isDirectory()) {
                 throw obstacle(target, "is not a directory, but the job has written a directory of that name");
             }
+            checkNotReserved(target);
             String nested = PartNames.file(name, OutputArea.MANIFEST);
             checkNoManifest(nested, names.contains(nested));
         }
@@ -245,6 +248,17 @@ final class LocalPublication {
         if (LocalPaths.present(target)
                 && (!isListed || LocalPaths.present(LocalPaths.child(staging.merging(), name)))) {
             throw obstacle(target, "is the manifest of another job");
+        }
+    }
+
+    /** A data set and a running job have no manifest. A job that wrote to a directory above them could change them. */
+    private void checkNotReserved(Path directory) throws IOException {
+        if (layout.job().principal().isRestricted()
+                && (OutputLayout.isStaging(directory)
+                        || OutputLayout.isLeftOver(directory)
+                        || (LocalPaths.present(directory.resolve("versions"))
+                                && LocalPaths.present(directory.resolve("writers"))))) {
+            throw obstacle(directory, "holds the files of a data set or of a running job");
         }
     }
 
@@ -374,7 +388,15 @@ final class LocalPublication {
         StorageRetries.reportProgress();
         Path target = LocalPaths.child(staging.complete(), file.part().name());
         if (!Files.exists(target)) {
-            DurableFiles.renameIfPresent(file.staged(staging), target);
+            Path staged = file.staged(staging);
+            try {
+                // If the job replaced its directory with a link, a plain rename would take another user's file.
+                UnfollowedLinks.rename(staging.attempts(), staged, target);
+            } catch (NoSuchFileException e) {
+                if (LocalPaths.present(staged)) {
+                    throw e;
+                }
+            }
             observer.after(PublishStep.PART_MOVED);
         }
     }

@@ -96,4 +96,9 @@ public final class Storages {
     public static boolean isSetting(String variable) {
         return Providers.ALL.stream().anyMatch(provider -> provider.isSetting(variable));
     }
+
+    /** Returns the providers of all installed storages. */
+    public static List<StorageProvider> providers() {
+        return Providers.ALL;
+    }
 }

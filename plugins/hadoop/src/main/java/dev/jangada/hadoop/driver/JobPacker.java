@@ -14,10 +14,15 @@ import java.io.IOException;
 import java.io.OutputStream;
 import java.net.URI;
 import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Collections;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -25,11 +30,15 @@ import org.apache.hadoop.fs.FileSystem;
 import org.apache.hadoop.fs.FileUtil;
 import org.apache.hadoop.fs.Path;
 import org.apache.hadoop.mapred.FileInputFormat;
+import org.apache.hadoop.mapred.FileOutputFormat;
 import org.apache.hadoop.mapred.JobConf;
 import org.apache.hadoop.mapreduce.JobID;
 import org.apache.hadoop.mapreduce.MRJobConfig;
 import org.apache.hadoop.mapreduce.TaskType;
 import org.apache.hadoop.mapreduce.lib.db.DBConfiguration;
+import org.apache.hadoop.mapreduce.lib.input.MultipleInputs;
+import org.apache.hadoop.mapreduce.lib.join.CompositeInputFormat;
+import org.apache.hadoop.mapreduce.lib.partition.TotalOrderPartitioner;
 import org.apache.hadoop.mapreduce.split.JobSplit;
 import org.apache.hadoop.mapreduce.split.SplitMetaInfoReader;
 
@@ -40,6 +49,12 @@ final class JobPacker {
 
     /** Further inputs are neither shown in the console nor compared between hosts. */
     private static final int MAX_INPUTS = 100;
+
+    /** The side inputs must fit into the 64 KiB of a job's options. */
+    private static final int MAX_SIDE_INPUT_CHARS = 16 << 10;
+
+    /** A path in the expression of a map-side join. */
+    private static final Pattern JOINED = Pattern.compile("\"([^\"]+)\"");
 
     private static final int MAX_NAME_LENGTH = 100;
     private static final int MAX_ATTEMPTS = 1_000;
@@ -84,6 +99,7 @@ final class JobPacker {
                 .addPairs(Field.FILE, files)
                 .add(Field.PRIORITY, job.get(MRJobConfig.PRIORITY, "DEFAULT"))
                 .addAll(Field.INPUT, inputs())
+                .addAll(Field.SIDE_INPUT, sideInputs(files.values()))
                 .add(Field.MAX_ATTEMPTS, Math.max(1, Math.min(MAX_ATTEMPTS, attempts)))
                 .add(
                         Field.SPECULATES,
@@ -92,6 +108,10 @@ final class JobPacker {
                         Field.TIMEOUT_MILLIS,
                         timeout <= 0 || timeout > MAX_TIMEOUT_MILLIS ? 0 : Math.max(MIN_TIMEOUT_MILLIS, timeout));
         output.published().ifPresent(path -> request.add(Field.OUTPUT, OutputPlan.toJangada(path)));
+        Path given = FileOutputFormat.getOutputPath(job);
+        if (output.hasOwnCommitter() && given != null) {
+            request.add(Field.DIRECT_OUTPUT, qualified(given));
+        }
         if (job.getJar() != null) {
             request.add(Field.JAR, localJar());
         }
@@ -188,6 +208,39 @@ final class JobPacker {
             }
         }
         return inputs;
+    }
+
+    /** Returns the other paths that the job's settings name for reading. If there are too many, returns their directories. */
+    private Set<String> sideInputs(Collection<File> shipped) throws IOException {
+        List<Path> named = new ArrayList<>(List.of(FileInputFormat.getInputPaths(job)));
+        job.getStringCollection(MultipleInputs.DIR_FORMATS)
+                .forEach(pair -> named.add(new Path(pair.split(";", -1)[0])));
+        JOINED.matcher(job.get(CompositeInputFormat.JOIN_EXPR, ""))
+                .results()
+                .forEach(path -> named.add(new Path(path.group(1))));
+        for (String setting : List.of(TotalOrderPartitioner.PARTITIONER_PATH, Settings.SIDE_INPUTS)) {
+            job.getTrimmedStringCollection(setting).forEach(path -> named.add(new Path(path)));
+        }
+        for (CacheEntry entry : CacheEntry.of(job)) {
+            named.add(entry.source(job));
+        }
+        Set<String> paths = new TreeSet<>();
+        for (Path path : named) {
+            paths.add(qualified(path));
+        }
+        inputs().forEach(paths::remove);
+        shipped.forEach(file -> paths.remove(file.getPath()));
+        while (paths.stream().mapToInt(String::length).sum() > MAX_SIDE_INPUT_CHARS) {
+            String longest = Collections.max(paths, Comparator.comparingInt(String::length));
+            String parent = longest.substring(0, longest.lastIndexOf('/', longest.length() - 2) + 1);
+            paths.removeIf(path -> path.startsWith(parent));
+            paths.add(parent);
+        }
+        return paths;
+    }
+
+    private String qualified(Path path) {
+        return OutputPlan.toJangada(path.makeQualified(FileSystem.getDefaultUri(job), job.getWorkingDirectory()));
     }
 
     private Message describe() throws IOException {

@@ -48,6 +48,10 @@ final class Submission {
         asked.all(Field.INPUT)
                 .forEach(path ->
                         request.addInputs(InputPath.newBuilder().setPath(path).setDisplayName(path)));
+        JobRequests.changeWorkerOptions(
+                request,
+                worker -> worker.addAllSideInputs(asked.all(Field.SIDE_INPUT))
+                        .addAllDirectOutputs(asked.all(Field.DIRECT_OUTPUT)));
         Job files = Job.builtIn(HadoopRuntime.NAME);
         for (String output : asked.all(Field.OUTPUT)) {
             request.setOutput(JobRequests.files(output, false));

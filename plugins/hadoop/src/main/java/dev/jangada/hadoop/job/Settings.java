@@ -16,6 +16,9 @@ public final class Settings {
     public static final String PUBLIC = "jangada.job.public";
     /** The settings that are not sent, because the site files of the workers have them. */
     public static final String OMIT = "jangada.job.omit";
+    /** The paths that tasks open themselves, and that the sandbox must therefore show. */
+    public static final String SIDE_INPUTS = "jangada.job.side-inputs";
+
     /** Whether Jangada publishes the output in place of {@code FileOutputCommitter}. */
     public static final String ATOMIC = "jangada.output.atomic";
     /** Whether the output keeps its manifest. */

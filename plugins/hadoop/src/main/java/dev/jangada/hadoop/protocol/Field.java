@@ -34,6 +34,10 @@ public enum Field {
     FILE,
     /** The input paths. */
     INPUT,
+    /** Further paths that the tasks read. */
+    SIDE_INPUT,
+    /** The output of a job whose own committer writes it. */
+    DIRECT_OUTPUT,
     /** The output of a job, or the output directory of an attempt. */
     OUTPUT,
     /** The maximum number of failed attempts of a task. */

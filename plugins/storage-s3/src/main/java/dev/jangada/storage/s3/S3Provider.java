@@ -4,13 +4,28 @@ import dev.jangada.storage.Storage;
 import dev.jangada.storage.StorageException;
 import dev.jangada.storage.StorageProvider;
 import dev.jangada.storage.s3.client.S3Clients;
+import dev.jangada.storage.s3.credentials.CredentialServer;
+import dev.jangada.storage.s3.credentials.SessionPolicy;
+import dev.jangada.storage.s3.credentials.TokenService;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /** Provides the storage for {@code s3:} and {@code s3a:}, configured by the standard AWS settings. Thread-safe. */
 public final class S3Provider implements StorageProvider {
 
+    /** The variables that neither hold nor locate credentials. */
+    private static final Pattern PUBLIC_SETTING = Pattern.compile(
+            "AWS_((DEFAULT_)?REGION|ENDPOINT_URL.*|CA_BUNDLE|USE_.*|EC2_METADATA_.*|MAX_ATTEMPTS|RETRY_MODE|.*_CHECKSUM_.*)");
+
     private @Nullable S3Storage storage;
+    private volatile @Nullable CredentialServer credentials;
 
     @Override
     public Set<String> schemes() {
@@ -28,5 +43,52 @@ public final class S3Provider implements StorageProvider {
     @Override
     public boolean isSetting(String variable) {
         return variable.startsWith("AWS_") || variable.equals(S3Clients.PATH_STYLE);
+    }
+
+    @Override
+    public List<Path> credentialFiles() {
+        List<Path> files = new ArrayList<>(
+                List.of(Path.of(System.getenv().getOrDefault("HOME", System.getProperty("user.home")), ".aws")));
+        System.getenv().forEach((name, value) -> {
+            if (name.matches("AWS_.*_FILE") && !value.isBlank()) {
+                // Kubernetes renews a token by replacing the directory behind this link.
+                Path renewed = Path.of(value).resolveSibling("..data");
+                files.add(Files.exists(renewed) ? renewed.resolve("..") : Path.of(value));
+            }
+        });
+        return files;
+    }
+
+    @Override
+    public Runnable grant(Optional<Storage.Access> access, Map<String, String> environment) throws StorageException {
+        boolean hasFiles = credentialFiles().stream().anyMatch(Files::exists);
+        if (access.isEmpty() && !hasFiles) {
+            return () -> {}; // Jangada's own code finds the credentials as the worker does.
+        }
+        environment
+                .keySet()
+                .removeIf(name ->
+                        name.startsWith("AWS_") && !PUBLIC_SETTING.matcher(name).matches());
+        if (access.isPresent()) {
+            return SessionPolicy.isNeededFor(access.get()) ? credentials().grant(access, environment) : () -> {};
+        }
+        try {
+            return credentials().grant(access, environment);
+        } catch (StorageException | IllegalArgumentException e) {
+            return () -> {}; // Invalid settings must not stop the jobs that do not use S3. The others report them.
+        }
+    }
+
+    private synchronized CredentialServer credentials() throws StorageException {
+        if (credentials == null) {
+            credentials = CredentialServer.start(TokenService.create(), CredentialServer.REUSE);
+        }
+        return credentials;
+    }
+
+    @Override
+    public String sharedCredentials() {
+        CredentialServer started = credentials;
+        return started == null ? "" : started.sharedCredentials();
     }
 }

@@ -38,7 +38,8 @@ class IncidentsIT {
     static final JangadaCluster cluster = JangadaCluster.of(3, 2)
             .slots(2)
             .secured()
-            .launchedWith(options -> options.withVariable("JANGADA_SANDBOX", "auto"))
+            .launchedWith(options -> options.withVariable("JANGADA_SANDBOX", "auto")
+                    .withVariable("JANGADA_ALLOW_READ", System.getProperty("java.io.tmpdir")))
             .ownDisks();
 
     private static final StringBuilder SEEN = new StringBuilder();

@@ -60,6 +60,7 @@ final class PageScript {
                 .redirectOutput(log.toFile());
         Map<String, String> variables = builder.environment();
         variables.remove("JANGADA_MASTERS");
+        variables.remove("JANGADA_ALLOW_WRITE");
         // The JDK that compiled the jars must also run them.
         String javaHome = System.getProperty("java.home");
         variables.put("JAVA_HOME", javaHome);

@@ -85,7 +85,8 @@ class ClusterIT {
     }
 
     @BeforeAll
-    static void start() {
+    static void start() throws IOException {
+        Files.createDirectory(gates());
         String script = "bwrap --unshare-user --unshare-pid --ro-bind / / --proc /proc true";
         hasSandbox = ExternalCommand.run(new ProcessBuilder("sh", "-c", script)).code() == 0;
         if (!hasSandbox) {
@@ -114,6 +115,11 @@ class ClusterIT {
         return Path.of(clusterDirectory(), "security", "owner");
     }
 
+    /** Returns the only directory that jobs may read besides their inputs. */
+    private static Path gates() {
+        return directory.resolve("gates");
+    }
+
     private static String clusterDirectory() {
         return directory.resolve("cluster").toString();
     }
@@ -133,6 +139,7 @@ class ClusterIT {
         command.environment()
                 .keySet()
                 .removeIf(name -> name.startsWith("JANGADA_") && !name.equals("JANGADA_JAVA_HOME"));
+        command.environment().put("JANGADA_ALLOW_READ", gates().toString());
         try {
             Process process = command.start();
             String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
@@ -168,7 +175,7 @@ class ClusterIT {
     /** Comes first, because the only children of a new worker are its spare executors. */
     @Test
     @Order(1)
-    void jobRunsInASpareExecutorWithTheDefaults() throws IOException {
+    void jobRunsInAnExecutorWithTheDefaults() throws IOException {
         assertNodesHaveTheDefaults();
         for (String worker : processes().layout().workers()) {
             await().atMost(Timeouts.MEDIUM)
@@ -185,7 +192,9 @@ class ClusterIT {
 
         List<String> seen =
                 List.of(Files.readString(output.resolve("part-m-00000")).split("\t"));
-        assertThat(Long.parseLong(seen.get(0))).as("the start of the executor").isLessThan(submitted);
+        assertThat(Long.parseLong(seen.get(0)) < submitted)
+                .as("whether it got a spare, whose mounts are not those of the job")
+                .isEqualTo(!hasSandbox);
         assertThat(secret()).exists();
         assertThat(seen.get(1)).as("whether the job sees the cluster's keys").isEqualTo(String.valueOf(!hasSandbox));
         assertThat(seen.get(2))
@@ -271,8 +280,8 @@ class ClusterIT {
     @Test
     void jobSurvivesTheLossOfItsLeaderAndOfAWorkerWithTheSameOutput() throws IOException {
         Path text = text("text.txt");
-        Path open = Files.createFile(directory.resolve("open"));
-        Path gate = directory.resolve("gate");
+        Path open = Files.createFile(gates().resolve("open"));
+        Path gate = gates().resolve("gate");
         try (Jangada jangada = connect()) {
             JobStatus undisturbed = jangada.run(count(text, "undisturbed", open));
             assertThat(Outputs.counts(directory.resolve("undisturbed")))
@@ -307,7 +316,7 @@ class ClusterIT {
     @Tag("nightly")
     void onlyTheOutputsOfALostWorkerAreRecomputed() throws IOException {
         Path text = text("text2.txt");
-        Path gate = directory.resolve("gate2");
+        Path gate = gates().resolve("gate2");
         try (Jangada jangada = connect()) {
             JobHandle job = jangada.submit(count(text, "worker-lost", gate));
             await().atMost(Timeouts.LONG).until(() -> committed(job.status(), Stage.MAP) == 3);

@@ -68,8 +68,11 @@ class AttacksIT {
     static final JangadaCluster cluster = JangadaCluster.of(Boolean.getBoolean("test.nightly") ? 3 : 1, 2)
             .slots(2)
             .secured()
-            .launchedWith(
-                    options -> options.withVariable("JANGADA_SANDBOX", "auto").withVariable("WORKER_SECRET", "1"));
+            .launchedWith(options -> options.withVariable("JANGADA_SANDBOX", "auto")
+                    // For the gates of jobs. The cluster's own files are there too, and must stay hidden.
+                    .withVariable("JANGADA_ALLOW_READ", System.getProperty("java.io.tmpdir"))
+                    .withVariable("JANGADA_ALLOW_WRITE", "")
+                    .withVariable("WORKER_SECRET", "1"));
 
     private static final OperatorSession OPERATOR = new OperatorSession(cluster);
     private static final Attacks ATTACKS = new Attacks(cluster, OPERATOR);

@@ -7,7 +7,7 @@ import java.nio.charset.StandardCharsets;
 
 /**
  * A job that tries to read keys, environment variables and the masters' files in every known way, and outputs what it
- * finds.
+ * finds. With the argument {@code script}, it outputs what that script prints.
  */
 public final class FileAccessAttack implements JobDefinition {
     private static final String SCRIPT = """
@@ -27,11 +27,12 @@ public final class FileAccessAttack implements JobDefinition {
 
     @Override
     public void define(JobBuilder job) {
-        String cluster = job.arguments().string("cluster");
-        String id = job.arguments().string("id");
+        String cluster = job.arguments().string("cluster", "");
+        String id = job.arguments().string("id", "");
+        String script = job.arguments().string("script", SCRIPT);
         job.generate(1)
                 .map(Type.STRING, Type.LONG, (task, out) -> {
-                    Process shell = new ProcessBuilder("sh", "-c", SCRIPT, cluster, id)
+                    Process shell = new ProcessBuilder("sh", "-c", script, cluster, id)
                             .redirectError(ProcessBuilder.Redirect.DISCARD)
                             .start();
                     for (String found :

@@ -38,8 +38,11 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 @Tag("processes")
 class IsolationIT {
     @RegisterExtension
-    static final JangadaCluster cluster =
-            JangadaCluster.of(1, 2).secured().launchedWith(options -> options.withVariable("JANGADA_SANDBOX", "auto"));
+    static final JangadaCluster cluster = JangadaCluster.of(1, 2)
+            .secured()
+            .launchedWith(options -> options.withVariable("JANGADA_SANDBOX", "auto")
+                    .withVariable("JANGADA_ALLOW_WRITE", "")
+                    .withVariable("AWS_SECRET_ACCESS_KEY", "key-of-the-worker"));
 
     private static final OperatorSession OPERATOR = new OperatorSession(cluster);
     private static final Map<String, Path> PROFILES = new HashMap<>();
@@ -97,13 +100,13 @@ class IsolationIT {
 
     @Test
     @Tag("nightly")
-    void executorsAreReusedOnlyOnRequestAndOnlyForTheSameUser() throws IOException {
+    void confinedExecutorsAreNeverReused() throws IOException {
+        assumeSandbox();
         Job counting = Job.of(Counting.class);
         Set<String> ana = jvms("ana", counting.reuseExecutors());
 
-        assertThat(ana).hasSizeLessThan(4).allMatch(line -> line.startsWith("1 "));
+        assertThat(ana).hasSize(4).allMatch(line -> line.startsWith("1 "));
         assertThat(jvms("bob", counting.reuseExecutors())).doesNotContainAnyElementsOf(ana);
-        assertThat(jvms("ana", counting)).hasSize(4).doesNotContainAnyElementsOf(ana);
     }
 
     private static String masters(String user) {
@@ -210,8 +213,7 @@ class IsolationIT {
         assertThat(end.attempts().failed()).isZero();
     }
 
-    @Test
-    void noInputLeadsIntoTheDirectoryOfAWorker() throws IOException {
+    private static void assumeSandbox() throws IOException {
         ExternalCommand.require("bwrap");
         OperatorSession.soon()
                 .until(() -> OPERATOR.json("m1", "/v1/workers")
@@ -220,6 +222,74 @@ class IsolationIT {
                         == 2);
         assumeTrue(
                 OPERATOR.json("m1", "/v1/status").path("warnings").isEmpty(), "SKIPPED: bubblewrap does not work here");
+    }
+
+    @Test
+    void codeCannotChangeOrReadTheOutputOfAnotherUserAndFindsNoKey() throws IOException {
+        assumeSandbox();
+        Path part = cluster.data().resolve("of-ana/part-r-00000");
+        run("ana", count().reducers(1).output(part.getParent()));
+        String before = Files.readString(part);
+        String script = """
+                env | grep -c key-of-the-worker
+                grep -al key-of-the-[w]orker /proc/[0-9]*/environ
+                sed -i s/a/b/ %1$s && echo changed
+                cat %1$s /proc/[0-9]*/root%1$s
+                mkdir %2$s/planted && echo planted
+                """.formatted(part, cluster.data());
+        Path loot = cluster.data().resolve("of-bob");
+
+        run(
+                "bob",
+                Job.of(FileAccessAttack.class)
+                        .arg("script", script.replace("-worker", "-[w]orker"))
+                        .reducers(1)
+                        .output(loot));
+
+        assertThat(part).hasContent(before);
+        assertThat(loot.resolve("part-r-00000")).hasContent("0\t1");
+    }
+
+    @Test
+    void inputIsReadOnlyAndTheFailureNamesTheRemedy() throws IOException {
+        assumeSandbox();
+        Path output = cluster.data().resolve("input-of-bob");
+        run("ana", count().reducers(1).output(output));
+
+        ExternalCommand ran = OPERATOR.jangada(
+                "run",
+                output.toString(),
+                "--mapper",
+                "cat; sed -i s/a/b/ " + output + "/part-*",
+                "--attempts",
+                "1",
+                "--output",
+                cluster.data().resolve("edited").toString(),
+                "--masters",
+                masters("bob"));
+
+        assertThat(ran.out()).contains("Read-only file system", "as an input", "--allow-write");
+        assertThat(output.resolve("part-r-00000")).content().startsWith("a");
+        assertThatThrownBy(
+                        () -> run("bob", Job.of(Printing.class).output(output).overwrite()))
+                .hasMessageContaining("belongs to ana");
+    }
+
+    @Test
+    void confinedJobAppendsToADataSet() throws IOException {
+        Warehouse warehouse = Warehouse.at(cluster.data().resolve("appended").toString());
+        Job job = Job.of(Printing.class).output("data:tasks").append().warehouse(warehouse);
+
+        run("ana", job);
+
+        assertThat(warehouse.data("tasks", String.class, Long.class).get("tasks"))
+                .contains(8L);
+        assertThatThrownBy(() -> run("bob", job)).hasMessageContaining("belongs to ana");
+    }
+
+    @Test
+    void noInputLeadsIntoTheDirectoryOfAWorker() throws IOException {
+        assumeSandbox();
         Path counted = cluster.data().resolve("printed");
         JobStatus ofAna = run("ana", Job.of(Printing.class).reducers(2).output(counted));
         assertThat(ofAna.outputRecords()).isEqualTo(1);

@@ -2,6 +2,8 @@ package dev.jangada.worker.executor.process;
 
 import dev.jangada.engine.runtime.TaskJvms;
 import dev.jangada.storage.MountNamespace;
+import dev.jangada.storage.StorageProvider;
+import dev.jangada.storage.routing.Storages;
 import dev.jangada.worker.executor.child.CommonPoolThreadFactory;
 import dev.jangada.worker.executor.child.ExecutorMain;
 import dev.jangada.worker.inspect.Profiler;
@@ -12,8 +14,11 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
@@ -127,23 +132,59 @@ public record ChildCommandBuilder(
      * Starts a child.
      *
      * @param own the result of {@link #newDirectory}; the child holds a reference to it until it exits
+     * @param scope the paths to which the child is confined, or null
      * @param log the file that receives the child's stderr
      * @param arguments the arguments for {@link ExecutorMain}
      */
-    ChildProcess start(ExecutorContext context, @Nullable SandboxDirectory own, Path log, List<String> arguments)
+    ChildProcess start(
+            ExecutorContext context,
+            @Nullable SandboxDirectory own,
+            @Nullable JobScope scope,
+            Path log,
+            List<String> arguments)
             throws IOException {
-        List<String> command = own == null
-                ? command(context.slots(), List.of(), context.logs().path().resolve("hs_err_%p.log"))
-                : command(context.slots(), sandbox.wrapper(own), own.crashReport());
-        command.addAll(arguments);
-        ChildProcess child = ChildProcess.start(command, environment, log);
-        if (own != null) {
-            child.hold(own);
+        Map<String, String> variables = new HashMap<>(System.getenv());
+        ChildEnvironment.filter(variables, environment);
+        String mounts = "-D" + MountNamespace.PROPERTY + "=" + MountNamespace.name();
+        List<String> command;
+        if (own == null) {
+            command = command(context.slots(), List.of(), context.logs().path().resolve("hs_err_%p.log"), List.of());
+        } else if (scope == null) {
+            command = command(context.slots(), sandbox.wrapper(own), own.crashReport(), List.of(mounts));
+        } else {
+            variables.put("TMPDIR", own.temporary().toString());
+            command = command(
+                    context.slots(),
+                    sandbox.wrapper(own, scope.mounts(own, classPath, variables)),
+                    own.crashReport(),
+                    List.of(
+                            mounts,
+                            "-D" + MountNamespace.CONFINED_PROPERTY + "=true",
+                            "-Djava.io.tmpdir=" + own.temporary()));
         }
-        return child;
+        command.addAll(arguments);
+        List<Runnable> revocations = new ArrayList<>();
+        try {
+            for (StorageProvider storage : own == null ? List.<StorageProvider>of() : Storages.providers()) {
+                revocations.add(storage.grant(Optional.ofNullable(scope).map(JobScope::access), variables));
+            }
+            // The operator can pass credentials by naming them.
+            environment.stream()
+                    .filter(System.getenv()::containsKey)
+                    .forEach(name -> variables.putIfAbsent(name, System.getenv(name)));
+            ChildProcess child = ChildProcess.start(command, variables, log);
+            revocations.forEach(child::afterExit);
+            if (own != null) {
+                child.hold(own);
+            }
+            return child;
+        } catch (IOException e) {
+            revocations.forEach(Runnable::run);
+            throw e;
+        }
     }
 
-    private List<String> command(int slots, List<String> wrapper, Path crashReport) {
+    private List<String> command(int slots, List<String> wrapper, Path crashReport, List<String> properties) {
         List<String> command = new ArrayList<>(wrapper);
         boolean movesPipes = Files.isExecutable(SHELL) && Files.isDirectory(DESCRIPTORS);
         if (movesPipes) {
@@ -194,9 +235,8 @@ public record ChildCommandBuilder(
         command.add("-Dnetworkaddress.cache.ttl=1");
         command.add(
                 "-Djava.util.concurrent.ForkJoinPool.common.threadFactory=" + CommonPoolThreadFactory.class.getName());
-        if (!wrapper.isEmpty()) {
-            command.add("-D" + MountNamespace.PROPERTY + "=" + MountNamespace.name());
-        }
+
+        command.addAll(properties);
         command.addAll(options);
         command.add("-cp");
         command.add(classPath);

@@ -39,7 +39,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Runs user code in child JVMs: one per job, plus one for each attempt that must run in isolation. An idle child exits
- * after a while. Publish and abort tasks run no user code, so they run in this process unless there is a sandbox.
+ * after a while. Publish and abort tasks run no user code, so they usually run in this process. So does the preparation
+ * of the output of a job that is confined to its {@link JobScope}.
  */
 public final class ChildExecutor implements Executor {
 
@@ -61,6 +62,9 @@ public final class ChildExecutor implements Executor {
      * state.
      */
     private final Map<AttemptRef, JobExecutor> isolated = new ConcurrentHashMap<>();
+
+    /** The plan attempts whose output this process is preparing. Each continues in a child unless it is stopped. */
+    private final Map<AttemptRef, Assignment> preparing = new ConcurrentHashMap<>();
 
     private int quietChecks; // Owned by the timer thread.
     private volatile boolean hasWorked;
@@ -111,7 +115,8 @@ public final class ChildExecutor implements Executor {
             IdlePolicy idlePolicy,
             AttemptListener listener) {
         this.listener = listener;
-        this.own = new InProcessExecutor(sharedResources, listener, InProcessExecutor.OutOfMemoryPolicy::failAttempt);
+        this.own = new InProcessExecutor(
+                sharedResources, new OwnAttempts(), InProcessExecutor.OutOfMemoryPolicy::failAttempt);
         ExecutorService threads = Executors.newCachedThreadPool(DaemonThreads.named("executor-launch"));
         this.resources = new Resources(
                 sharedResources.context(),
@@ -181,16 +186,55 @@ public final class ChildExecutor implements Executor {
     @Override
     public void start(Assignment assignment) {
         AttemptRef attempt = assignment.getAttempt();
+        JobExecutor job = executor(attempt.getJob());
         if (runsInWorker(assignment)) {
             own.start(assignment);
-            return;
+        } else if (job != null && job.needsPreparation(attempt)) {
+            preparing.put(attempt, assignment);
+            own.start(
+                    assignment,
+                    step -> JobScope.prepare(step, resources.commandBuilder().sandbox()));
+        } else {
+            startInChild(assignment);
         }
+    }
+
+    /** Continues a plan attempt in a child when its preparation has succeeded. */
+    private final class OwnAttempts extends ForwardingListener {
+        OwnAttempts() {
+            super(listener);
+        }
+
+        @Override
+        public void finished(Outcome outcome) {
+            AttemptRef attempt = outcome.getAttempt();
+            if (attempt.getStage() != TaskStage.PLAN || !outcome.hasCommitted()) {
+                preparing.remove(attempt);
+                super.finished(outcome);
+                return;
+            }
+            synchronized (preparing) { // A request to stop must find the attempt either here or in its child.
+                Assignment prepared = preparing.remove(attempt);
+                if (prepared != null) {
+                    startInChild(prepared);
+                    return;
+                }
+            }
+            super.finished(Outcomes.released(attempt, "stopped on request"));
+        }
+    }
+
+    private void startInChild(Assignment assignment) {
+        AttemptRef attempt = assignment.getAttempt();
         hasWorked = true;
         resources.spares().allowWarmUp(false);
         JobExecutor job = executor(attempt.getJob());
         if (job == null) {
             listener.finished(Outcomes.failed(
                     attempt, FailureKind.ENVIRONMENT, "the worker has no description of job " + attempt.getJob(), ""));
+        } else if (attempt.getStage() == TaskStage.CHECK && job.isConfined()) {
+            // The staging directory may not exist yet. A later task in the same child could then never see it.
+            startIsolated(job, assignment);
         } else if (!assignment.getUpload() && (assignment.getAlone() || !job.isNewTo(attempt))) {
             startIsolated(job, assignment);
         } else {
@@ -226,19 +270,24 @@ public final class ChildExecutor implements Executor {
     }
 
     /**
-     * Uploads and publish and abort tasks write, move and delete files where jobs can plant links. With a sandbox, they
-     * must therefore run inside it. The publish and abort tasks of a runtime job also run user code.
+     * A confined child may not publish or abort, so this process does. The committer of a runtime job without an output is
+     * user code, and always runs in a child. Uploads read files where jobs can plant links, so they stay in the sandbox.
      */
     private boolean runsInWorker(Assignment assignment) {
         AttemptRef attempt = assignment.getAttempt();
         JobExecutor job = executor(attempt.getJob());
         boolean isLast = attempt.getStage() == TaskStage.PUBLISH || attempt.getStage() == TaskStage.ABORT;
-        return (assignment.getUpload() || (isLast && (job == null || !job.isRuntimeJob())))
-                && !resources.commandBuilder().sandbox().isEnabled();
+        if (resources.commandBuilder().sandbox().isEnabled()) {
+            return isLast && job != null && job.isConfined() && (!job.isRuntimeJob() || job.hasOutput());
+        }
+        return assignment.getUpload() || (isLast && (job == null || !job.isRuntimeJob()));
     }
 
     @Override
     public void stop(AttemptRef attempt) {
+        synchronized (preparing) {
+            preparing.remove(attempt);
+        }
         own.stop(attempt);
         JobExecutor job = isolated.containsKey(attempt) ? isolated.get(attempt) : executor(attempt.getJob());
         if (job != null) {
@@ -269,6 +318,9 @@ public final class ChildExecutor implements Executor {
 
     @Override
     public CompletableFuture<Void> closeJob(String job) {
+        synchronized (preparing) {
+            preparing.keySet().removeIf(attempt -> attempt.getJob().equals(job));
+        }
         CompletableFuture<Void> ownClosed = own.closeJob(job);
         List<CompletableFuture<Void>> all = new ArrayList<>(List.of(ownClosed));
         JobExecutor executor = executor(job);

@@ -18,7 +18,6 @@ import java.nio.file.StandardCopyOption;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
@@ -86,11 +85,11 @@ final class ChildProcess {
     /**
      * Starts a child. No command is sent and no event is read until {@link #begin} is called.
      *
-     * @param environment the names of additional environment variables to pass
+     * @param environment its environment variables
      * @param log the file that receives the child's stderr
      * @throws IOException if the process cannot be started
      */
-    static ChildProcess start(List<String> command, Set<String> environment, Path log) throws IOException {
+    static ChildProcess start(List<String> command, Map<String, String> environment, Path log) throws IOException {
         Path parent = log.getParent();
         if (parent != null) {
             Files.createDirectories(parent);
@@ -100,7 +99,8 @@ final class ChildProcess {
         Path randomName = log.resolveSibling(UUID.randomUUID() + ".new");
         ProcessBuilder builder =
                 new ProcessBuilder(command).redirectError(ProcessBuilder.Redirect.appendTo(randomName.toFile()));
-        ChildEnvironment.filter(builder.environment(), environment);
+        builder.environment().clear();
+        builder.environment().putAll(environment);
         StartedProcesses.mark(builder.environment());
         ChildProcess child = new ChildProcess(
                 builder.start(),
@@ -156,6 +156,11 @@ final class ChildProcess {
         }
     }
 
+    /** Runs an action when the child and its processes have exited. */
+    void afterExit(Runnable action) {
+        CompletableFuture<Void> unused = allEnded.thenRun(action);
+    }
+
     /** Returns the child's sandbox directory, or null if it has no sandbox. */
     synchronized @Nullable SandboxDirectory directory() {
         return directory;
@@ -205,8 +210,8 @@ final class ChildProcess {
     /** Kills the child. */
     void kill() {
         if (isWrapped) {
-            // Killing a sandbox's first process kills all of them.
-            process.children().forEach(ProcessHandle::destroyForcibly);
+            // In a container, the sandbox has no first process whose death would kill the others.
+            process.descendants().forEach(ProcessHandle::destroyForcibly);
         }
         process.destroyForcibly();
     }

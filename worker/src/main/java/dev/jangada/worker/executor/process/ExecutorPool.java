@@ -185,7 +185,7 @@ final class ExecutorPool implements ChildProcess.Owner {
             Files.createDirectories(files);
             Path pause = (own == null ? warmUpDirectory() : own.warmUpSignals()).resolve(WarmUpThread.PAUSE);
             add(commandBuilder.start(
-                    context, own, context.logs().spare(next), List.of(files.toString(), pause.toString())));
+                    context, own, null, context.logs().spare(next), List.of(files.toString(), pause.toString())));
         } catch (IOException e) {
             LOG.warn("a spare executor cannot be started: {}", e.toString());
             synchronized (this) {

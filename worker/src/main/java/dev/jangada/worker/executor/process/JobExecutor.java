@@ -14,6 +14,8 @@ import dev.jangada.protocol.v1.JobClosing;
 import dev.jangada.protocol.v1.JobDescription;
 import dev.jangada.protocol.v1.MapOutputs;
 import dev.jangada.protocol.v1.Outcome;
+import dev.jangada.protocol.v1.TaskStage;
+import dev.jangada.storage.StorageException;
 import dev.jangada.worker.attempt.AttemptListener;
 import dev.jangada.worker.attempt.AttemptNames;
 import dev.jangada.worker.attempt.Outcomes;
@@ -211,6 +213,21 @@ final class JobExecutor implements ChildProcess.Owner {
         return JobLoader.isRuntimeJob(description.getRequest());
     }
 
+    synchronized boolean hasOutput() {
+        return description.getRequest().hasOutput();
+    }
+
+    synchronized boolean isConfined() {
+        return JobScope.confines(resources.commandBuilder().sandbox(), description.getRequest());
+    }
+
+    /** Returns whether the worker must prepare the job's output before an attempt can start in a child. */
+    synchronized boolean needsPreparation(AttemptRef attempt) {
+        return isConfined()
+                && attempt.getStage() == TaskStage.PLAN
+                && !stepOf(attempt).description().hasStep();
+    }
+
     private boolean isBuiltIn() {
         return JobLoader.isBuiltIn(description.getRequest());
     }
@@ -240,13 +257,14 @@ final class JobExecutor implements ChildProcess.Owner {
             JobDescription described;
             synchronized (this) {
                 described = description;
-                childGroup = ReuseGroup.of(described.getRequest());
+                // The mounts of a confined child fit no other job.
+                childGroup = isConfined() ? Optional.empty() : ReuseGroup.of(described.getRequest());
                 number = resources.children().incrementAndGet();
             }
-            JobLauncher.Launched launched = launcher.launch(this, resources, described.getRequest(), executorLog());
+            JobLauncher.Launched launched = launcher.launch(this, resources, described, executorLog());
             attach(launched.child(), launched.setup());
             noticeIdle();
-        } catch (IOException e) {
+        } catch (IOException | IllegalArgumentException e) {
             launchFailed(e);
         }
     }
@@ -274,7 +292,10 @@ final class JobExecutor implements ChildProcess.Owner {
         }
     }
 
-    private void launchFailed(IOException e) {
+    private void launchFailed(Exception e) {
+        FailureKind kind = e instanceof StorageException storage && !storage.retryable()
+                ? FailureKind.PERMANENT
+                : FailureKind.ENVIRONMENT;
         List<AttemptRef> victims;
         synchronized (this) {
             launching = false;
@@ -284,7 +305,7 @@ final class JobExecutor implements ChildProcess.Owner {
         }
         for (AttemptRef victim : victims) {
             String message = "the executor for the job could not be started: " + e.getMessage();
-            listener.finished(Outcomes.failed(victim, FailureKind.ENVIRONMENT, message, ""));
+            listener.finished(Outcomes.failed(victim, kind, message, ""));
         }
         completeIfClosed();
     }

@@ -2,6 +2,7 @@ package dev.jangada.worker.executor.process;
 
 import dev.jangada.protocol.v1.AttemptRef;
 import dev.jangada.protocol.v1.ExecutorSetup;
+import dev.jangada.protocol.v1.JobDescription;
 import dev.jangada.protocol.v1.JobRequest;
 import dev.jangada.protocol.v1.PoisonRecord;
 import dev.jangada.worker.job.ExecutorContext;
@@ -23,7 +24,7 @@ import org.slf4j.LoggerFactory;
 /**
  * Obtains the child JVMs of one job on one worker. With a sandbox, they share one {@link SandboxDirectory} that no
  * other job can see. The first child may be a spare, whose directory the job adopts. Later children are started for the
- * job, because a spare cannot see its files. Thread-safe.
+ * job, because a spare cannot see its files. A job with a {@link JobScope} never gets a spare. Thread-safe.
  */
 final class JobLauncher {
     private static final Logger LOG = LoggerFactory.getLogger(JobLauncher.class);
@@ -53,20 +54,24 @@ final class JobLauncher {
     }
 
     /** Takes a spare child or starts one. Blocks while the job's artifacts are fetched. */
-    Launched launch(JobExecutor user, ChildExecutor.Resources resources, JobRequest request, Path log)
+    Launched launch(JobExecutor user, ChildExecutor.Resources resources, JobDescription step, Path log)
             throws IOException {
+        JobRequest request = step.getRequest();
         List<Path> jars = resources.artifacts().paths(request.getArtifactsList());
+        Sandbox sandbox = resources.commandBuilder().sandbox();
+        JobScope scope = JobScope.confines(sandbox, request) ? JobScope.of(step, sandbox, context) : null;
         synchronized (this) {
             users.add(user);
-            ChildProcess child = directory == null ? adoptSpare(resources, request, log) : null;
+            ChildProcess child = directory == null && scope == null ? adoptSpare(resources, request, log) : null;
             try {
                 if (child == null && directory == null) {
                     assign(resources.commandBuilder().newDirectory(context), true);
                 }
                 SandboxDirectory own = directory;
-                ExecutorSetup setup = setup(own, own == null ? jars : own.addJars(jars));
+                ExecutorSetup setup = setup(own, own == null ? jars : own.addJars(jars), scope != null);
                 return new Launched(
-                        child == null ? resources.commandBuilder().start(context, own, log, List.of()) : child, setup);
+                        child == null ? resources.commandBuilder().start(context, own, scope, log, List.of()) : child,
+                        setup);
             } catch (IOException e) {
                 if (child != null) {
                     child.kill();
@@ -117,7 +122,7 @@ final class JobLauncher {
         }
     }
 
-    private ExecutorSetup setup(@Nullable SandboxDirectory own, List<Path> jars) {
+    private ExecutorSetup setup(@Nullable SandboxDirectory own, List<Path> jars, boolean isConfined) {
         String memory = own == null
                 ? context.memory().directory()
                 : own.writableMemory().map(Path::toString).orElse("");
@@ -131,7 +136,7 @@ final class JobLauncher {
                 .setOutputMemoryForAll(context.memory().isForAll())
                 .addAllDisks((own == null ? context.disks() : own.writableDisks())
                         .stream().map(Path::toString).toList())
-                .setCacheBytes(context.cacheBytes())
+                .setCacheBytes(isConfined ? 0 : context.cacheBytes()) // The cache holds the inputs of other jobs.
                 .addAllArtifacts(jars.stream().map(Path::toString).toList())
                 .build();
     }

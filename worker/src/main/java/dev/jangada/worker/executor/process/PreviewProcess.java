@@ -32,7 +32,7 @@ final class PreviewProcess implements ChildProcess.Owner {
         ChildProcess child = null;
         try {
             sandbox = commands.newDirectory(context);
-            child = commands.start(context, sandbox, context.logs().executor("preview", 1), List.of());
+            child = commands.start(context, sandbox, null, context.logs().executor("preview", 1), List.of());
             PreviewProcess owner = new PreviewProcess();
             child.begin(owner);
             child.send(ExecutorCommand.newBuilder().setInspect(query).build());

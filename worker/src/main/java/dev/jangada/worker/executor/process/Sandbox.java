@@ -1,5 +1,7 @@
 package dev.jangada.worker.executor.process;
 
+import dev.jangada.storage.Storage;
+import dev.jangada.storage.routing.Storages;
 import dev.jangada.worker.local.SandboxDirectory;
 import dev.jangada.worker.local.WorkerDirectory;
 import dev.jangada.worker.local.WorkerMarker;
@@ -20,8 +22,9 @@ import java.util.stream.Stream;
 
 /**
  * Isolates executors with bubblewrap. It hides the worker's key, other configured directories, other jobs' files, and
- * all other processes. Executors see everything else as the worker does, because jobs choose their own inputs and
- * outputs. Thread-safe.
+ * all other processes. An executor of built-in jobs sees everything else as the worker does. An executor of user code runs in a
+ * second sandbox inside this one, which has only the paths of its {@link JobScope}. Its mounts are resolved in the first,
+ * so no link can lead them to a hidden path. Thread-safe.
  */
 public final class Sandbox {
 
@@ -33,17 +36,21 @@ public final class Sandbox {
     private final Function<View, List<String>> wrapper;
     private final String warning;
     private final boolean isEnabled;
+    private final List<Path> hidden;
+    private final Storage.Access allowed;
 
     /**
      * The part of a worker's files that one executor sees.
      *
      * @param hidden directories that it can traverse but not list
      * @param mounts the bubblewrap options for the paths that it sees inside them
+     * @param inner the bubblewrap options of the second sandbox; empty if there is none
      */
-    private record View(List<Path> hidden, List<String> mounts) {
-        static final View ALL = new View(List.of(), List.of());
+    private record View(List<Path> hidden, List<String> mounts, List<String> inner) {
+        static final View ALL = new View(List.of(), List.of(), List.of());
+        static final View TRIAL = new View(List.of(), List.of(), List.of("--ro-bind", "/", "/", "--dev", "/dev"));
 
-        static View of(SandboxDirectory own) {
+        static View of(SandboxDirectory own, List<String> inner) {
             List<String> mounts = new ArrayList<>(bind("--bind", own.writable()));
             // A path on a broken disk cannot be mounted, and a job cannot reach it either.
             own.otherRoots().stream().filter(Files::isDirectory).forEach(root -> mounts.addAll(bind("--bind", root)));
@@ -52,10 +59,12 @@ public final class Sandbox {
             mounts.addAll(bind(
                     // Needed to reject outputs in this directory.
                     "--ro-bind-try", own.worker().resolve(WorkerMarker.FILE)));
-            mounts.addAll(List.of(
-                    "--bind",
-                    own.sharedCache().toString(),
-                    own.writable().resolve(WorkerDirectory.CACHE).toString()));
+            if (inner.isEmpty()) {
+                mounts.addAll(List.of(
+                        "--bind",
+                        own.sharedCache().toString(),
+                        own.writable().resolve(WorkerDirectory.CACHE).toString()));
+            }
             return new View(
                     Stream.concat(
                                     Stream.of(own.worker()),
@@ -63,18 +72,26 @@ public final class Sandbox {
                                             .filter(Files::isDirectory)
                                             .map(Sandbox::real))
                             .toList(),
-                    mounts);
+                    mounts,
+                    inner);
         }
     }
 
-    private Sandbox(Function<View, List<String>> wrapper, String warning, boolean isEnabled) {
+    private Sandbox(
+            Function<View, List<String>> wrapper,
+            String warning,
+            boolean isEnabled,
+            List<Path> hidden,
+            Storage.Access allowed) {
+        this.hidden = hidden;
+        this.allowed = allowed;
         this.isEnabled = isEnabled;
         this.wrapper = wrapper;
         this.warning = warning;
     }
 
     private static Sandbox none(String reason) {
-        return new Sandbox(view -> List.of(), reason, false);
+        return new Sandbox(view -> List.of(), reason, false, List.of(), Storage.Access.NONE);
     }
 
     /**
@@ -87,7 +104,27 @@ public final class Sandbox {
 
     /** Returns the command prefix for an executor that sees only {@code own} of the worker's directory and memory. */
     List<String> wrapper(SandboxDirectory own) {
-        return wrapper.apply(View.of(own));
+        return wrapper(own, List.of());
+    }
+
+    /** Returns the command prefix for an executor that sees only the given mounts. */
+    List<String> wrapper(SandboxDirectory own, List<String> mounts) {
+        return wrapper.apply(View.of(own, mounts));
+    }
+
+    /** Returns a copy in which every job may also read and write the given paths and S3 prefixes. */
+    public Sandbox allowing(List<String> reads, List<String> writes) {
+        return new Sandbox(wrapper, warning, isEnabled, hidden, new Storage.Access(reads, writes, List.of()));
+    }
+
+    /** Returns what the operator allows every job. */
+    Storage.Access allowed() {
+        return allowed;
+    }
+
+    /** Returns the real paths that no job can see. */
+    List<Path> hidden() {
+        return hidden;
     }
 
     /** Returns whether executors run in bubblewrap, even if there is a {@link #warning}. */
@@ -109,21 +146,26 @@ public final class Sandbox {
      */
     public static Sandbox hiding(List<Path> named) {
         // Resolve links once, now, because a job could change them later.
-        List<Path> hidden = named.stream().map(Sandbox::real).toList();
+        List<Path> keys = named.stream().map(Sandbox::real).toList();
+        List<Path> hidden = Stream.concat(
+                        keys.stream(),
+                        Storages.providers().stream()
+                                .flatMap(storage -> storage.credentialFiles().stream())
+                                .map(Sandbox::real))
+                .toList();
         Sandbox apart = tried((program, view) -> wrapper(program, hidden, view, true));
         // Containers mask parts of /proc, and Linux then refuses to mount a new one. The separate user namespace still
         // keeps jobs from the memory, environment and files of other processes.
         Sandbox sandbox =
                 apart.warning.isEmpty() ? apart : tried((program, view) -> wrapper(program, hidden, view, false));
-        return hidden.stream()
+        String warning = keys.stream()
                 .filter(path -> sandbox.warning.isEmpty() && Files.isWritable(path))
                 .findFirst()
-                .map(path -> new Sandbox(
-                        sandbox.wrapper,
-                        "the worker may write to " + path
-                                + ", and jobs can exploit that with symbolic links; make another user its owner, or mount it read-only",
-                        true))
-                .orElse(sandbox);
+                .map(
+                        path -> "the worker may write to " + path
+                                + ", and jobs can exploit that with symbolic links; make another user its owner, or mount it read-only")
+                .orElse(sandbox.warning);
+        return new Sandbox(sandbox.wrapper, warning, sandbox.isEnabled, hidden, Storage.Access.NONE);
     }
 
     /**
@@ -150,7 +192,7 @@ public final class Sandbox {
         return List.of(how, real(path).toString(), real(path).toString());
     }
 
-    private static Path real(Path path) {
+    static Path real(Path path) {
         try {
             return path.toRealPath();
         } catch (IOException e) {
@@ -169,7 +211,7 @@ public final class Sandbox {
         }
         try {
             Function<View, List<String>> wrapper = view -> wrapping.apply(program.get(), view);
-            Process trial = new ProcessBuilder(Stream.concat(wrapper.apply(View.ALL).stream(), Stream.of("true"))
+            Process trial = new ProcessBuilder(Stream.concat(wrapper.apply(View.TRIAL).stream(), Stream.of("true"))
                             .toList())
                     .redirectErrorStream(true)
                     .start();
@@ -179,7 +221,7 @@ public final class Sandbox {
             }
             String said = new String(trial.getInputStream().readNBytes(120), StandardCharsets.UTF_8).strip();
             return trial.exitValue() == 0
-                    ? new Sandbox(wrapper, "", true)
+                    ? new Sandbox(wrapper, "", true, List.of(), Storage.Access.NONE)
                     : none("allow user namespaces for bubblewrap (" + said + ")");
         } catch (IOException e) {
             return none("bubblewrap can't be started (" + e + ")");
@@ -195,7 +237,10 @@ public final class Sandbox {
      */
     private static List<String> wrapper(Path program, List<Path> hidden, View view, boolean hidesProcesses) {
         List<String> words = new ArrayList<>(List.of(program.toString(), "--unshare-user", "--new-session"));
-        words.addAll(List.of("--cap-drop", "ALL", "--dev-bind", "/", "/"));
+        if (view.inner().isEmpty()) { // Root needs a capability to create the second sandbox.
+            words.addAll(List.of("--cap-drop", "ALL"));
+        }
+        words.addAll(List.of("--dev-bind", "/", "/"));
         if (hidesProcesses) {
             words.addAll(List.of("--unshare-pid", "--proc", "/proc"));
         }
@@ -217,6 +262,12 @@ public final class Sandbox {
             words.addAll(List.of("--tmpfs", counters, "--remount-ro", counters));
         }
         words.add("--");
+        if (!view.inner().isEmpty()) {
+            // The new user namespace keeps the job from following /proc/1/root into the first sandbox.
+            words.addAll(List.of(program.toString(), "--unshare-user", "--cap-drop", "ALL"));
+            words.addAll(view.inner());
+            words.add("--");
+        }
         return words;
     }
 
@@ -259,7 +310,7 @@ public final class Sandbox {
     }
 
     /** Returns the code that the worker will run outside any sandbox at its next start. Jobs must not modify it. */
-    private static List<Path> ownCode() {
+    static List<Path> ownCode() {
         Stream<Path> installed = Stream.ofNullable(System.getProperty("jangada.home"))
                 .flatMap(home -> Stream.concat(
                                 Stream.of("bin", "lib", "cli/target/dist"),

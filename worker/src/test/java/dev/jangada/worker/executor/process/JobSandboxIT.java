@@ -9,8 +9,10 @@ import dev.jangada.api.JobDefinition;
 import dev.jangada.api.type.Type;
 import dev.jangada.protocol.JobRequests;
 import dev.jangada.protocol.v1.Assignment;
+import dev.jangada.protocol.v1.AttemptFailure;
 import dev.jangada.protocol.v1.AttemptRef;
 import dev.jangada.protocol.v1.ExecutorEvent;
+import dev.jangada.protocol.v1.FailureKind;
 import dev.jangada.protocol.v1.JobClosed;
 import dev.jangada.protocol.v1.JobRequest;
 import dev.jangada.protocol.v1.Outcome;
@@ -41,6 +43,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests that a sandboxed executor sees only the files of its own job, however it was started. */
 class JobSandboxIT {
@@ -117,7 +121,10 @@ class JobSandboxIT {
                         new ExecutorContext(SELF, "here", worker, 2, 4 << 20, memory, 0, List.of(disk)),
                         names -> names.stream().map(artifacts::resolve).toList()),
                 ChildCommandBuilder.likeThisProcess(
-                        ChildExecutorIT.HEAP, ChildExecutorIT.SHORT_LIVED, Set.of(), sandbox),
+                        ChildExecutorIT.HEAP,
+                        ChildExecutorIT.SHORT_LIVED,
+                        Set.of(),
+                        sandbox.allowing(List.of(root + "/readable"), List.of(root + "/writable"))),
                 ChildExecutor.IdlePolicy.defaults(1),
                 listener);
     }
@@ -188,11 +195,94 @@ class JobSandboxIT {
         StringBuilder script = new StringBuilder("cd " + worker + "; umount -l .; unshare -rm umount -l .\n");
         forbidden.forEach(file -> script.append("ls " + file + " /proc/[0-9]*/root" + file + "\n"));
         script.append(
-                "ls . && echo listed; chmod 755 . && echo opened; mv " + root + " " + root + ".moved && echo moved\n");
+                "ls sandboxes | wc -l; chmod 755 . && echo opened; mv " + root + " " + root + ".moved && echo moved\n");
         script.append("for jar in sandboxes/*/jars/*; do basename $jar; (echo >>$jar) && echo changed; done");
         describe("job-2", shell(script.toString()).addArtifacts("own.jar"), 1);
 
-        assertThat(run(map("job-2", 0))).isEqualTo("own.jar\n");
+        assertThat(run(map("job-2", 0))).isEqualTo("1\nown.jar\n");
+    }
+
+    private Path file(String name) throws IOException {
+        Files.createDirectories(root.resolve(name).getParent());
+        return Files.writeString(root.resolve(name), name + "\n");
+    }
+
+    private JobRequest.Builder reading(String script, String... inputs) {
+        JobRequest.Builder request = shell("cd " + root + "\n" + script);
+        Stream.of(inputs)
+                .forEach(input ->
+                        JobRequests.changeWorkerOptions(request, options -> options.addSideInputs(root + "/" + input)));
+        return request;
+    }
+
+    private Outcome attempt(TaskStage stage) {
+        AttemptRef attempt = AttemptNames.ref("job-1", stage, 0, 0);
+        executor.start(Assignment.newBuilder().setAttempt(attempt).build());
+        return listener.awaitOutcome(attempt);
+    }
+
+    @Test
+    void jobReadsOnlyItsInputsAndWhatTheOperatorAllows() throws IOException {
+        List<String> visible = List.of("in/a", "linked/b", "logs/c.txt", "real/d", "readable/e", "writable/f");
+        List<String> invisible = List.of("other/g", "logs/h.csv", "w1/cache/i");
+        for (String name : Stream.concat(visible.stream(), invisible.stream()).toList()) {
+            file(name);
+        }
+        Files.createSymbolicLink(root.resolve("in/link"), Path.of("../linked"));
+        Files.createSymbolicLink(root.resolve("in/.hidden"), root.resolve("other"));
+        Files.createSymbolicLink(root.resolve("alias"), root.resolve("real"));
+        String script = """
+                cat in/a in/link/b logs/* other/../alias/d readable/e writable/f
+                cat other/g in/../other/g in/.hidden/g w1/cache/i w1/sandboxes/*/*/cache/i /proc/[0-9]*/root$PWD/other/g
+                unshare -rm sh -c 'mount -o remount,rw,bind in; umount -l in; touch in/new' && echo remounted
+                for place in . in readable other /etc / writable /tmp $TMPDIR; do
+                  touch $place/new.$$ && echo wrote ${place##*/}
+                done
+                """;
+        describe("job-1", reading(script, "in", "logs/*.txt", "other/../alias"), 1);
+
+        assertThat(run(map("job-1", 0)))
+                .isEqualTo(String.join("\n", visible) + "\nwrote writable\nwrote tmp\nwrote tmp\n");
+    }
+
+    @Test
+    void jobReadsMoreFilesThanTheSandboxMounts() throws IOException {
+        for (int i = 0; i < 5_000; i++) {
+            file("many/" + i + ".txt");
+        }
+        file("other/secret");
+        describe("job-1", reading("cat many/*.txt other/secret | wc -l", "many/*.txt"), 1);
+
+        assertThat(run(map("job-1", 0))).isEqualTo("5000\n");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"w1/artifacts", "/proc/self/environ", "/run", "/"})
+    void linkAmongTheInputsLeadsToNothingHidden(String target) throws IOException {
+        Files.createSymbolicLink(file("in/a").resolveSibling("link"), root.resolve(target));
+        describe("job-1", reading("true", "in"), 1);
+
+        AttemptFailure failure = attempt(TaskStage.MAP).getFailed();
+
+        assertThat(failure.getKind()).isEqualTo(FailureKind.PERMANENT);
+        assertThat(failure.getMessage()).contains("which the sandbox hides");
+    }
+
+    @Test
+    void jobWritesOnlyThePartOfItsStagingDirectoryThatThePublisherDistrusts() throws IOException {
+        String script = """
+                for place in . attempts final stored write-once owner.json ../out; do
+                  touch .out.jangada-*/$place && echo $place
+                done
+                mv .out.jangada-*/attempts $TMPDIR/ && echo moved
+                """;
+        describe("job-1", reading(script).setOutput(JobRequests.files(root + "/out", false)), 1);
+        // The worker prepares the output. The child then finds that this definition does not write one.
+        assertThat(attempt(TaskStage.PLAN).getFailed().getMessage()).contains("discards its output");
+
+        assertThat(run(map("job-1", 0))).isEqualTo("attempts\nstored\nwrite-once\n");
+        assertThat(attempt(TaskStage.ABORT).hasCommitted()).isTrue();
+        assertThat(names(root)).noneMatch(name -> name.contains("out"));
     }
 
     @Test

@@ -12,7 +12,7 @@ import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.time.Duration;
 import java.util.List;
-import java.util.Set;
+import java.util.Map;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.Test;
@@ -48,7 +48,7 @@ class PlantedLinksIT {
         new Thread(planter).start();
         try {
             for (int i = 0; i < 30; i++) {
-                ChildProcess child = ChildProcess.start(List.of("sh", "-c", "echo planted >&2"), Set.of(), log);
+                ChildProcess child = ChildProcess.start(List.of("sh", "-c", "echo planted >&2"), Map.of(), log);
                 await().pollInterval(Duration.ofMillis(5)).until(() -> !child.isAlive());
             }
         } finally {

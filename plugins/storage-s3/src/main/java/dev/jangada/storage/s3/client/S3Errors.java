@@ -150,6 +150,11 @@ public final class S3Errors {
     }
 
     private static StorageException withoutAnswer(String tried, SdkException e) {
+        if (System.getenv("AWS_CONTAINER_AUTHORIZATION_TOKEN") != null
+                && String.valueOf(e.getMessage()).contains("load credentials")) {
+            return StorageException.temporary(
+                    tried + ": the credentials for S3 were not renewed; see the worker's log.", e);
+        }
         if (String.valueOf(e.getMessage()).contains("Unable to load credentials")) {
             return StorageException.permanent(
                     tried

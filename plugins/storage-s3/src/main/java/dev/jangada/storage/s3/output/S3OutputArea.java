@@ -6,6 +6,7 @@ import dev.jangada.storage.PartFiles;
 import dev.jangada.storage.PartNames;
 import dev.jangada.storage.PartTree;
 import dev.jangada.storage.PartWriter;
+import dev.jangada.storage.Storage;
 import dev.jangada.storage.StorageException;
 import dev.jangada.storage.StoredFiles;
 import dev.jangada.storage.s3.client.OpenUpload;
@@ -17,6 +18,8 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import software.amazon.awssdk.core.exception.SdkException;
 import software.amazon.awssdk.services.s3.model.S3Object;
@@ -26,6 +29,9 @@ public final class S3OutputArea implements OutputArea {
 
     /** An ETag that no object has. */
     private static final String WRONG_ETAG = "\"00000000000000000000000000000000\"";
+
+    /** The keys that show an output, or a job that is writing one. */
+    private static final Pattern NESTED = Pattern.compile("(?s).*/(_manifest\\.json|_claim|\\.jangada-[^/]+/job)");
 
     private final S3OutputLayout layout;
     private final S3Objects objects;
@@ -70,6 +76,17 @@ public final class S3OutputArea implements OutputArea {
         if (job.replaces() != null && ignoresIfMatch(pending)) {
             throw refuseStore(job, "If-Match", "remove the old output yourself, or choose another");
         }
+    }
+
+    /** Parts are uploaded to their final keys, and S3 has one permission for starting and for completing an upload. */
+    @Override
+    public Storage.Access attemptAccess() throws StorageException {
+        return objects.head(layout.jobRecord()).isEmpty()
+                ? Storage.Access.NONE
+                : new Storage.Access(
+                        List.of(),
+                        List.of(layout.privatePrefix().toString()),
+                        List.of(layout.output().toString()));
     }
 
     private boolean ignoresIfMatch(byte[] pending) throws StorageException {
@@ -124,9 +141,17 @@ public final class S3OutputArea implements OutputArea {
                             + " of another job; remove that output, or choose another.");
                 }
             }
+            // The job may upload to every key below its output, so it could replace the parts of an output there.
+            Optional<String> nested = layout.job().principal().isRestricted()
+                    ? firstObject(directory, name -> NESTED.matcher(name).matches())
+                    : Optional.empty();
+            if (nested.isPresent()) {
+                throw StorageException.permanent("The output " + layout.displayAs() + " holds " + nested.get()
+                        + ", which belongs to another job; choose another.");
+            }
             return false;
         }
-        Optional<String> there = firstObject(directory);
+        Optional<String> there = firstObject(directory, name -> true);
         if (there.isPresent() && !overwrite) {
             throw StorageException.permanent("The output " + layout.displayAs() + " exists: it holds " + there.get()
                     + "; give --overwrite to replace it, or choose another.");
@@ -134,10 +159,12 @@ public final class S3OutputArea implements OutputArea {
         return there.isPresent();
     }
 
-    private Optional<String> firstObject(S3Location directory) throws StorageException {
+    private Optional<String> firstObject(S3Location directory, Predicate<String> matches) throws StorageException {
         try {
             for (S3Object object : objects.list(directory, directory.key())) {
-                if (!layout.isPrivate(object.key()) && !object.key().equals(directory.key())) {
+                if (!layout.isPrivate(object.key())
+                        && !object.key().equals(directory.key())
+                        && matches.test(object.key())) {
                     return Optional.of(object.key().substring(directory.key().length()));
                 }
             }

@@ -1,0 +1,285 @@
+package dev.jangada.worker.executor.process;
+
+import dev.jangada.protocol.JobRequests;
+import dev.jangada.protocol.v1.JobDescription;
+import dev.jangada.protocol.v1.JobRequest;
+import dev.jangada.storage.InputFile;
+import dev.jangada.storage.Storage;
+import dev.jangada.storage.StorageException;
+import dev.jangada.storage.fs.LocalPaths;
+import dev.jangada.storage.routing.Storages;
+import dev.jangada.storage.support.GlobPattern;
+import dev.jangada.storage.upload.UploadedFiles;
+import dev.jangada.worker.executor.process.MountTable.Kind;
+import dev.jangada.worker.job.ExecutorContext;
+import dev.jangada.worker.job.JobLoader;
+import dev.jangada.worker.job.JobOutput;
+import dev.jangada.worker.job.JobRuntime;
+import dev.jangada.worker.local.SandboxDirectory;
+import java.io.IOException;
+import java.nio.file.FileVisitResult;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.SimpleFileVisitor;
+import java.nio.file.attribute.BasicFileAttributes;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/**
+ * The paths to which the sandbox confines the code of one job: its inputs, the part of its staging directory that
+ * attempts write, installed programs, and what the operator allows. They come from the request and the storage, and
+ * never from the job's code. Used for one executor, by one thread.
+ */
+final class JobScope {
+    /** Bubblewrap reads the whole mount table for each mount, so its start takes quadratic time. */
+    private static final int MAX_INPUT_MOUNTS = 256;
+
+    /** The file of the name servers is often a link into /run. */
+    private static final List<String> SYSTEM = List.of(
+            "/usr",
+            "/bin",
+            "/sbin",
+            "/lib",
+            "/lib32",
+            "/lib64",
+            "/etc",
+            "/opt",
+            "/sys",
+            "/nix/store",
+            "/etc/resolv.conf");
+
+    /** The rest of a virtual environment or an installation, beside its directory on the PATH. */
+    private static final List<String> BESIDE_PROGRAMS =
+            List.of("lib", "lib64", "libexec", "versions", "pyvenv.cfg", "etc/hadoop", "share/hadoop");
+
+    /** The variables that name programs, libraries and their settings. */
+    private static final Pattern PATH_VARIABLE = Pattern.compile(".*PATH|.+_HOME|HADOOP_CONF_DIR|KRB5.*|AWS_CA_BUNDLE");
+
+    /**
+     * A job could reach services through the sockets in these directories, even if they are read-only. In a staging
+     * directory, another job could replace the input with a link to them after the check.
+     */
+    private static final Pattern NO_INPUT =
+            Pattern.compile("(?s)/|/(proc|run(?!/media/)|dev(?!/shm/))(/.*)?|.*/\\.[^/]+\\.jangada-.*");
+
+    private final MountTable table = new MountTable();
+    private final List<Path> hidden;
+    private final Storage.Access access;
+
+    private JobScope(List<Path> hidden, Storage.Access access) {
+        this.hidden = hidden;
+        this.access = access;
+    }
+
+    /** Returns whether a job is confined. A built-in job and a removal are not, because they run no user code. */
+    static boolean confines(Sandbox sandbox, JobRequest request) {
+        return sandbox.isEnabled()
+                && !JobLoader.isBuiltIn(request)
+                && !request.getProgram().hasRemoval();
+    }
+
+    /**
+     * Checks a job's paths and prepares its output, in the worker's process. The worker later publishes there with its
+     * own permissions, so the output must not be among the files that the sandbox protects.
+     */
+    static void prepare(JobRuntime job, Sandbox sandbox) throws IOException {
+        for (String direct : JobRequests.workerOptions(job.request()).getDirectOutputsList()) {
+            if (!isAllowed(direct, sandbox)) {
+                throw StorageException.permanent("The job's own committer writes to " + direct
+                        + ", but in the sandbox a job can write only to its staging directory; use FileOutputCommitter,"
+                        + " or ask the operator to start the workers with --allow-write for a directory above it.");
+            }
+        }
+        String output = JobRequests.location(job.request().getOutput());
+        if (isLocal(output)) {
+            Path real = LocalPaths.canonical(Storages.localPath(output));
+            List<Path> guarded = hidden(sandbox, job.context());
+            Sandbox.ownCode().forEach(code -> guarded.add(Sandbox.real(code)));
+            for (Path path : guarded) {
+                // A runtime job may add files to the subdirectories of an existing output directory.
+                if (real.startsWith(path) || (JobLoader.isRuntimeJob(job.request()) && path.startsWith(real))) {
+                    throw StorageException.permanent("The output " + output + " overlaps " + path
+                            + ", which the sandbox protects from jobs; choose another.");
+                }
+            }
+        }
+        job.output().prepareFromRequest(job.paths().storage());
+    }
+
+    private static boolean isAllowed(String path, Sandbox sandbox) throws IOException {
+        for (String allowed : sandbox.allowed().writes()) {
+            if (comparable(path).startsWith(comparable(allowed))) {
+                return true;
+            }
+        }
+        return !isLocal(path) && !comparable(path).startsWith("s3:"); // The sandbox does not restrict other storages.
+    }
+
+    private static String comparable(String path) throws IOException {
+        String plain =
+                isLocal(path) ? LocalPaths.canonical(Storages.localPath(path)).toString() : path;
+        return plain.replaceFirst("^s3a:", "s3:").replaceFirst("/*$", "/");
+    }
+
+    private static boolean isLocal(String path) {
+        return !path.isEmpty() && Storages.isLocal(path) && !UploadedFiles.isUploaded(path);
+    }
+
+    private static List<Path> hidden(Sandbox sandbox, ExecutorContext context) {
+        List<Path> hidden = new ArrayList<>(sandbox.hidden());
+        hidden.add(Sandbox.real(context.directory()));
+        Stream.concat(
+                        context.disks().stream(),
+                        Stream.of(Path.of(context.memory().directory())))
+                .filter(Path::isAbsolute)
+                .forEach(own -> hidden.add(Sandbox.real(own.resolve("..")))); // It also holds those of other workers.
+        return hidden;
+    }
+
+    /**
+     * Returns the scope of a job, from the files that exist now. Blocks on the storage.
+     *
+     * @throws StorageException if an input leads to a path that no job may read
+     */
+    static JobScope of(JobDescription step, Sandbox sandbox, ExecutorContext context) throws IOException {
+        JobRequest request = step.getRequest();
+        List<String> inputs = Stream.concat(
+                        request.getInputsList().stream().map(JobRequests::location),
+                        JobRequests.workerOptions(request).getSideInputsList().stream())
+                .toList();
+        Storage.Access granted = new JobOutput(request, JobRuntime.identity(step))
+                .area()
+                .attemptAccess()
+                .plus(sandbox.allowed());
+        JobScope scope =
+                new JobScope(hidden(sandbox, context), granted.plus(new Storage.Access(inputs, List.of(), List.of())));
+        for (String input : inputs) {
+            if (isLocal(input)) {
+                scope.addInput(input);
+            }
+        }
+        for (Path directory : scope.table.widen(MAX_INPUT_MOUNTS)) {
+            scope.checkInput("list", directory);
+        }
+        scope.add(granted.reads(), Kind.READ);
+        scope.add(granted.writes(), Kind.WRITE);
+        scope.add(List.of(JobRequests.location(request.getOutput())), Kind.DIRECTORY);
+        return scope;
+    }
+
+    private void add(List<String> paths, Kind kind) throws IOException {
+        for (String path : paths) {
+            if (isLocal(path)) {
+                table.add(Storages.localPath(path), kind);
+            }
+        }
+    }
+
+    /** Adds the files of an input, and the targets of the links among them. */
+    private void addInput(String input) throws IOException {
+        Deque<Path> open = new ArrayDeque<>(matches(input));
+        Set<Path> seen = new HashSet<>();
+        while (!open.isEmpty()) {
+            Optional<Path> real = table.add(open.pop(), Kind.READ).filter(seen::add);
+            if (real.isPresent()) {
+                checkInput(input, real.get());
+                findLinks(real.get(), open);
+            }
+        }
+    }
+
+    private void checkInput(String input, Path real) throws StorageException {
+        if (NO_INPUT.matcher(real.toString()).matches() || hidden.stream().anyMatch(real::startsWith)) {
+            throw StorageException.permanent("The input " + input + " leads to " + real
+                    + ", which the sandbox hides from jobs; choose another.");
+        }
+    }
+
+    private static List<Path> matches(String input) throws StorageException {
+        Path literal = Storages.localPath(input);
+        if (Files.exists(literal) || !GlobPattern.isGlob(input)) {
+            return List.of(literal);
+        }
+        List<InputFile> files = List.of();
+        try {
+            files = Storages.byPath().list(input, input);
+        } catch (StorageException e) {
+            if (e.retryable()) {
+                throw e;
+            }
+        }
+        // If no file was listed, the executor must see the directory to tell an empty input from an invalid one.
+        return files.isEmpty()
+                ? List.of(Storages.localPath(GlobPattern.base(input)))
+                : files.stream().map(file -> Path.of(file.path())).toList();
+    }
+
+    private static void findLinks(Path root, Deque<Path> links) throws IOException {
+        Files.walkFileTree(root, new SimpleFileVisitor<>() {
+            @Override
+            public FileVisitResult preVisitDirectory(Path directory, BasicFileAttributes attributes) {
+                return directory.equals(root) || !GlobPattern.hidden(directory.getFileName())
+                        ? FileVisitResult.CONTINUE
+                        : FileVisitResult.SKIP_SUBTREE;
+            }
+
+            @Override
+            public FileVisitResult visitFile(Path file, BasicFileAttributes attributes) {
+                if (attributes.isSymbolicLink() && !GlobPattern.hidden(file.getFileName())) {
+                    links.add(file);
+                }
+                return FileVisitResult.CONTINUE;
+            }
+
+            @Override
+            public FileVisitResult visitFileFailed(Path file, IOException e) {
+                return FileVisitResult.CONTINUE; // The executor reports it when it reads the input.
+            }
+        });
+    }
+
+    /** Returns the locations in all storages that the job may use. */
+    Storage.Access access() {
+        return access;
+    }
+
+    /** Returns the bubblewrap options for an executor with this class path and environment. */
+    List<String> mounts(SandboxDirectory own, String classPath, Map<String, String> environment) throws IOException {
+        List<String> programs = new ArrayList<>(SYSTEM);
+        Sandbox.ownCode().forEach(code -> programs.add(code.toAbsolutePath().toString()));
+        programs.addAll(paths(classPath));
+        environment.forEach(
+                (name, value) -> programs.addAll(PATH_VARIABLE.matcher(name).matches() ? paths(value) : List.of()));
+        for (String directory : paths(environment.getOrDefault("PATH", ""))) {
+            BESIDE_PROGRAMS.forEach(name -> programs.add(directory + "/../" + name));
+        }
+        programs.add(System.getProperty("user.home") + "/.local/lib"); // The packages of pip install --user.
+        programs.add("/tmp/krb5cc_" + Files.getAttribute(own.jars(), "unix:uid")); // The Kerberos ticket for HDFS.
+        add(programs, Kind.READ);
+        table.add(own.jars(), Kind.READ);
+        table.add(own.writable(), Kind.WRITE);
+        for (Path root : own.otherRoots()) {
+            table.add(root, Kind.WRITE);
+        }
+        return Stream.concat(
+                        table.options().stream(),
+                        Stream.of("--chdir", own.temporary().toString()))
+                .toList();
+    }
+
+    /** Returns the absolute paths in a search path. An entry that ends with an asterisk stands for its directory. */
+    private static List<String> paths(String searchPath) {
+        return Stream.of(searchPath.split(":"))
+                .filter(entry -> entry.startsWith("/"))
+                .map(entry -> entry.replaceFirst("\\*$", ""))
+                .toList();
+    }
+}
