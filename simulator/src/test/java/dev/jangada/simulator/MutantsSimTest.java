@@ -14,9 +14,11 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
+import org.slf4j.LoggerFactory;
 
 /**
  * Tests that the checks detect bugs. It plants each mutant from {@code mutants.txt} and searches for it with the
@@ -34,6 +36,12 @@ class MutantsSimTest {
     private static final long FULL_SCHEDULES = 240;
     private static final Map<String, Long> WALK_SEEDS = MutantTable.firstSeeds(PAGE, FuzzerTrial.class);
     private static final Map<String, Long> SCHEDULE_SEEDS = MutantTable.firstSeeds(PAGE, SimulatorTrial.class);
+
+    /** While SLF4J initializes, it gives other threads a substitute logger, whose level a trial cannot set. */
+    @BeforeAll
+    static void initializeLogging() {
+        LoggerFactory.getILoggerFactory();
+    }
 
     @Test
     void everyMutantIsCaught() throws IOException {
