@@ -30,7 +30,7 @@ import java.util.function.Predicate;
  */
 final class Preemption {
     /** Planning goes last: a whole job waits for it, and a stopped planner restricts where the job is cleaned up. */
-    private static final Comparator<Victim> LEAST_WORK = Comparator.comparing((Victim victim) ->
+    private static final Comparator<Victim> BY_LOST_WORK = Comparator.comparing((Victim victim) ->
                     !Speculation.supportsSpeculation(victim.attempt.task().kind()))
             .thenComparing(victim -> victim.attempt.startedMillis() > 0)
             .thenComparingLong(victim -> -victim.attempt.startedMillis())
@@ -70,7 +70,7 @@ final class Preemption {
                 .thenComparing(victim -> FairShares.Share.of(victim.job).tier())
                 .thenComparingInt(victim -> -shares.slots(victim.job))
                 .thenComparing(victim -> FairShares.priority(victim.job))
-                .thenComparing(LEAST_WORK);
+                .thenComparing(BY_LOST_WORK);
         state.liveJobs().forEach(job -> holders.putIfAbsent(Group.of(job), job));
         tracker.beginPreemption();
     }
@@ -137,6 +137,6 @@ final class Preemption {
         return victims.computeIfAbsent(
                 Group.of(job),
                 first -> new TreeSet<>(
-                        Comparator.comparing(Victim::isOnlyAttempt).thenComparing(LEAST_WORK)));
+                        Comparator.comparing(Victim::isOnlyAttempt).thenComparing(BY_LOST_WORK)));
     }
 }
