@@ -95,6 +95,6 @@ export function Attempts({ explained, filters, children }) {
         <${Choice} label="Sort" name="order" options=${{ '': 'unsuccessful first', longest: 'longest first', records: 'most records first' }} />
       </div>
       <${List} rows=${chosen} job=${job} />
-      ${isCut ? html`<p class="quiet">${`The job had ${number(job.attemptsStarted)} attempts. This list omits those that never got a slot in a finished step, all but the last 16 of a task, and those of the shortest steps of a very long job. It has at most ${number(MAX_ROWS)} rows.`}</p>` : null}
+      ${isCut ? html`<p class="quiet">${job.summarized ? 'Only the summary of this job is kept, so most of its attempts were dropped.' : `The job had ${number(job.attemptsStarted)} attempts. This list omits those that never got a slot in a finished step, all but the last 16 of a task, and those of the shortest steps of a very long job. It has at most ${number(MAX_ROWS)} rows.`}</p>` : null}
     <//>`;
 }

@@ -40,7 +40,7 @@ final class JobDecisions {
         if (known.isPresent()) {
             Job job = known.get();
             boolean isSame =
-                    job.resume().revision().isPresent() || spec.origin().fingerprint() != 0
+                    (job.resume().revision().isPresent() || spec.origin().fingerprint() != 0)
                             ? job.submittedHash() == spec.hash()
                             : job.spec().with(spec.origin()).equals(spec);
             return isSame ? new Reply.JobAccepted(job.id()) : conflict(job.id().value());
