@@ -5,6 +5,7 @@ import static dev.jangada.api.type.Type.TEXT;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assumptions.abort;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.jangada.api.JobBuilder;
 import dev.jangada.api.JobDefinition;
@@ -223,6 +224,20 @@ class ChangingMachinesIT {
                 .contains("on worker w2", "link is slow")
                 .doesNotContainPattern("reduce/\\S+ on w1\\S* is slow");
         assertThat(worker("w2").reason()).doesNotContain("fenced");
+    }
+
+    @Test
+    void jobSurvivesAWorkerWhoseMountHangs() throws IOException {
+        assumeTrue(Files.exists(Path.of("/dev/fuse")), "SKIPPED: a mount that hangs needs /dev/fuse");
+        // No process reads the requests of this file system.
+        cluster.host("w1")
+                .shell("exec 3<>/dev/fuse && mount -i -c -t fuse -o fd=3,rootmode=40000,user_id=0,group_id=0 hanging "
+                        + cluster.data() + " && { sleep 600 >/dev/null 2>&1 & echo $! >/tmp/fuse.pid; }");
+        faults.add(() -> cluster.host("w1").shell("kill $(cat /tmp/fuse.pid) && umount -c -l " + cluster.data()));
+
+        awaitOutput(client.submit(job("hanging", 10).withoutSpeculation().attempts(1)), "hanging", 10);
+
+        awaitStatus("Worker w1 cannot use " + cluster.data() + " (it does not answer)");
     }
 
     @Test

@@ -142,6 +142,14 @@ final class WorkerReports {
                 soft.logged(attempt, log.getText());
             }
         }
+        takeMeasurements(worker, report);
+        Command drain = new Command.DrainWorker(worker.worker());
+        if (report.getDraining() && session.askForDrain() && !pendingCommands.isProposed(drain)) {
+            proposals.add(drain, CommandBatcher.Callback.NONE);
+        }
+    }
+
+    private void takeMeasurements(WorkerRef worker, Report report) {
         report.getRefusalsList().forEach(calls -> soft.refused(worker.worker(), calls));
         if (report.hasMetrics()) {
             soft.measured(worker.worker(), report.getMetrics());
@@ -155,10 +163,6 @@ final class WorkerReports {
         }
         if (report.hasProbeResults()) {
             health.probed(worker.worker(), report.getProbeResults());
-        }
-        Command drain = new Command.DrainWorker(worker.worker());
-        if (report.getDraining() && session.askForDrain() && !pendingCommands.isProposed(drain)) {
-            proposals.add(drain, CommandBatcher.Callback.NONE);
         }
     }
 
