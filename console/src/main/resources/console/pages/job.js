@@ -68,12 +68,14 @@ function Actions({ job }) {
     pageToken = newToken();
     location.assign(to(`jobs/${submitted.job}`));
   };
+  const resume = (keepResults) => post(`jobs/${id}/resume`, { 'changes.token': newToken(), 'changes.keepResults': keepResults });
   return html`
     <span class="row actions">
       ${WORKING.includes(state) && may('PauseJob', job) && html`
         <${Action} label="Pause" question="Pause ${id}? Its running attempts stop, and its finished work is kept." act=${() => post(`jobs/${id}/pause`)} />`}
       ${SUSPENDED.includes(state) && may('ResumeJob', job) && html`
-        <${Action} label="Resume" question="Resume ${id} with the same code?" act=${() => post(`jobs/${id}/resume`, { 'changes.token': newToken() })} />`}
+        <${Action} label="Resume" question="Resume ${id} with the same code? If its inputs have changed, it starts again." act=${() => resume(false)} />
+        <${Action} label="Keep results and resume" question="Resume ${id}, and keep its finished work even if its inputs have changed?" act=${() => resume(true)} />`}
       ${[...WORKING, ...SUSPENDED, 'RESUMING'].includes(state) && may('CancelJob', job) && html`
         <${Action} label="Cancel" question="Cancel ${id} (${job.name})? Its work will be lost." act=${() => post(`jobs/${id}/cancel`, { reason: 'in the console' })} />`}
       ${job.finishedAtMillis > 0 && !output?.result && !job.program.removal && !isRuntimeJob(job) && may('RerunJob', job) && html`<${Action} label="Run again" question="Run ${id} (${job.name}) again?${effect}" act=${rerun} />`}

@@ -74,16 +74,27 @@ public interface JobHandle {
     JobStatus setPriority(Priority priority);
 
     /**
-     * Lets a paused or held job continue. If the job is held or the options change it, this method waits until a worker has
-     * checked that the finished work is still valid. It does not wait for the job to end.
+     * Lets a paused or held job continue. Unless the options {@linkplain ResumeOptions#keepResults keep results}, its output
+     * is that of a fresh run: finished work runs again if its code, its options or the inputs have changed. This method
+     * waits until a worker has compared them. It does not wait for the job to end.
      *
      * @param options the changes, or {@link ResumeOptions#NONE}
-     * @return a description of the results that are kept, such as {@code the results of steps 1 to 3}
-     * @throws RefusedException if the job is neither paused nor held, or a change would make its results invalid; the job
-     *     is then unchanged
+     * @return a description of the results that are kept, such as {@code the results of steps 1 to 3}, followed by
+     *     sentences about any finished work that runs again
+     * @throws RefusedException if the job is neither paused nor held, or cannot continue with these options; the job is
+     *     then unchanged
      * @throws InvalidJobException if a jar cannot be read, or the job has no jar to replace
      */
     String resume(ResumeOptions options);
+
+    /**
+     * Tells what {@link #resume} would keep, and throws the same exceptions. The job stays paused or held, with all of its
+     * finished work.
+     *
+     * @param options the changes, or {@link ResumeOptions#NONE}
+     * @return the description that {@link #resume} would return
+     */
+    String previewResume(ResumeOptions options);
 
     /**
      * Fetches the job's history and an analysis of its retries and delays.
@@ -146,7 +157,7 @@ public interface JobHandle {
      * @param libraries replace all other jars of the job; empty to keep them
      * @param skippableRecords replaces the number of records that the whole job may skip
      * @param fromStep the first step whose results are discarded, starting at 1
-     * @param keepsResults whether results are kept even if the functions that computed them have changed
+     * @param keepsResults whether results are kept even if the code or the inputs have changed
      */
     record ResumeOptions(
             Optional<Path> jar,
@@ -154,7 +165,7 @@ public interface JobHandle {
             OptionalInt skippableRecords,
             OptionalInt fromStep,
             boolean keepsResults) {
-        /** Changes nothing and keeps all finished work. */
+        /** Changes nothing. The job keeps all finished work, unless its inputs have changed. */
         public static final ResumeOptions NONE =
                 new ResumeOptions(Optional.empty(), List.of(), OptionalInt.empty(), OptionalInt.empty(), false);
 
@@ -172,9 +183,9 @@ public interface JobHandle {
         }
 
         /**
-         * Replaces the job's code. Finished tasks keep the results of the old code.
+         * Replaces the job's code. Finished work that the new code may change runs again.
          *
-         * @param fixed a jar whose job has the same class name, operators, types and partitioning
+         * @param fixed a jar whose job has the same class name, inputs and output
          * @return the modified copy
          */
         public ResumeOptions jar(Path fixed) {
@@ -217,8 +228,9 @@ public interface JobHandle {
         }
 
         /**
-         * Keeps finished results even if the new jar changes a function that computed them. Use this only if the new code
-         * gives the same results for the records that were already processed. Otherwise the output is wrong.
+         * Keeps finished results even if the code or the inputs have changed. Use this only if the new code gives the same
+         * results for the records that were already processed. Otherwise the output is wrong. The request is refused if
+         * keys, types or operators have changed, or files that finished tasks have read.
          *
          * @return the modified copy
          */

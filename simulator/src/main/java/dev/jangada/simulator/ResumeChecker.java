@@ -10,6 +10,7 @@ import dev.jangada.core.event.Event;
 import dev.jangada.core.lifecycle.StepState;
 import dev.jangada.protocol.v1.AttemptRef;
 import dev.jangada.protocol.v1.TaskStage;
+import dev.jangada.protocol.v1.WorkChange;
 import dev.jangada.simulator.check.Coverage;
 import dev.jangada.simulator.check.SimCheck;
 import java.nio.charset.StandardCharsets;
@@ -19,6 +20,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.IntStream;
 
@@ -28,8 +30,6 @@ final class ResumeChecker {
     static final List<String> BUGGY_JAR = List.of("b".repeat(64));
     /** A jar that builds a different graph. */
     static final List<String> WRONG_JAR = List.of("d".repeat(64));
-
-    static final List<String> FIXED_JAR = List.of("f".repeat(64));
 
     private final Simulation sim;
     private final ShadowState shadow;
@@ -44,11 +44,40 @@ final class ResumeChecker {
     /** The position to which each job may roll forward. */
     private final Map<JobId, Integer> keptPositions = new HashMap<>();
 
-    private int expectedPosition;
+    /** The bounds of the position at which the job that is being resumed must continue; otherwise 0. */
+    private int earliestPosition;
+
+    private int latestPosition;
+    /** The change whose results the job that is being resumed must not keep. */
+    private Optional<WorkChange> heeded = Optional.empty();
 
     ResumeChecker(Simulation sim, ShadowState shadow) {
         this.sim = sim;
         this.shadow = shadow;
+    }
+
+    /**
+     * Returns a jar without the bug.
+     *
+     * @param step the step whose code it changes; 0 for none
+     * @param kind 0 for a function of its maps, 1 for one of its reduces, 2 for a key function
+     */
+    static List<String> fixedJar(int step, int kind) {
+        return List.of("f".repeat(59) + "%04x%x".formatted(step, kind));
+    }
+
+    /** Returns what a check finds if a job at a position changes its jars. */
+    static Optional<WorkChange> change(List<String> before, List<String> now, int position) {
+        return now.stream()
+                .filter(jar -> jar.startsWith("f") && !now.equals(before))
+                .map(jar -> WorkChange.newBuilder()
+                        .setStep(Integer.parseInt(jar, 59, 63, 16))
+                        .setOfReduces(jar.endsWith("1") && Integer.parseInt(jar, 59, 63, 16) == position)
+                        .setIncompatible(jar.endsWith("2"))
+                        .setReason("the code has changed")
+                        .build())
+                .filter(change -> change.getStep() > 0 && change.getStep() <= position)
+                .findFirst();
     }
 
     boolean wasHeld(JobId job) {
@@ -101,10 +130,12 @@ final class ResumeChecker {
             suspended.remove(job);
             int position = positions.getOrDefault(job, 1);
             ShadowState.require(
-                    expectedPosition == 0 || position == expectedPosition,
+                    latestPosition == 0 || (position >= earliestPosition && position <= latestPosition),
                     SimCheck.RESUME_KEEPS_FINISHED_STEPS,
-                    job + " resumes at step " + position + " instead of " + expectedPosition);
-            expectedPosition = 0;
+                    job + " resumes at step " + position + " instead of " + latestPosition);
+            heeded.ifPresent(change -> checkNothingIsStale(job, position, change));
+            heeded = Optional.empty();
+            latestPosition = 0;
         }
     }
 
@@ -113,12 +144,42 @@ final class ResumeChecker {
                 !request.artifacts().equals(WRONG_JAR),
                 SimCheck.RESUMED_RUNS_CHECKED_CODE,
                 job + " accepted a jar with another graph");
+        ShadowState.require(
+                !request.isDryRun(), SimCheck.RESUME_KEEPS_FINISHED_STEPS, job + " was changed by a dry run");
+        int position = positions.getOrDefault(job, 1);
+        heeded = change(Objects.requireNonNull(jars.get(job)), request.artifacts(), position)
+                .filter(change -> change.getIncompatible() || !request.keepsResults());
+        latestPosition = request.fromStep() == 0 ? position : request.fromStep();
+        // A job goes back further than a changed step if it no longer has the results which that step reads.
+        earliestPosition = heeded.filter(change -> change.getStep() < latestPosition && !request.keepsResults())
+                        .isPresent()
+                ? 1
+                : latestPosition;
         if (!request.artifacts().isEmpty()) {
             jars.put(job, request.artifacts());
             sim.cover(Coverage.RESUMED_WITH_FIX);
         }
         revisedSteps.add(shadow.steps().last(job));
-        expectedPosition = request.fromStep() == 0 ? positions.getOrDefault(job, 1) : request.fromStep();
+    }
+
+    /** Checks that a job that has just been resumed has no result of the code that has changed. */
+    private void checkNothingIsStale(JobId job, int position, WorkChange change) {
+        StepId id = shadow.steps().last(job);
+        ShadowState.ShadowStep step = Objects.requireNonNull(shadow.step(id));
+        boolean isPlanned = step.state() == StepState.RUNNING;
+        boolean isFresh = position < change.getStep()
+                || (position == change.getStep()
+                        && (!isPlanned
+                                || (change.getOfReduces()
+                                        && winners(
+                                                        step,
+                                                        id,
+                                                        TaskKind.REDUCE,
+                                                        step.plan().reduces())
+                                                == 0)));
+        ShadowState.require(
+                isFresh, SimCheck.RESUME_EQUALS_FRESH_RUN, id + " continues with results of step " + change.getStep());
+        sim.cover(isPlanned ? Coverage.CHANGED_REDUCES_REPEATED : Coverage.CHANGED_STEPS_REPEATED);
     }
 
     /** Checks that no reduce stays committed while a map that it has read may run again with other code. */

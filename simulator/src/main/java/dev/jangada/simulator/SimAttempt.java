@@ -5,7 +5,9 @@ import dev.jangada.protocol.v1.Assignment;
 import dev.jangada.protocol.v1.AttemptFailure;
 import dev.jangada.protocol.v1.AttemptOutcome;
 import dev.jangada.protocol.v1.AttemptRef;
+import dev.jangada.protocol.v1.CheckOutcome;
 import dev.jangada.protocol.v1.FailureKind;
+import dev.jangada.protocol.v1.FinishedWork;
 import dev.jangada.protocol.v1.FollowingStep;
 import dev.jangada.protocol.v1.IntermediateOutcome;
 import dev.jangada.protocol.v1.MapOutcome;
@@ -168,7 +170,7 @@ final class SimAttempt {
                 }
             }
             case PUBLISH -> withCommitRight(this::publish);
-            case CHECK -> commit(AttemptOutcome.newBuilder().setChecked(ByteString.EMPTY));
+            case CHECK -> check();
             default -> {
                 boolean isPublished = sim.storage().abort(attempt.getJob());
                 commit(AttemptOutcome.newBuilder()
@@ -176,6 +178,14 @@ final class SimAttempt {
                         .setPublished(isPublished));
             }
         }
+    }
+
+    private void check() {
+        FinishedWork work = assignment.getFinishedWork();
+        CheckOutcome.Builder outcome = CheckOutcome.newBuilder();
+        ResumeChecker.change(work.getArtifactsList(), jars(), work.getStepNumber())
+                .ifPresent(outcome::addChanges);
+        commit(AttemptOutcome.newBuilder().setChecked(outcome));
     }
 
     /** Reads a range of the step's input parts, from the checkpoint or from workers. */

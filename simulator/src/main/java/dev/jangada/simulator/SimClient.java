@@ -20,6 +20,7 @@ import dev.jangada.simulator.schedule.SimFault;
 import dev.jangada.simulator.schedule.SimJobPlan;
 import java.util.List;
 import java.util.Optional;
+import java.util.Random;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BiConsumer;
 import java.util.function.Function;
@@ -131,7 +132,7 @@ final class SimClient {
         }
     }
 
-    /** Tries a wrong jar first. A job that keeps failing is left to expire, or cancelled if that takes too long. */
+    /** Tries a wrong jar or a dry run first. A job that keeps failing is left to expire, or cancelled if that takes too long. */
     private void resume(JobId known, View view) {
         boolean isHeld = view.resume.heldFailure().isPresent();
         if (isHeld && resumes >= MAX_RESUMES) {
@@ -141,13 +142,21 @@ final class SimClient {
             return;
         }
         resumes++;
-        List<String> jars = !isHeld ? List.of() : resumes == 1 ? ResumeChecker.WRONG_JAR : ResumeChecker.FIXED_JAR;
+        // The time of the fault selects what the fix changes, so that a schedule repeats it.
+        Random choice =
+                new Random(fault(SimFault.Kind.BUG_IN_JOB).map(SimFault::at).orElse(plan.submitAt()));
+        List<String> fixed = ResumeChecker.fixedJar(
+                choice.nextBoolean() ? plan.steps() : choice.nextInt(plan.steps()), choice.nextInt(3));
+        boolean isDryRun = choice.nextBoolean() && isHeld && resumes == 1;
+        boolean keepsResults = choice.nextInt(3) == 0 && resumes <= 2;
+        List<String> jars = !isHeld ? List.of() : resumes == 1 && !isDryRun ? ResumeChecker.WRONG_JAR : fixed;
         int fromStep = resumes > 2 || plan.isRuntime()
                 ? 0
                 : fault(isHeld ? SimFault.Kind.BUG_IN_JOB : SimFault.Kind.PAUSE_JOB)
                         .map(SimFault::other)
                         .orElse(0);
-        ResumeRequest request = new ResumeRequest("resume-" + resumes, jars, Optional.empty(), fromStep, false);
+        ResumeRequest request =
+                new ResumeRequest("resume-" + resumes, jars, Optional.empty(), fromStep, keepsResults, isDryRun);
         call(at -> at.submit(new Command.ResumeJob(known, request)), (decided, error) -> {});
     }
 

@@ -69,23 +69,17 @@ final class JobWaiter {
         return this;
     }
 
-    /** Resumes the job, and prints which results it keeps. */
-    void resume(ResumeOptions changes, Optional<Duration> limit, OutputOption form) {
+    /** Resumes the job, or makes a dry run, and prints which results it keeps and what runs again. */
+    void resume(ResumeOptions changes, boolean isDryRun, Optional<Duration> limit, OutputOption form) {
         isWaiting = true;
         CompletableFuture.delayedExecutor(START_NOTICE_SECONDS, TimeUnit.SECONDS)
                 .execute(this::explainDelayedStart);
         try {
             String kept = JobResumption.resume(
-                    client, job, changes, new JobWatch.Options(limit, info -> {}, terminal::printMessage));
+                    client, job, changes, isDryRun, new JobWatch.Options(limit, info -> {}, terminal::printMessage));
             PrintStream to = form.json() ? terminal.err() : terminal.out();
-            to.println(job + " is resumed and keeps " + kept + ".");
-            if (changes.jar().isPresent() && changes.fromStep().isEmpty() && !kept.equals("no results")) {
-                to.println(
-                        "Kept results were computed by the old code. If the fix changes keys or results of records that did not fail,");
-                to.println(
-                        "the output will be wrong: pause the job, and resume it with --from-step and the first step that");
-                to.println("runs the changed code. If the job has already ended, run it again.");
-            }
+            to.println(job + (isDryRun ? " is unchanged. If it is resumed, it keeps " : " is resumed and keeps ")
+                    + kept.replace(". ", "." + System.lineSeparator()) + ".");
             to.flush();
         } finally {
             isWaiting = false;
@@ -173,9 +167,14 @@ final class JobWaiter {
                             .map(end -> " is held until " + end.truncatedTo(ChronoUnit.SECONDS))
                             .orElse(" is paused")
                     + " and keeps " + suspension.kept() + ".");
+            String options = (suspension.hasJar() ? " [--jar FIXED]" : "") + " [--skip-records N] [--dry-run]";
             terminal.err()
                     .println("  Resume it:   jangada jobs resume " + job.id() + suffix
-                            + (suspension.heldUntil().isPresent() ? " [--jar FIXED] [--skip-records N]" : ""));
+                            + (suspension.heldUntil().isPresent() ? options : ""));
+            if (suspension.heldUntil().isPresent() && !suspension.hasJar()) {
+                terminal.err()
+                        .println("  A resume runs the code that was submitted. To change a script, run the job again.");
+            }
             terminal.err().println("  Discard it:  jangada jobs cancel " + job.id() + suffix);
             terminal.err().flush();
         });

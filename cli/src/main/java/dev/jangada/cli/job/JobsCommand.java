@@ -225,7 +225,7 @@ public final class JobsCommand {
     @Command(
             name = "resume",
             description =
-                    "Continue a paused job, or a failed job that is held, and wait for it. The exit codes are those of 'jangada run'.")
+                    "Continue a paused job, or a failed job that is held, and wait for it. Finished work runs again if its code or inputs have changed. The exit codes are those of 'jangada run'.")
     int resume(
             @Parameters(paramLabel = "JOB", description = JOB_HELP) String job,
             @Mixin ResumeCommandLine changes,
@@ -244,12 +244,19 @@ public final class JobsCommand {
                         "--detach requires a cluster: a job with --state-dir runs in this process");
             }
             try (ResumableRun run = ResumableRun.reopen(terminal, state)) {
-                JobWaiter waiter = run.resume(job, parsed, output);
-                return waiter.await(Optional.ofNullable(timeout), output, options.verbose());
+                JobWaiter waiter = run.resume(job, parsed, changes.isDryRun(), output);
+                return changes.isDryRun()
+                        ? ExitCode.SUCCEEDED
+                        : waiter.await(Optional.ofNullable(timeout), output, options.verbose());
             }
         }
         try (MasterClient client = options.client(terminal)) {
-            new JobWaiter(terminal, client, job, Optional.empty()).resume(parsed, Optional.ofNullable(timeout), output);
+            new JobWaiter(terminal, client, job, Optional.empty())
+                    .resume(parsed, changes.isDryRun(), Optional.ofNullable(timeout), output);
+            if (changes.isDryRun()) {
+                output.print(terminal, client.job(job), () -> {});
+                return ExitCode.SUCCEEDED;
+            }
             try {
                 if (detach) {
                     output.print(terminal, client.job(job), () -> {});

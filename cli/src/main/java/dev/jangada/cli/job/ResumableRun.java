@@ -8,6 +8,7 @@ import dev.jangada.cli.terminal.Terminal;
 import dev.jangada.client.JangadaException;
 import dev.jangada.client.Job;
 import dev.jangada.client.JobHandle.ResumeOptions;
+import dev.jangada.client.RefusedException;
 import dev.jangada.client.internal.rpc.ClientTimeouts;
 import dev.jangada.client.internal.rpc.JobWatch;
 import dev.jangada.client.internal.rpc.MasterClient;
@@ -78,7 +79,7 @@ final class ResumableRun implements AutoCloseable {
     }
 
     /** Resumes a job and returns its waiter. A job whose process was killed is still running. */
-    JobWaiter resume(String id, ResumeOptions changes, OutputOption form) {
+    JobWaiter resume(String id, ResumeOptions changes, boolean isDryRun, OutputOption form) {
         JobInfo info = client.job(id);
         if (StatusDecoder.job(info).isTerminal()) {
             throw new CommandException(
@@ -87,12 +88,17 @@ final class ResumableRun implements AutoCloseable {
                     null);
         }
         JobWaiter waiter = attach(id);
-        if (info.hasSuspension() || !changes.equals(ResumeOptions.NONE)) {
+        try {
             client.pause(id);
-            isRefused = true;
-            waiter.resume(changes, Optional.empty(), form);
-            isRefused = false;
+        } catch (RefusedException e) {
+            if (isDryRun || !changes.equals(ResumeOptions.NONE)) {
+                throw e;
+            }
+            return waiter; // All of its steps have finished.
         }
+        isRefused = true;
+        waiter.resume(changes, isDryRun, Optional.empty(), form);
+        isRefused = isDryRun;
         return waiter;
     }
 

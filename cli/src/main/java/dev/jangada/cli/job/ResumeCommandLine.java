@@ -16,7 +16,7 @@ final class ResumeCommandLine {
     @Option(
             names = "--jar",
             paramLabel = "FILE",
-            description = "a jar or Java source file with fixed code; it must have the same operators and types")
+            description = "a jar or Java source file with fixed code; not for jobs of scripts")
     private @Nullable Path jar;
 
     @Option(
@@ -39,8 +39,16 @@ final class ResumeCommandLine {
 
     @Option(
             names = "--keep-results",
-            description = "keep finished results even if the functions that computed them have changed")
+            description =
+                    "keep finished results even if the code or the inputs have changed; the output may then differ from that of a fresh run")
     private boolean keepsResults;
+
+    @Option(names = "--dry-run", description = "only print what would be kept and what would run again")
+    private boolean isDryRun;
+
+    boolean isDryRun() {
+        return isDryRun;
+    }
 
     ResumeOptions options() {
         Optional<Path> code = Optional.ofNullable(jar)

@@ -62,8 +62,17 @@ final class ClusterJobHandle implements JobHandle {
 
     @Override
     public String resume(ResumeOptions options) {
+        return resume(options, false);
+    }
+
+    @Override
+    public String previewResume(ResumeOptions options) {
+        return resume(options, true);
+    }
+
+    private String resume(ResumeOptions options, boolean isDryRun) {
         return JobResumption.resume(
-                masters, id, options, new JobWatch.Options(Optional.empty(), info -> {}, notice -> {}));
+                masters, id, options, isDryRun, new JobWatch.Options(Optional.empty(), info -> {}, notice -> {}));
     }
 
     @Override

@@ -137,7 +137,8 @@ final class RandomCommands {
                                                 .repeat(64)),
                                 Optional.of(random.nextInt(9)).filter(records -> records < 3),
                                 Math.max(0, random.nextInt(7) - 3),
-                                false)));
+                                random.nextInt(4) == 0,
+                                random.nextInt(6) == 0)));
     }
 
     /** Returns an assignment that Placement would propose, if there is one. */
@@ -388,7 +389,17 @@ final class RandomCommands {
                 goesOn || (step.plan().filter(PlanSummary::isTentative).isPresent() && random.nextBoolean())
                         ? new AttemptResult.Intermediate(counters(), 5, step.mapOutputsVersion(), size())
                         : new AttemptResult.Reduced(counters(), part("part-r-%05d", index), step.mapOutputsVersion());
-            case CHECK -> new AttemptResult.Checked(Blob.copyOf(new byte[] {5}));
+            case CHECK ->
+                new AttemptResult.Checked(
+                        Blob.copyOf(new byte[] {5}),
+                        Blob.EMPTY,
+                        random.nextBoolean()
+                                ? List.of()
+                                : List.of(new AttemptResult.Checked.Change(
+                                        1 + random.nextInt(3),
+                                        random.nextBoolean(),
+                                        random.nextInt(4) == 0,
+                                        "it has changed")));
             case PUBLISH -> new AttemptResult.Done();
             case ABORT ->
                 random.nextInt(4) == 0 ? new AttemptResult.Done() : new AttemptResult.Cleaned(random.nextBoolean());

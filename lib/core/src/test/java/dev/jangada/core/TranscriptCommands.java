@@ -95,7 +95,19 @@ final class TranscriptCommands {
                         jar.isEmpty() ? List.of() : List.of(jar.repeat(64)),
                         Optional.of(number(words, "skip", -1)).filter(records -> records >= 0),
                         number(words, "from", 0),
-                        false));
+                        words.contains("keep"),
+                        words.contains("dry")));
+    }
+
+    /** Parses a change as {@code changed=STEP [reduces] [incompatible]}. Only the inputs of a fresh start have bytes. */
+    private static AttemptResult checked(List<String> words) {
+        AttemptResult.Checked.Change change = new AttemptResult.Checked.Change(
+                number(words, "changed", 0),
+                words.contains("reduces"),
+                words.contains("incompatible"),
+                "f has changed");
+        return new AttemptResult.Checked(
+                Blob.EMPTY, Blob.copyOf(new byte[] {1}), change.step() == 0 ? List.of() : List.of(change));
     }
 
     private static Command lost(List<String> words, FetchErrorKind errorKind) {
@@ -118,7 +130,7 @@ final class TranscriptCommands {
                         attempt,
                         worker,
                         new AttemptResult.Intermediate(counters(rest), 10, number(rest, "version", 0), size(rest)));
-            case "checked" -> new Command.CommitAttempt(attempt, worker, new AttemptResult.Checked(Blob.EMPTY));
+            case "checked" -> new Command.CommitAttempt(attempt, worker, checked(rest));
             case "done" -> new Command.CommitAttempt(attempt, worker, new AttemptResult.Done());
             case "cleaned" ->
                 new Command.CommitAttempt(attempt, worker, new AttemptResult.Cleaned(rest.contains("published")));

@@ -151,6 +151,9 @@ final class TranscriptFormatter {
             list.forEach(item -> items.add(value(item)));
             return items.toString();
         }
+        if (value instanceof AttemptResult.Checked checked) {
+            return "(checked, " + checked.changes().size() + " changes)";
+        }
         if (value instanceof AttemptResult result) {
             return "(" + tell((Record) result) + ")";
         }

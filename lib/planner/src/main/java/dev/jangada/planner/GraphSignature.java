@@ -2,7 +2,9 @@ package dev.jangada.planner;
 
 import dev.jangada.api.error.JobDefinitionException;
 import dev.jangada.api.internal.ElementTypes;
+import dev.jangada.planner.graph.Destination;
 import dev.jangada.planner.graph.Node;
+import dev.jangada.planner.graph.ResultFormat;
 import dev.jangada.planner.graph.SinkNode;
 import dev.jangada.planner.shuffle.ShuffleSpec;
 import dev.jangada.planner.transform.Transform;
@@ -10,6 +12,7 @@ import dev.jangada.planner.transform.TypeSignature;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.TreeSet;
 
 /**
  * Summarizes everything in a graph that determines how intermediate results are encoded and partitioned. New code may
@@ -41,6 +44,22 @@ public final class GraphSignature {
         return signature;
     }
 
+    /**
+     * Hashes what is fixed when a job is submitted, so that it cannot change even if the job starts again: the data sets
+     * that it loads and saves, whether it has an output, and the types of an output that is not a directory of files.
+     */
+    public static int ofSubmission(JobGraph graph) {
+        boolean isTyped = graph.output().destination() == Destination.DATA_SET
+                || graph.output().format() instanceof ResultFormat;
+        return List.of(
+                        new TreeSet<>(graph.inputNames().withLoaded(List.of())),
+                        graph.writes(),
+                        graph.traits().saveTarget().map(target -> target.name() + " " + target.appends()),
+                        graph.outputTypes().filter(types -> isTyped).map(GraphSignature::describe))
+                .toString()
+                .hashCode();
+    }
+
     /** Describes the first difference between a graph and an earlier signature, if there is one. */
     public static Optional<String> difference(JobGraph graph, List<Integer> earlier) {
         List<Integer> now = of(graph);
@@ -53,7 +72,7 @@ public final class GraphSignature {
         }
         return now.equals(earlier)
                 ? Optional.empty()
-                : Optional.of("its last operators, outputs, broadcast variables or determinism differ");
+                : Optional.of("the last operators, outputs, broadcast variables or determinism of the job differ");
     }
 
     private static String describe(JobGraph graph, Node node) {

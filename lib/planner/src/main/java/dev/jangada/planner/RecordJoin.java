@@ -49,7 +49,7 @@ record RecordJoin<A, B>(PairDataSet<Object, Object> left, PairDataSet<Object, Ob
 
     private <R> DataSet<R> results(Join.GroupMatcher matcher, LazyType type) {
         CallSite function = CallSite.current();
-        CallSite site = new CallSite(call.method(), call.line(), function.instruction(), function.outermostCall());
+        CallSite site = new CallSite(call.method(), call.line(), function.instruction());
         return left.<Object, R>joined(right, type, matcher, site).values();
     }
 }

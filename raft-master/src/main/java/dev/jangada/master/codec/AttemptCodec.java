@@ -58,7 +58,7 @@ public final class AttemptCodec {
         } else if (result instanceof AttemptResult.Cleaned cleaned) {
             outcome.setDone(Nothing.getDefaultInstance()).setPublished(cleaned.isPublished());
         } else if (result instanceof AttemptResult.Checked checked) {
-            outcome.setChecked(BlobCodec.encode(checked.inputs()));
+            outcome.setChecked(ResumeCodec.encode(checked));
         } else if (result instanceof AttemptResult.Done) {
             outcome.setDone(Nothing.getDefaultInstance());
         } else {
@@ -88,7 +88,7 @@ public final class AttemptCodec {
                         counters,
                         decode(outcome.getReduced().getPart()),
                         outcome.getReduced().getConsumedVersion());
-            case CHECKED -> new AttemptResult.Checked(BlobCodec.decode(outcome.getChecked()));
+            case CHECKED -> ResumeCodec.decode(outcome.getChecked());
             case DONE ->
                 outcome.hasPublished() ? new AttemptResult.Cleaned(outcome.getPublished()) : new AttemptResult.Done();
             case RESULT_NOT_SET -> throw new MalformedMessageException("an attempt's outcome has no result");

@@ -1,8 +1,10 @@
 package dev.jangada.master.codec;
 
+import dev.jangada.core.command.AttemptResult.Checked;
 import dev.jangada.core.command.ResumeRequest;
 import dev.jangada.core.value.ResumeState;
 import dev.jangada.core.value.Suspension;
+import dev.jangada.protocol.v1.CheckOutcome;
 import dev.jangada.protocol.v1.ResumeChanges;
 import dev.jangada.protocol.v1.ResumeOutcome;
 import dev.jangada.protocol.v1.SavedResume;
@@ -19,7 +21,8 @@ public final class ResumeCodec {
                 .setToken(request.token())
                 .addAllArtifacts(request.artifacts())
                 .setFromStep(request.fromStep())
-                .setKeepResults(request.keepsResults());
+                .setKeepResults(request.keepsResults())
+                .setDryRun(request.isDryRun());
         request.skippableRecords().ifPresent(changes::setSkippableRecords);
         return changes.build();
     }
@@ -31,7 +34,31 @@ public final class ResumeCodec {
                 changes.getArtifactsList(),
                 changes.hasSkippableRecords() ? Optional.of(changes.getSkippableRecords()) : Optional.empty(),
                 changes.getFromStep(),
-                changes.getKeepResults());
+                changes.getKeepResults(),
+                changes.getDryRun());
+    }
+
+    static CheckOutcome encode(Checked checked) {
+        CheckOutcome.Builder outcome = CheckOutcome.newBuilder()
+                .setInputs(BlobCodec.encode(checked.inputs()))
+                .setFreshInputs(BlobCodec.encode(checked.freshInputs()));
+        checked.changes()
+                .forEach(change -> outcome.addChangesBuilder()
+                        .setStep(change.step())
+                        .setOfReduces(change.isOfReduces())
+                        .setIncompatible(change.isIncompatible())
+                        .setReason(change.reason()));
+        return outcome.build();
+    }
+
+    static Checked decode(CheckOutcome outcome) {
+        return new Checked(
+                BlobCodec.decode(outcome.getInputs()),
+                BlobCodec.decode(outcome.getFreshInputs()),
+                outcome.getChangesList().stream()
+                        .map(change -> new Checked.Change(
+                                change.getStep(), change.getOfReduces(), change.getIncompatible(), change.getReason()))
+                        .toList());
     }
 
     public static ResumeOutcome encode(ResumeState.Outcome outcome) {

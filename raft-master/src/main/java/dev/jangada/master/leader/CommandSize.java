@@ -70,7 +70,11 @@ final class CommandSize {
 
     private static int of(AttemptResult result) {
         if (result instanceof AttemptResult.Checked checked) {
-            return checked.inputs().size();
+            return checked.inputs().size()
+                    + checked.freshInputs().size()
+                    + checked.changes().stream()
+                            .mapToInt(change -> 3 * change.reason().length())
+                            .sum();
         }
 
         int counters = 50

@@ -23,6 +23,7 @@ import dev.jangada.protocol.TraceIds;
 import dev.jangada.protocol.v1.Argument;
 import dev.jangada.protocol.v1.JobInfo;
 import dev.jangada.protocol.v1.JobPhase;
+import dev.jangada.protocol.v1.JobProgram;
 import dev.jangada.protocol.v1.ListJobsRequest;
 import dev.jangada.protocol.v1.ListJobsResponse;
 import dev.jangada.protocol.v1.StageInfo;
@@ -135,7 +136,7 @@ public final class JobView {
                         .setFinishedWork(ResumePoint.describeKept(job))
                         .setUnstoredOutputs(StoredOutputs.unstored(job))
                         .addAllArtifacts(job.spec().artifacts())
-                        .setJars(jarCount(job.spec()))));
+                        .setJars(replaceableJars(job.spec()))));
         job.failureCause()
                 .or(job.resume()::heldFailure)
                 .ifPresent(failureCause ->
@@ -159,7 +160,12 @@ public final class JobView {
         return JobPhase.valueOf(job.state().name());
     }
 
-    private static int jarCount(JobSpec spec) {
+    /** Returns the number of jars that a resume can replace. The code of a script or a built-in job is in none of them. */
+    public static int replaceableJars(JobSpec spec) {
+        JobProgram program = SpecCodec.encode(spec.program());
+        if (!program.hasClassName() || program.getClassName().startsWith("dev.jangada.scripts.")) {
+            return 0;
+        }
         ByteString options = ByteString.copyFrom(spec.workerOptions().toByteArray());
         return JobRequests.jarCount(spec.artifacts().size(), JobRequests.workerOptions(options));
     }

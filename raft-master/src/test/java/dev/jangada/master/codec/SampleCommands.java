@@ -90,7 +90,10 @@ public final class SampleCommands {
                                 Blob.copyOf(new byte[] {3}), List.of(StepId.first(JOB), new StepId(JOB, 2)))),
                         COUNTERS),
                 new AttemptResult.Intermediate(COUNTERS, 88, 6),
-                new AttemptResult.Checked(Blob.copyOf(new byte[] {4})),
+                new AttemptResult.Checked(
+                        Blob.copyOf(new byte[] {4}),
+                        Blob.copyOf(new byte[] {5}),
+                        List.of(new AttemptResult.Checked.Change(2, true, true, "changed"))),
                 new AttemptResult.Cleaned(true),
                 new AttemptResult.Cleaned(false),
                 new AttemptResult.Done());
@@ -115,7 +118,7 @@ public final class SampleCommands {
                 new Command.SetPriority(JOB, Priority.HIGH),
                 new Command.PauseJob(JOB),
                 new Command.ResumeJob(
-                        JOB, new ResumeRequest("token", List.of("ef".repeat(32)), Optional.of(3), 2, true)),
+                        JOB, new ResumeRequest("token", List.of("ef".repeat(32)), Optional.of(3), 2, true, true)),
                 new Command.AssignAttempt(MAP_ATTEMPT.task(), REF, "slow", true, List.of(REDUCE_ATTEMPT)),
                 new Command.StartAttempt(MAP_ATTEMPT, REF),
                 new Command.RequestCommit(MAP_ATTEMPT, REF),

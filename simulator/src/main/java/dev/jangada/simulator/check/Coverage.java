@@ -125,6 +125,10 @@ public enum Coverage {
     RESUME_REFUSED,
     /** A job was resumed with a fixed jar. */
     RESUMED_WITH_FIX,
+    /** A resume ran steps again because their code had changed. */
+    CHANGED_STEPS_REPEATED,
+    /** A resume kept the maps of a step whose reduces had changed. */
+    CHANGED_REDUCES_REPEATED,
     /** A resume discarded the results of steps. */
     STEPS_DISCARDED,
     /** Two masters acted as leader at the same time. */

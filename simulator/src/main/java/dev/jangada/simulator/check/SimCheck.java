@@ -149,8 +149,10 @@ public enum SimCheck {
     SUSPENDED_RUNS_NOTHING,
     /** Tasks run the jar of the last accepted request, and no request is accepted with a jar that its check refuses. */
     RESUMED_RUNS_CHECKED_CODE,
-    /** A resume discards exactly the steps that the request names. */
+    /** A resume discards only the steps that the request names or that a change affects. A dry run discards none. */
     RESUME_KEEPS_FINISHED_STEPS,
+    /** A resumed job keeps no result of changed code, unless the request asks for that and the results fit together. */
+    RESUME_EQUALS_FRESH_RUN,
     /** The log time never advances by more than has elapsed, so no deadline or hold ends early. */
     LOG_TIME_IS_ELAPSED,
     /** A minority of wrong clocks does not change the dates that are shown. */

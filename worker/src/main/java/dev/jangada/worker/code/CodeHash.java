@@ -1,22 +1,23 @@
 package dev.jangada.worker.code;
 
-import dev.jangada.worker.code.JarClasses.Call;
 import dev.jangada.worker.code.JarClasses.Field;
 import dev.jangada.worker.code.JarClasses.Member;
-import dev.jangada.worker.code.OperandSources.Sources;
 import java.nio.charset.StandardCharsets;
-import java.util.ArrayList;
-import java.util.Comparator;
+import java.util.ArrayDeque;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Queue;
 import java.util.Set;
-import java.util.function.IntSupplier;
-import java.util.regex.MatchResult;
+import java.util.function.Function;
+import java.util.function.IntUnaryOperator;
+import java.util.function.LongSupplier;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 import java.util.zip.CRC32C;
+import org.objectweb.asm.ConstantDynamic;
 import org.objectweb.asm.Handle;
 import org.objectweb.asm.Opcodes;
 import org.objectweb.asm.Type;
@@ -34,128 +35,142 @@ import org.objectweb.asm.tree.LookupSwitchInsnNode;
 import org.objectweb.asm.tree.MethodInsnNode;
 import org.objectweb.asm.tree.MethodNode;
 import org.objectweb.asm.tree.MultiANewArrayInsnNode;
+import org.objectweb.asm.tree.RecordComponentNode;
 import org.objectweb.asm.tree.TableSwitchInsnNode;
 import org.objectweb.asm.tree.TryCatchBlockNode;
 import org.objectweb.asm.tree.TypeInsnNode;
 import org.objectweb.asm.tree.VarInsnNode;
 
 /**
- * Hashes some code, and the code of the same jar that it can reach. Line numbers and the names of lambdas are left out,
+ * Hashes some code, and the code of the job's jars that it can reach. Line numbers and the names of lambdas are left out,
  * so an edit elsewhere does not change the hash. An instance is used once, by one thread.
+ *
+ * <p>A virtual call does not name the method that runs. The overriding methods of a class are therefore hashed with the
+ * code that creates its objects, which never runs in a later step than the call.
  */
 final class CodeHash {
-    /** Bounds the time for a jar that bundles its libraries. The methods nearest to the call are hashed first. */
-    private static final int MAX_METHODS = 500;
-
     private static final Pattern CLASS_NAME = Pattern.compile("L([^;<]+)");
 
-    private static final String API_FUNCTIONS = "dev/jangada/api/function/";
+    /** The methods outside the jars, as {@code owner.name}, that never look up code or resources of the jars. */
+    private static final Pattern TRANSPARENT =
+            Pattern.compile("java/lang/Class\\.(getName|getSimpleName|desiredAssertionStatus|cast|isInstance)"
+                    + "|java/lang/invoke/(LambdaMetafactory|StringConcatFactory)\\..*|\\[.*|dev/jangada/.*"
+                    + "|java/net/(URI|URLDecoder|URLEncoder)\\.(?!toURL).*|java/security/MessageDigest\\..*"
+                    + "|java/(lang|util|math|time|text|nio|io)/(?!Class\\.|ClassLoader|Module|Package|Stack(Walker|Trace)"
+                    + "|reflect/|invoke/|ServiceLoader|\\w*ResourceBundle|logging/|ObjectInput).*");
 
+    private final JobHashes job;
     private final JarClasses classes;
-    /** The instructions that create functions whose code is left out. */
-    private final Set<AbstractInsnNode> skippedFunctions;
-
-    private final boolean isSetup;
+    private final int maxMethods;
     private final CRC32C hash = new CRC32C();
-    /** The methods in the order in which they were found. */
-    private final List<Member> methods = new ArrayList<>();
+    /** Hashes where instructions stand among the effects of their method, which depends on the setup code. */
+    private long positions;
 
-    private final Map<Member, Integer> numbers = new HashMap<>();
-    private final Set<String> fields = new HashSet<>();
-    private boolean usesSetup;
+    /** The parts that have been found and not yet hashed. Long chains of calls would overflow the stack. */
+    private final Queue<Runnable> pending = new ArrayDeque<>();
+    /** The declarations and constructors of records, which are not part of {@link #ownPart}. */
+    private final Queue<Runnable> pendingRecords = new ArrayDeque<>();
 
-    private CodeHash(JarClasses classes, Set<AbstractInsnNode> skippedFunctions, boolean isSetup) {
-        this.classes = classes;
-        this.isSetup = isSetup;
-        this.skippedFunctions = skippedFunctions;
-    }
-
-    /**
-     * Hashes the arguments of a call.
-     *
-     * @param setup the hash of the setup code, which is included if that code can affect the arguments
-     */
-    static int ofArguments(JarClasses classes, Call call, IntSupplier setup) {
-        CodeHash code = new CodeHash(classes, Set.of(), false);
-        Sources arguments = classes.sources(call.caller()).of(call.instruction());
-        code.addSources(call.caller(), arguments);
-        code.addBodies();
-        if (code.usesSetup || !arguments.isComplete()) {
-            code.add(setup.getAsInt());
-        }
-        return (int) code.hash.getValue();
-    }
+    private final Map<Member, Integer> methods = new HashMap<>();
+    private final Set<String> usedClasses;
+    private final Set<String> createdClasses = new HashSet<>();
+    private final Set<Field> fields = new HashSet<>();
+    /** Whether the code may reach something that was not hashed. */
+    private boolean isIncomplete;
 
     /**
-     * Hashes the setup code of a job: the given methods and the initializers of their classes.
+     * Creates an empty hash.
      *
-     * @param calls the API calls whose functions are hashed separately
+     * @param maxMethods the number of methods after which only those of the job's own classes are followed
+     * @param coveredClasses the classes whose declaration and initialization are hashed elsewhere
      */
-    static int ofSetup(JarClasses classes, List<Member> definitions, List<Call> calls) {
-        Set<AbstractInsnNode> functions = new HashSet<>();
-        for (Call call : calls) {
-            String method = ((MethodInsnNode) call.instruction()).name;
-            classes.sources(call.caller()).of(call.instruction()).instructions().stream()
-                    .filter(instruction -> createsFunction(classes, instruction, method))
-                    .forEach(functions::add);
-        }
-        CodeHash code = new CodeHash(classes, functions, true);
-        for (Member definition : definitions) {
-            code.number(definition);
-            code.addInitializers(definition.owner());
-        }
-        code.addBodies();
-        return (int) code.hash.getValue();
+    CodeHash(JobHashes job, int maxMethods, Set<String> coveredClasses) {
+        this.job = job;
+        this.classes = job.classes();
+        this.maxMethods = maxMethods;
+        this.usedClasses = new HashSet<>(coveredClasses);
     }
 
-    /** Returns whether an instruction creates a function that an API method takes. */
-    private static boolean createsFunction(JarClasses classes, AbstractInsnNode instruction, String method) {
-        if (instruction instanceof InvokeDynamicInsnNode lambda) {
-            String type = Type.getReturnType(lambda.desc).getInternalName();
-            return type.startsWith(API_FUNCTIONS)
-                    || (type.equals("java/util/function/UnaryOperator") && method.matches("aggregate|orderBy"));
+    /** Returns the hash. It includes {@code rest} if the code may reach something that was not hashed. */
+    long finish(LongSupplier rest) {
+        while (!pending.isEmpty()) {
+            pending.remove().run();
         }
-        return instruction.getOpcode() == Opcodes.NEW
-                && classes.type(((TypeInsnNode) instruction).desc).stream()
-                        .flatMap(type -> type.interfaces.stream())
-                        .anyMatch(name -> name.startsWith(API_FUNCTIONS));
+        long own = hash.getValue();
+        while (!pending.isEmpty() || !pendingRecords.isEmpty()) {
+            (pending.isEmpty() ? pendingRecords : pending).remove().run();
+        }
+        add(positions, isIncomplete ? rest.getAsLong() : 0);
+        return own << Integer.SIZE | hash.getValue();
     }
 
-    private void addBodies() {
-        for (int i = 0; i < Math.min(methods.size(), MAX_METHODS); i++) {
-            addBody(methods.get(i).method());
+    /** Returns the part of a hash that depends only on the code that the instructions name. */
+    static long ownPart(long hash) {
+        return hash >>> Integer.SIZE;
+    }
+
+    /** Adds some instructions of a method. Variables are renumbered, so that other variables do not matter. */
+    void addPart(Member member, List<AbstractInsnNode> part) {
+        OperandSources flow = classes.sources(member);
+        int parameters = Type.getArgumentsAndReturnSizes(member.method().desc) >> 2;
+        int firstLocal = parameters - ((member.method().access & Opcodes.ACC_STATIC) == 0 ? 0 : 1);
+        Map<Integer, Integer> locals = new HashMap<>();
+        for (AbstractInsnNode instruction : part) {
+            positions = 1_000_003 * positions + flow.position(instruction);
+            addInstruction(
+                    instruction,
+                    flow::position,
+                    slot -> slot < firstLocal ? slot : locals.computeIfAbsent(slot, unused -> -1 - locals.size()));
         }
     }
 
-    private void addSources(Member member, Sources sources) {
-        sources.instructions().forEach(source -> add(source, member.method().instructions));
+    /** Adds the effects of a method. The values that it computes for operators and constants are hashed by their users. */
+    private void addEffects(Member member) {
+        OperandSources flow = classes.sources(member);
+        addPart(member, flow.effects(job.operatorCalls(), classes::implementsApi));
+        addHandlers(member.method(), flow::position);
+        for (AbstractInsnNode instruction : member.method().instructions) {
+            if (instruction instanceof FieldInsnNode field) {
+                addClass(field.owner); // Reading a field can run the initializer of its class.
+            }
+        }
     }
 
-    private void addBody(MethodNode method) {
-        InsnList body = method.instructions;
+    private void addBody(Member member) {
+        MethodNode method = member.method();
         add("method", method.desc);
-        body.forEach(instruction -> add(instruction, body));
-        for (TryCatchBlockNode block : method.tryCatchBlocks) {
-            add("catch", String.valueOf(block.type), targets(body, List.of(block.start, block.end, block.handler)));
+        isIncomplete |= (method.access & Opcodes.ACC_NATIVE) != 0;
+        if (job.addsOperators(member)) {
+            addEffects(member);
+        } else {
+            InsnList body = method.instructions;
+            body.forEach(instruction -> addInstruction(instruction, body::indexOf, slot -> slot));
+            addHandlers(method, body::indexOf);
         }
     }
 
-    private void add(AbstractInsnNode instruction, InsnList body) {
-        add(instruction.getOpcode());
-        if (skippedFunctions.contains(instruction)) {
-            return;
+    private void addHandlers(MethodNode method, Function<LabelNode, Integer> position) {
+        for (TryCatchBlockNode block : method.tryCatchBlocks) {
+            add("catch", String.valueOf(block.type), targets(position, List.of(block.start, block.end, block.handler)));
         }
+    }
+
+    private void addInstruction(
+            AbstractInsnNode instruction, Function<LabelNode, Integer> position, IntUnaryOperator variables) {
+        add(instruction.getOpcode());
         if (instruction instanceof MethodInsnNode call) {
-            addMethod(call.owner, call.name, call.desc);
+            addReference(call.owner, call.name, call.desc);
         } else if (instruction instanceof InvokeDynamicInsnNode dynamic) {
             add(dynamic.name, dynamic.desc);
+            addConstant(dynamic.bsm);
             List.of(dynamic.bsmArgs).forEach(this::addConstant);
+            classes.type(Type.getReturnType(dynamic.desc).getInternalName()).ifPresent(this::addObject);
         } else if (instruction instanceof FieldInsnNode field) {
-            addField(field);
+            addField(field.owner, field.name);
         } else if (instruction instanceof TypeInsnNode type) {
-            add(type.desc);
+            addConstant(Type.getObjectType(type.desc));
             if (type.getOpcode() == Opcodes.NEW) {
-                classes.type(type.desc).ifPresent(this::addOverrides);
+                classes.type(type.desc).ifPresent(this::addObject);
             }
         } else if (instruction instanceof LdcInsnNode constant) {
             addConstant(constant.cst);
@@ -164,126 +179,147 @@ final class CodeHash {
         } else if (instruction instanceof IntInsnNode number) {
             add(number.operand);
         } else if (instruction instanceof VarInsnNode variable) {
-            add(variable.var);
+            add(variables.applyAsInt(variable.var));
         } else if (instruction instanceof IincInsnNode increment) {
-            add(increment.var, increment.incr);
+            add(variables.applyAsInt(increment.var), increment.incr);
         } else if (instruction instanceof JumpInsnNode jump) {
-            add(body.indexOf(jump.label));
+            add(position.apply(jump.label));
         } else if (instruction instanceof TableSwitchInsnNode table) {
-            add(table.min, targets(body, table.labels), body.indexOf(table.dflt));
+            add(table.min, targets(position, table.labels), position.apply(table.dflt));
         } else if (instruction instanceof LookupSwitchInsnNode lookup) {
-            add(lookup.keys, targets(body, lookup.labels), body.indexOf(lookup.dflt));
+            add(lookup.keys, targets(position, lookup.labels), position.apply(lookup.dflt));
         }
     }
 
-    private static List<Integer> targets(InsnList body, List<LabelNode> labels) {
-        return labels.stream().map(body::indexOf).toList();
+    private static List<Integer> targets(Function<LabelNode, Integer> position, List<LabelNode> labels) {
+        return labels.stream().map(position).toList();
     }
 
     private void addConstant(Object constant) {
         if (constant instanceof Handle handle) {
-            addMethod(handle.getOwner(), handle.getName(), handle.getDesc());
+            add(handle.getTag());
+            addReference(handle.getOwner(), handle.getName(), handle.getDesc());
+            if (handle.getTag() == Opcodes.H_NEWINVOKESPECIAL) {
+                classes.type(handle.getOwner()).ifPresent(this::addObject);
+            }
         } else {
-            add(constant);
-            if (constant instanceof Type type && type.getSort() == Type.OBJECT && !isSetup) {
-                addRecord(type.getDescriptor());
+            add(constant.getClass().getName(), constant);
+            isIncomplete |= constant instanceof ConstantDynamic;
+            if (constant instanceof Type type && type.getSort() != Type.METHOD) {
+                addClasses(type.getDescriptor());
             }
         }
     }
 
-    /** Adds the constructors of the records that a descriptor names, which readers and aggregations call by reflection. */
-    private void addRecord(String descriptor) {
-        for (MatchResult found : CLASS_NAME.matcher(descriptor).results().toList()) {
-            String name = found.group(1);
-            classes.type(name)
-                    .filter(type -> type.recordComponents != null && fields.add(name))
-                    .ifPresent(type -> {
-                        initializers(type)
-                                .filter(member -> member.method().name.equals("<init>"))
-                                .forEach(this::number);
-                        type.recordComponents.forEach(
-                                part -> addRecord(part.signature == null ? part.descriptor : part.signature));
-                    });
+    /** Adds a reference to a method. A lambda is identified only by its body, because edits renumber lambdas. */
+    private void addReference(String owner, String name, String descriptor) {
+        List<Member> found = classes.methods(owner, name, descriptor);
+        if (found.stream().noneMatch(Member::isLambda)) {
+            add(owner, name, descriptor);
+        }
+        found.forEach(this::addMethod);
+        addClass(owner);
+        isIncomplete |= classes.type(owner).isEmpty()
+                && !TRANSPARENT.matcher(owner + "." + name).matches();
+    }
+
+    void addMethod(Member member) {
+        if (!methods.containsKey(member)) {
+            if (methods.size() >= maxMethods && !job.isOwn(member.owner().name)) {
+                isIncomplete = true;
+                return;
+            }
+            methods.put(member, methods.size());
+            pending.add(() -> addBody(member));
+        }
+        add(Objects.requireNonNull(methods.get(member)));
+    }
+
+    private void addClasses(String descriptor) {
+        CLASS_NAME.matcher(descriptor).results().forEach(name -> addClass(name.group(1)));
+    }
+
+    /** Adds the declaration of a class that the code uses, with its annotations, and the effects of its initializer. */
+    private void addClass(String name) {
+        if (maxMethods == 0 || !usedClasses.add(name)) {
+            return;
+        }
+        classes.type(name)
+                .ifPresent(type -> (isRecord(type) ? pendingRecords : pending).add(() -> addDeclaration(type)));
+    }
+
+    private void addDeclaration(ClassNode type) {
+        hash.update(classes.declaration(type, false));
+        JarClasses.supertypes(type).forEach(this::addClass);
+        initializer(type).ifPresent(job.isOwn(type.name) ? this::addEffects : this::addMethod);
+        if (isRecord(type)) {
+            addReflectiveObject(type);
         }
     }
 
-    /** Adds a reference to a method. A method of the jar is identified by its body, which is hashed later. */
-    private void addMethod(String owner, String name, String descriptor) {
-        classes.method(owner, name, descriptor)
-                .filter(member -> member.method().instructions.size() > 0)
-                .ifPresentOrElse(member -> add(number(member)), () -> add(owner, name, descriptor));
+    private static boolean isRecord(ClassNode type) {
+        return "java/lang/Record".equals(type.superName);
     }
 
-    private int number(Member member) {
-        return numbers.computeIfAbsent(member, found -> {
-            methods.add(found);
-            return methods.size();
-        });
+    private static Optional<Member> initializer(ClassNode type) {
+        return Member.all(type)
+                .filter(member -> member.method().name.equals("<clinit>"))
+                .findFirst();
     }
 
     /** Adds the methods of a created object that can be called through a supertype, as those of an operator are. */
-    private void addOverrides(ClassNode type) {
-        if (!type.interfaces.isEmpty() || classes.type(type.superName).isPresent()) {
-            type.methods.stream()
-                    .filter(method -> (method.access & (Opcodes.ACC_PRIVATE | Opcodes.ACC_STATIC)) == 0)
-                    .sorted(Comparator.comparing(method -> method.name + method.desc))
-                    .forEach(method -> number(new Member(type, method)));
-            classes.type(type.superName).ifPresent(this::addOverrides);
+    private void addObject(ClassNode type) {
+        if (createdClasses.add(type.name)) {
+            addClass(type.name);
+            classes.overrides(type).forEach(this::addReference);
         }
     }
 
-    private void addInitializers(ClassNode type) {
-        initializers(type).forEach(this::number);
-        classes.type(type.superName).ifPresent(this::addInitializers);
+    private void addReference(Member member) {
+        add(member.owner().name, member.method().name);
+        addMethod(member);
     }
 
-    private static Stream<Member> initializers(ClassNode type) {
-        return type.methods.stream()
-                .filter(method -> method.name.startsWith("<"))
-                .map(method -> new Member(type, method));
-    }
-
-    /** Adds a field, and the code that determines its value. */
-    private void addField(FieldInsnNode access) {
-        add(access.owner, access.name);
-        if (fields.size() < MAX_METHODS && fields.add(access.owner + "." + access.name)) {
-            classes.field(access.owner, access.name).ifPresent(this::addValue);
+    /** Adds an object that the framework creates by reflection: the job's definition, or a record. */
+    void addReflectiveObject(ClassNode type) {
+        addObject(type);
+        Set<String> called = new HashSet<>(Set.of("<init>"));
+        for (RecordComponentNode part :
+                Objects.requireNonNullElse(type.recordComponents, List.<RecordComponentNode>of())) {
+            called.add(part.name);
+            addClasses(Objects.requireNonNullElse(part.signature, part.descriptor));
         }
+        Member.all(type).filter(member -> called.contains(member.method().name)).forEach(this::addReference);
     }
 
-    private void addValue(Field field) {
-        int access = field.field().access;
-        boolean isConstant = (access & Opcodes.ACC_FINAL) != 0;
-        int assignments = 0;
-        for (Member initializer : initializers(field.owner()).toList()) {
-            for (AbstractInsnNode instruction : initializer.method().instructions) {
-                if (field.isAssignedBy(instruction)) {
-                    Sources value = classes.sources(initializer).of(instruction);
-                    addSources(initializer, value);
-                    isConstant &= ++assignments == 1 && value.isComplete() && !value.mayBeMutable();
-                }
+    /** Adds all of a class that reflection can find. Its lambdas are added only if its other methods use them. */
+    void addWholeClass(ClassNode type) {
+        hash.update(classes.declaration(type, true));
+        Member.all(type).filter(member -> !member.isLambda()).forEach(this::addMethod);
+    }
+
+    /** Adds a field and, if it is a constant, the code that computes it. Other assignments are effects. */
+    private void addField(String owner, String name) {
+        add(owner, name);
+        classes.field(owner, name).filter(fields::add).ifPresent(field -> {
+            add(String.valueOf(field.field().value));
+            addClass(field.owner().name);
+            if (job.isOwn(field.owner().name)) {
+                initializer(field.owner()).ifPresent(member -> pending.add(() -> addValue(field, member)));
+            }
+        });
+    }
+
+    private void addValue(Field field, Member initializer) {
+        for (AbstractInsnNode instruction : initializer.method().instructions) {
+            if (field.isAssignedBy(instruction)) {
+                addPart(initializer, classes.sources(initializer).of(instruction));
+                addPart(initializer, List.of(instruction));
             }
         }
-        boolean isGlobal = (access & Opcodes.ACC_STATIC) != 0 || (field.owner().access & Opcodes.ACC_ENUM) != 0;
-        if (isGlobal && !isConstant) {
-            initializers(field.owner())
-                    .filter(initializer -> initializer.method().name.equals("<clinit>"))
-                    .forEach(this::number);
-            // The constants of an enum, and the tables of a switch on one, are complete once their class is
-            // initialized.
-            usesSetup |= ((access | field.owner().access) & (Opcodes.ACC_ENUM | Opcodes.ACC_SYNTHETIC)) == 0
-                    || hasMutableState(field.owner());
-        }
     }
 
-    private static boolean hasMutableState(ClassNode type) {
-        return type.fields.stream()
-                .filter(field -> (field.access & (Opcodes.ACC_ENUM | Opcodes.ACC_SYNTHETIC)) == 0)
-                .anyMatch(field ->
-                        (field.access & Opcodes.ACC_FINAL) == 0 || OperandSources.isMutable(Type.getType(field.desc)));
-    }
-
-    private void add(Object... parts) {
+    void add(Object... parts) {
         for (Object part : parts) {
             hash.update(part.toString().getBytes(StandardCharsets.UTF_8));
             hash.update(0);

@@ -1,19 +1,22 @@
 package dev.jangada.worker.code;
 
 import dev.jangada.worker.code.JarClasses.Member;
+import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import org.objectweb.asm.Opcodes;
 import org.objectweb.asm.Type;
 import org.objectweb.asm.tree.AbstractInsnNode;
 import org.objectweb.asm.tree.FieldInsnNode;
 import org.objectweb.asm.tree.InsnList;
-import org.objectweb.asm.tree.InsnNode;
+import org.objectweb.asm.tree.InvokeDynamicInsnNode;
 import org.objectweb.asm.tree.MethodInsnNode;
-import org.objectweb.asm.tree.TypeInsnNode;
+import org.objectweb.asm.tree.MultiANewArrayInsnNode;
 import org.objectweb.asm.tree.analysis.Analyzer;
 import org.objectweb.asm.tree.analysis.AnalyzerException;
 import org.objectweb.asm.tree.analysis.Frame;
@@ -21,8 +24,13 @@ import org.objectweb.asm.tree.analysis.SourceInterpreter;
 import org.objectweb.asm.tree.analysis.SourceValue;
 
 /**
- * Finds the instructions of a method that compute the operands of another instruction, following local variables. For
- * {@code keyBy(key)}, these are the instructions that create the lambda and the values that it captures. Immutable.
+ * The data flow of one method. It finds the instructions that compute the operands of another instruction, following
+ * local variables. For {@code keyBy(key)}, these are the instructions that create the lambda and the values that it
+ * captures. Immutable.
+ *
+ * <p>Data flow does not show everything that affects a value. Any statement can add to a list, or set the default time
+ * zone. An instruction that may do more than compute a value is therefore an <em>effect</em>. So are branches, their
+ * targets, and the creation of an array that could be modified.
  */
 final class OperandSources {
     /** The types whose methods add operators. Their results are data sets, which have operators of their own. */
@@ -30,38 +38,27 @@ final class OperandSources {
             "dev/jangada/api/JobBuilder",
             "dev/jangada/api/DataSet",
             "dev/jangada/api/KeyedDataSet",
-            "dev/jangada/api/Joined",
-            "dev/jangada/api/Iteration");
+            "dev/jangada/api/Joined");
 
-    /** These methods add no operator. Their functions belong to the next grouping. */
-    private static final Set<String> GROUPING_OPTIONS = Set.of("partitionBy", "combine", "totalOrder");
+    /** These methods of builders add no operator. The functions that they take belong to the next grouping. */
+    private static final Set<String> OPTIONS = Set.of("arguments", "partitionBy", "combine", "totalOrder");
 
-    /** The internal names of classes whose objects do not change after they were created. */
-    private static final Pattern IMMUTABLE = Pattern.compile(
-            "java/lang/(String|Class|Boolean|Character|Byte|Short|Integer|Long|Float|Double)|java/math/.*"
-                    + "|java/time/\\w+|java/time/format/DateTimeFormatter|java/util/regex/Pattern|java/util/Locale"
-                    + "|java/nio/charset/Charset|dev/jangada/api/(?!text/).*");
+    /** The methods that only compute an immutable value, as {@code owner.name}. */
+    private static final Pattern PURE =
+            Pattern.compile("java/lang/(String|Math|Boolean|Character|Byte|Short|Integer|Long|Float|Double)"
+                    + "\\.(?!getChars|getBytes|toChars|transform|<init>).*"
+                    + "|(java/math/\\w+|java/time/\\w+|java/time/format/DateTimeFormatter|dev/jangada/tables/\\w+"
+                    + "|dev/jangada/api/(Arguments|Command|type/Type))\\.\\w+"
+                    + "|java/util/regex/Pattern\\.compile|java/util/(List|Set|Map)\\.of");
 
-    /** Stands for a source that the instructions do not show, such as a parameter or the condition of a branch. */
-    private static final AbstractInsnNode UNKNOWN = new InsnNode(Opcodes.NOP);
-
+    private final Member member;
     private final InsnList instructions;
     private final Frame<SourceValue>[] frames;
-
-    /**
-     * The instructions that compute some operands, in their order.
-     *
-     * @param isComplete false if other code can affect the operands: they depend on a parameter, on a branch, or on a
-     *     mutable object in a variable
-     */
-    record Sources(List<AbstractInsnNode> instructions, boolean isComplete) {
-        /** Returns whether the operands may be objects that can change later. */
-        boolean mayBeMutable() {
-            return instructions.stream().anyMatch(OperandSources::yieldsMutableObject);
-        }
-    }
+    private final List<AbstractInsnNode> effects = new ArrayList<>();
+    private final int[] effectsBefore;
 
     OperandSources(Member member) {
+        this.member = member;
         this.instructions = member.method().instructions;
         try {
             this.frames = new Analyzer<>(new Dependencies()).analyze(member.owner().name, member.method());
@@ -69,80 +66,118 @@ final class OperandSources {
             throw new IllegalArgumentException(
                     "the bytecode of " + member.owner().name + "." + member.method().name + " is invalid", e);
         }
-    }
-
-    /** Returns the sources of the operands of a call or of an assignment to a field. */
-    Sources of(AbstractInsnNode instruction) {
-        Set<AbstractInsnNode> sources = new HashSet<>();
-        addOperands(instruction, sources);
-        for (int known = 0; known < sources.size(); ) {
-            known = sources.size();
-            for (AbstractInsnNode other : instructions) {
-                if (initializes(other, sources) && sources.add(other)) {
-                    addOperands(other, sources);
-                }
+        this.effectsBefore = new int[instructions.size()];
+        for (AbstractInsnNode instruction : instructions) {
+            effectsBefore[instructions.indexOf(instruction)] = effects.size();
+            if (isEffect(instruction)) {
+                effects.add(instruction);
             }
         }
-        boolean isComplete = !sources.remove(UNKNOWN);
-        return new Sources(
-                sources.stream()
-                        .sorted(Comparator.comparingInt(instructions::indexOf))
-                        .toList(),
-                isComplete);
     }
 
-    private void addOperands(AbstractInsnNode instruction, Set<AbstractInsnNode> sources) {
-        for (int depth = 1; depth <= operandCount(instruction); depth++) {
-            sources.addAll(operand(instruction, depth));
+    /** Returns whether an instruction calls a method that adds operators. */
+    static boolean addsOperator(AbstractInsnNode instruction) {
+        return instruction instanceof MethodInsnNode call
+                && BUILDERS.contains(call.owner)
+                && !OPTIONS.contains(call.name);
+    }
+
+    /** Returns the number of effects before an instruction. Edits that add no effect leave it unchanged. */
+    int position(AbstractInsnNode instruction) {
+        return effectsBefore[instructions.indexOf(instruction)];
+    }
+
+    /** Returns the instructions that compute the operands of an instruction, in their order. */
+    List<AbstractInsnNode> of(AbstractInsnNode instruction) {
+        Set<AbstractInsnNode> sources = new HashSet<>();
+        addOperands(instruction, operandCount(instruction), sources);
+        return inOrder(sources);
+    }
+
+    /**
+     * Returns the effects, and the instructions that compute their operands, in their order.
+     *
+     * @param operatorCalls the calls whose operands are left out
+     * @param isFunction tells by its name whether the new objects of a class are left out until they are used
+     */
+    List<AbstractInsnNode> effects(Set<AbstractInsnNode> operatorCalls, Predicate<String> isFunction) {
+        Set<AbstractInsnNode> sources = new HashSet<>(effects);
+        for (AbstractInsnNode effect : effects) {
+            boolean createsFunction =
+                    effect instanceof MethodInsnNode call && call.name.equals("<init>") && isFunction.test(call.owner);
+            if (!operatorCalls.contains(effect)) {
+                addOperands(effect, operandCount(effect) - (createsFunction ? 1 : 0), sources);
+            }
         }
+        return inOrder(sources);
     }
 
-    /** Returns the sources of one operand. The top of the stack has depth 1. */
-    private Set<AbstractInsnNode> operand(AbstractInsnNode instruction, int depth) {
-        Frame<SourceValue> frame = frames[instructions.indexOf(instruction)];
-        return frame == null ? Set.of() : frame.getStack(frame.getStackSize() - depth).insns;
+    private List<AbstractInsnNode> inOrder(Collection<AbstractInsnNode> some) {
+        return some.stream()
+                .sorted(Comparator.comparingInt(instructions::indexOf))
+                .toList();
     }
 
-    private static int operandCount(AbstractInsnNode instruction) {
+    private boolean isEffect(AbstractInsnNode instruction) {
         if (instruction instanceof MethodInsnNode call) {
-            return Type.getArgumentCount(call.desc) + (call.getOpcode() == Opcodes.INVOKESTATIC ? 0 : 1);
+            boolean isPure = BUILDERS.contains(call.owner)
+                    ? OPTIONS.contains(call.name)
+                    : PURE.matcher(call.owner + "." + call.name).matches()
+                            && Type.getReturnType(call.desc).getSort() != Type.ARRAY;
+            // Any call can throw, and so decides whether a handler runs.
+            return !isPure || !member.method().tryCatchBlocks.isEmpty();
         }
-        return isArrayStore(instruction) ? 3 : 1;
+        int opcode = instruction.getOpcode();
+        return switch (opcode) {
+            case Opcodes.INVOKEDYNAMIC ->
+                !((InvokeDynamicInsnNode) instruction).bsm.getOwner().startsWith("java/lang/");
+            case Opcodes.PUTSTATIC -> !definesConstant((FieldInsnNode) instruction);
+            // Many API methods take an empty array that tells them a type.
+            case Opcodes.NEWARRAY, Opcodes.ANEWARRAY ->
+                instruction.getPrevious().getOpcode() != Opcodes.ICONST_0;
+            case Opcodes.RETURN -> instruction.getNext() != null;
+            case Opcodes.PUTFIELD, Opcodes.ATHROW, Opcodes.MULTIANEWARRAY, Opcodes.IFNULL, Opcodes.IFNONNULL -> true;
+            default ->
+                instruction.getType() == AbstractInsnNode.LABEL
+                        || isArrayStore(instruction)
+                        || (opcode >= Opcodes.IFEQ && opcode <= Opcodes.ARETURN); // Branches and returns.
+        };
+    }
+
+    /** The value of a final field matters only to the code that reads the field. */
+    private boolean definesConstant(FieldInsnNode store) {
+        return store.owner.equals(member.owner().name)
+                && member.owner().fields.stream()
+                        .anyMatch(field -> field.name.equals(store.name) && (field.access & Opcodes.ACC_FINAL) != 0);
+    }
+
+    /** Adds the sources of the values on top of the stack. */
+    private void addOperands(AbstractInsnNode instruction, int count, Set<AbstractInsnNode> sources) {
+        Frame<SourceValue> frame = frames[instructions.indexOf(instruction)];
+        for (int depth = 1; frame != null && depth <= count; depth++) {
+            sources.addAll(frame.getStack(frame.getStackSize() - depth).insns);
+        }
+    }
+
+    /** Returns the number of operands of an effect. */
+    private static int operandCount(AbstractInsnNode effect) {
+        int opcode = effect.getOpcode();
+        if (effect instanceof MethodInsnNode call) {
+            return Type.getArgumentCount(call.desc) + (opcode == Opcodes.INVOKESTATIC ? 0 : 1);
+        } else if (effect instanceof InvokeDynamicInsnNode call) {
+            return Type.getArgumentCount(call.desc);
+        } else if (effect instanceof MultiANewArrayInsnNode array) {
+            return array.dims;
+        } else if (opcode == Opcodes.PUTFIELD || (opcode >= Opcodes.IF_ICMPEQ && opcode <= Opcodes.IF_ACMPNE)) {
+            return 2;
+        } else if (opcode < 0 || opcode == Opcodes.RETURN || (opcode >= Opcodes.GOTO && opcode <= Opcodes.RET)) {
+            return 0;
+        }
+        return isArrayStore(effect) ? 3 : 1;
     }
 
     private static boolean isArrayStore(AbstractInsnNode instruction) {
         return instruction.getOpcode() >= Opcodes.IASTORE && instruction.getOpcode() <= Opcodes.SASTORE;
-    }
-
-    /** Returns whether an instruction calls the constructor of one of the sources, or stores an element into one. */
-    private boolean initializes(AbstractInsnNode instruction, Set<AbstractInsnNode> sources) {
-        return (isArrayStore(instruction) || (instruction instanceof MethodInsnNode call && call.name.equals("<init>")))
-                && operand(instruction, operandCount(instruction)).stream()
-                        .anyMatch(target -> target != UNKNOWN && sources.contains(target));
-    }
-
-    private static boolean yieldsMutableObject(AbstractInsnNode instruction) {
-        if (instruction instanceof MethodInsnNode call) {
-            boolean isUnmodifiable = call.name.equals("of") && call.owner.matches("java/util/(List|Set|Map)");
-            return !isUnmodifiable && isMutable(Type.getReturnType(call.desc));
-        }
-        if (instruction instanceof FieldInsnNode field) {
-            return isMutable(Type.getType(field.desc));
-        }
-        return switch (instruction.getOpcode()) {
-            case Opcodes.NEW -> isMutable(Type.getObjectType(((TypeInsnNode) instruction).desc));
-            // Many API methods take an empty array that tells them a type.
-            case Opcodes.NEWARRAY, Opcodes.ANEWARRAY ->
-                instruction.getPrevious().getOpcode() != Opcodes.ICONST_0;
-            case Opcodes.MULTIANEWARRAY -> true;
-            default -> false;
-        };
-    }
-
-    /** Returns whether a value of a type may be an object that can change. */
-    static boolean isMutable(Type type) {
-        return type.getSort() >= Type.ARRAY
-                && !IMMUTABLE.matcher(type.getInternalName()).matches();
     }
 
     /** Gives each value the set of all instructions that it depends on. */
@@ -152,20 +187,8 @@ final class OperandSources {
         }
 
         @Override
-        public SourceValue newParameterValue(boolean isInstanceMethod, int local, Type type) {
-            return BUILDERS.contains(type.getInternalName()) ? newValue(type) : unknown(newValue(type));
-        }
-
-        @Override
         public SourceValue copyOperation(AbstractInsnNode instruction, SourceValue value) {
-            boolean canBeChanged = instruction.getOpcode() == Opcodes.ASTORE
-                    && value.insns.stream().anyMatch(OperandSources::yieldsMutableObject);
-            return canBeChanged ? unknown(value) : value;
-        }
-
-        @Override
-        public SourceValue merge(SourceValue first, SourceValue second) {
-            return first.equals(second) ? first : unknown(super.merge(first, second));
+            return with(super.copyOperation(instruction, value), List.of(value));
         }
 
         @Override
@@ -181,14 +204,7 @@ final class OperandSources {
         @Override
         public SourceValue naryOperation(AbstractInsnNode instruction, List<? extends SourceValue> values) {
             SourceValue result = super.naryOperation(instruction, values);
-            boolean addsOperator = instruction instanceof MethodInsnNode call
-                    && BUILDERS.contains(call.owner)
-                    && !GROUPING_OPTIONS.contains(call.name);
-            return addsOperator ? new SourceValue(result.getSize()) : with(result, values);
-        }
-
-        private static SourceValue unknown(SourceValue value) {
-            return with(value, List.of(new SourceValue(1, UNKNOWN)));
+            return addsOperator(instruction) ? new SourceValue(result.getSize()) : with(result, values);
         }
 
         private static SourceValue with(SourceValue result, List<? extends SourceValue> operands) {

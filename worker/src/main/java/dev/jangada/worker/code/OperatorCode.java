@@ -2,10 +2,12 @@ package dev.jangada.worker.code;
 
 import dev.jangada.planner.JobGraph;
 import dev.jangada.planner.graph.CallSite;
-import dev.jangada.planner.graph.CallSite.Instruction;
 import dev.jangada.planner.graph.Node;
 import dev.jangada.planner.graph.SinkNode;
+import dev.jangada.planner.loader.UserClassLoader;
+import dev.jangada.planner.shuffle.Partitioning;
 import dev.jangada.planner.transform.Transform;
+import dev.jangada.protocol.v1.JobCode;
 import dev.jangada.worker.code.JarClasses.Call;
 import java.util.BitSet;
 import java.util.HashMap;
@@ -16,103 +18,95 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 
 /**
- * Compares the code of a job's operators with that of an earlier jar. Operators are numbered as in {@link
+ * Compares the code of a job with that of earlier jars. Operators are numbered as in {@link
  * dev.jangada.planner.physical.StepOperators}.
  *
- * <p>The code of an operator is the code that computes the arguments of its API call, and all code of the same jar that
- * these arguments reach. Other jars are not included.
+ * <p>An operator behaves as before if the following are unchanged:
  *
- * <p>Some arguments also depend on code that data flow does not reveal. A captured list is an example, because any
- * statement can add to it. The code of such an operator includes the job's setup code. That is {@code define}, the
- * initializers of its class, and everything that they reach, except for the functions that they pass to operators.
+ * <ul>
+ *   <li>Its own code, which computes the arguments of its API call, and everything that these arguments reach.
+ *   <li>The job's setup code. That is all that {@code define} and the initializers of its class do, apart from computing
+ *       the arguments of operators. It can affect any operator, for example through a list that a function captures.
+ *   <li>The rest of the jars, if one of these two may reach code or resources that its instructions do not name.
+ * </ul>
  */
 public final class OperatorCode {
-    /** Later operators are not compared. Each step stores four bytes for each operator in the replicated state. */
+    /** Later operators share the last hash. Each step stores eight bytes for each hash in the replicated state. */
     private static final int MAX_OPERATORS = 200;
 
-    private final Map<Class<?>, Optional<JarClasses>> jars = new HashMap<>();
-    private final Map<String, JarClasses> jarsByRoot = new HashMap<>();
-    private final Map<JarClasses, Integer> setupHashes = new HashMap<>();
-    private final List<CallSite> sites;
+    private OperatorCode() {}
 
-    private OperatorCode(List<CallSite> sites) {
-        this.sites = sites;
+    /** Hashes the code of a graph. The hashes are empty if its definition is not in the job's jars. */
+    public static JobCode of(JobGraph graph, Class<?> definition) {
+        if (!(definition.getClassLoader() instanceof UserClassLoader loader)) {
+            return JobCode.getDefaultInstance();
+        }
+        JarClasses classes = new JarClasses(loader);
+        List<Optional<Call>> calls =
+                callSites(graph).stream().map(site -> call(classes, site)).toList();
+        JobHashes job = new JobHashes(
+                classes, definition, calls.stream().flatMap(Optional::stream).toList());
+        Map<Call, Long> known = new HashMap<>();
+        Function<Call, Long> hash = call -> known.computeIfAbsent(call, job::ofArguments);
+        JobCode.Builder code = JobCode.newBuilder().setSetup(job.ofSetup());
+        for (int i = 0; i < calls.size(); i++) {
+            long operator = calls.get(i).map(hash).orElse(0L);
+            if (i < MAX_OPERATORS) {
+                code.addOperators(operator);
+            } else {
+                code.setOperators(MAX_OPERATORS - 1, 31 * code.getOperators(MAX_OPERATORS - 1) + operator);
+            }
+        }
+        return code.build();
     }
 
-    /** Returns a hash of the code of each operator. */
-    public static List<Integer> hashes(JobGraph graph) {
-        OperatorCode code =
-                new OperatorCode(callSites(graph).limit(MAX_OPERATORS).toList());
-        return code.sites.stream().map(code::hash).toList();
+    /** Returns the call that gives an operator its arguments. If it is not known, they are part of the setup code. */
+    private static Optional<Call> call(JarClasses classes, CallSite site) {
+        return site.instruction()
+                .filter(at -> !site.method().equals("iterate")) // Its body consists of operators and setup code.
+                .flatMap(at -> classes.call(at.type().getName().replace('.', '/'), at.method(), at.offset()))
+                .filter(call -> OperandSources.addsOperator(call.instruction()));
     }
 
-    /** Returns the numbers of the operators whose hashes differ. */
-    public static BitSet changed(List<Integer> before, List<Integer> now) {
+    /** Returns the operators of a graph that may behave differently, provided that the setup code is unchanged. */
+    public static BitSet changed(JobGraph graph, JobCode before, JobCode now) {
         BitSet changed = new BitSet();
-        for (int i = 0; i < Math.min(before.size(), now.size()); i++) {
-            changed.set(i, !before.get(i).equals(now.get(i)));
+        int operators = graph.nodes().size() + graph.sinks().size();
+        for (int i = 0; i < operators; i++) {
+            changed.set(i, hash(before, i) != hash(now, i));
         }
         return changed;
     }
 
-    /** Returns the API call that created an operator. */
-    public static CallSite callSite(JobGraph graph, int operator) {
-        return callSites(graph).skip(operator).findFirst().orElseThrow();
-    }
-
     /**
-     * Returns whether all tasks must run the same version of an operator for their results to fit together. That holds
-     * for the key functions of groupings, joins and sorts, and for the formats of outputs.
+     * Returns whether results of the old and the new version of an operator do not fit together. That holds if its own
+     * code has changed, and it computes the keys or the partitions of a grouping, a join or a sort, or writes an output.
      */
-    public static boolean mustAgreeAcrossTasks(JobGraph graph, int operator) {
-        if (operator >= graph.nodes().size()) {
+    public static boolean isIncompatible(JobGraph graph, int operator, JobCode before, JobCode now) {
+        if (CodeHash.ownPart(hash(before, operator)) == CodeHash.ownPart(hash(now, operator))) {
+            return false;
+        } else if (operator >= graph.nodes().size()) {
             return true;
         }
         Node node = graph.nodes().get(operator);
         boolean computesKeys = node instanceof Node.Transformed step
                 && (step.transform() instanceof Transform.ToPairs || step.transform() instanceof Transform.KeyBy)
                 && !graph.callSite(node).method().equals("map");
-        return computesKeys || !graph.sortKey(node).isEmpty();
+        boolean computesPartitions = node instanceof Node.Grouping grouping
+                && grouping.spec().partitioning() instanceof Partitioning.ByFunction;
+        return computesKeys || computesPartitions || !graph.sortKey(node).isEmpty();
     }
 
-    private static Stream<CallSite> callSites(JobGraph graph) {
+    private static long hash(JobCode code, int operator) {
+        int index = Math.min(operator, code.getOperatorsCount() - 1);
+        return index < 0 ? 0 : code.getOperators(index);
+    }
+
+    /** Returns the API call that created each operator. */
+    public static List<CallSite> callSites(JobGraph graph) {
         return Stream.concat(
-                graph.nodes().stream().map(graph::callSite),
-                graph.sinks().stream().map(SinkNode::callSite));
-    }
-
-    private int hash(CallSite site) {
-        return operatorCall(site)
-                .flatMap(at -> jar(at).flatMap(jar ->
-                        call(jar, at).map(call -> CodeHash.ofArguments(jar, call, () -> setupHash(jar)))))
-                .orElse(0);
-    }
-
-    /** Returns empty for a loop, whose body consists of operators and setup code. */
-    private static Optional<Instruction> operatorCall(CallSite site) {
-        return site.instruction().filter(instruction -> !site.method().equals("iterate"));
-    }
-
-    private int setupHash(JarClasses jar) {
-        return setupHashes.computeIfAbsent(
-                jar,
-                key -> CodeHash.ofSetup(
-                        jar,
-                        calls(jar, CallSite::outermostCall).map(Call::caller).toList(),
-                        calls(jar, OperatorCode::operatorCall).toList()));
-    }
-
-    private Stream<Call> calls(JarClasses jar, Function<CallSite, Optional<Instruction>> position) {
-        return sites.stream().flatMap(site -> position.apply(site).stream()).flatMap(at -> call(jar, at).stream());
-    }
-
-    private static Optional<Call> call(JarClasses jar, Instruction at) {
-        return jar.call(at.type().getName().replace('.', '/'), at.method(), at.offset());
-    }
-
-    private Optional<JarClasses> jar(Instruction at) {
-        return jars.computeIfAbsent(
-                at.type(),
-                type -> JarClasses.around(type).map(jar -> jarsByRoot.computeIfAbsent(jar.root(), root -> jar)));
+                        graph.nodes().stream().map(graph::callSite),
+                        graph.sinks().stream().map(SinkNode::callSite))
+                .toList();
     }
 }

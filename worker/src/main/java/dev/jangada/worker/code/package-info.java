@@ -1,7 +1,7 @@
 /**
  * Detects which functions of a job have changed, by hashing their bytecode.
  *
- * <p>The classes here read class files. They never load or run user code.
+ * <p>The classes here read class files. They never run user code.
  */
 @NullMarked
 package dev.jangada.worker.code;

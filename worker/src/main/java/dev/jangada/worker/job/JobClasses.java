@@ -11,16 +11,20 @@ import dev.jangada.planner.loader.UserClassLoader;
 import dev.jangada.protocol.JobRequests;
 import dev.jangada.protocol.v1.Argument;
 import dev.jangada.protocol.v1.AttemptRef;
+import dev.jangada.protocol.v1.JobCode;
 import dev.jangada.protocol.v1.JobDescription;
 import dev.jangada.protocol.v1.JobRequest;
 import dev.jangada.protocol.v1.OutputTarget;
 import dev.jangada.worker.attempt.TaskHistory;
+import dev.jangada.worker.code.CommandFiles;
+import dev.jangada.worker.code.OperatorCode;
 import java.io.Closeable;
 import java.io.IOException;
 import java.sql.Driver;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.ServiceConfigurationError;
@@ -99,6 +103,18 @@ public final class JobClasses implements Closeable {
         } catch (ServiceConfigurationError | LinkageError e) {
             LOG.debug("a driver among the job's classes cannot be loaded: {}", e.toString());
         }
+    }
+
+    /** Hashes the code of a graph that {@link #graph} has built, so that a resume can tell what has changed. */
+    public JobCode code(JobGraph graph, JobRequest request) {
+        JobCode code = JobPaths.jarCount(request) > 0 ? OperatorCode.of(graph, loaded()) : JobCode.getDefaultInstance();
+        return code.toBuilder()
+                .setCommandFiles(CommandFiles.hash(request.getArgumentsList()))
+                .build();
+    }
+
+    private synchronized Class<?> loaded() {
+        return Objects.requireNonNull(definition);
     }
 
     /** Returns the processes that the job has started. They are killed when this object is closed. */

@@ -8,7 +8,6 @@ import dev.jangada.planner.physical.MapBranch;
 import dev.jangada.planner.physical.StepOperators;
 import dev.jangada.protocol.v1.InputState;
 import dev.jangada.protocol.v1.JobDescription;
-import dev.jangada.protocol.v1.JobRequest;
 import dev.jangada.protocol.v1.PlannerPaths;
 import dev.jangada.protocol.v1.PlannerState;
 import dev.jangada.storage.HostName;
@@ -16,10 +15,10 @@ import dev.jangada.storage.InputFile;
 import dev.jangada.storage.StorageException;
 import dev.jangada.storage.fingerprint.InputFingerprint;
 import dev.jangada.storage.routing.Storages;
-import dev.jangada.worker.code.OperatorCode;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.BitSet;
 import java.util.List;
 import java.util.Optional;
@@ -61,6 +60,7 @@ public record PathFingerprints(PlannerPaths paths) {
                     .map(address -> listing.dataSets().get(address.name()))
                     .ifPresent(version -> paths.putDataSets(index, version.id()));
         }
+        listing.dataSets().forEach((name, version) -> paths.putDataSetVersions(name, version.id()));
         listing.byName().forEach((name, files) -> paths.putInputStates(name, state(files)));
         return new PathFingerprints(paths.build());
     }
@@ -85,27 +85,42 @@ public record PathFingerprints(PlannerPaths paths) {
     }
 
     /** Returns a copy that records the job's graph and code for a later resume, unless they are recorded already. */
-    public PathFingerprints withGraph(JobGraph graph, JobRequest request) {
+    public PathFingerprints withGraph(JobGraph graph, JobRuntime job) {
         if (paths.getOperatorsCount() > 0) {
             return this;
         }
-        boolean canGetNewCode = JobPaths.jarCount(request) > 0;
         return new PathFingerprints(paths.toBuilder()
                 .addAllOperators(GraphSignature.of(graph))
-                .addAllCode(canGetNewCode ? OperatorCode.hashes(graph) : List.of())
+                .setSubmission(GraphSignature.ofSubmission(graph))
+                .setCode(job.classes().code(graph, job.request()))
                 .build());
     }
 
-    /** Returns a copy that records which operators a step runs and which inputs it reads, for a later resume. */
-    public PathFingerprints withStep(StepOperators operators, List<MapBranch> branches) {
-        BitSet ran = BitSet.valueOf(paths.getRanOperators().toByteArray());
-        operators.branches().forEach(branch -> branch.forEach(ran::set));
-        operators.reduce().forEach(ran::set);
-        PlannerPaths.Builder next = paths.toBuilder().setRanOperators(ByteString.copyFrom(ran.toByteArray()));
+    /**
+     * Returns a copy that records which operators a step runs and which inputs it reads, for a later resume.
+     *
+     * @param step the number of the step, as users see it
+     */
+    public PathFingerprints withStep(int step, JobGraph graph, StepOperators operators, List<MapBranch> branches) {
+        int[] first = Arrays.copyOf(
+                paths.getFirstStepsList().stream().mapToInt(number -> number).toArray(),
+                graph.nodes().size() + graph.sinks().size());
+        BitSet ran = new BitSet();
+        operators.all().forEach(ran::set);
+        for (int operator = first.length - 1; operator >= 0; operator--) {
+            if (ran.get(operator) && first[operator] == 0) {
+                first[operator] = step;
+                if (operator < graph.nodes().size()) { // A step does not list the data sets that a merge join reads.
+                    graph.nodes().get(operator).inputs().forEach(input -> ran.set(graph.number(input)));
+                }
+            }
+        }
+        PlannerPaths.Builder next = paths.toBuilder().clearFirstSteps();
+        Arrays.stream(first).forEach(next::addFirstSteps);
         paths.getInputStatesMap().keySet().stream()
-                .filter(name -> !paths.getReadInputsList().contains(name)
-                        && branches.stream().anyMatch(branch -> branch.reads(name)))
-                .forEach(next::addReadInputs);
+                .filter(name ->
+                        !paths.containsReadInputs(name) && branches.stream().anyMatch(branch -> branch.reads(name)))
+                .forEach(name -> next.putReadInputs(name, step));
         return new PathFingerprints(next.build());
     }
 

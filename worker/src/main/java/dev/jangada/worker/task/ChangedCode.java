@@ -1,52 +1,59 @@
 package dev.jangada.worker.task;
 
-import dev.jangada.api.error.JobDefinitionException;
 import dev.jangada.planner.JobGraph;
+import dev.jangada.planner.graph.BroadcastValue;
+import dev.jangada.planner.graph.CallSite;
+import dev.jangada.planner.physical.StepOperators;
+import dev.jangada.protocol.v1.JobCode;
+import dev.jangada.protocol.v1.WorkChange;
 import dev.jangada.worker.code.OperatorCode;
-import java.util.Arrays;
+import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.List;
-import java.util.stream.Collectors;
+import java.util.Optional;
 
 /**
- * Decides whether a job may keep results of code that has changed.
+ * Finds the steps that new code affects, given that it builds the same graph as the old code.
  *
- * <p>It may only if the change can be the fix for its failure: the operator still has to run in the step that failed, and
- * its tasks need not agree with each other.
- *
- * @param inFinishedSteps the operators that ran in the finished steps that are kept
- * @param inFinishedTasks the operators that ran in the kept tasks of the current step
- * @param fixable the operators of the unfinished tasks of a step that has failed
+ * @param firstSteps the first step that runs each operator, or 0 if no step that has been planned does
  * @param step the number of the current step, as users see it
+ * @param current the operators of the current step, if it is planned
  */
-record ChangedCode(BitSet inFinishedSteps, BitSet inFinishedTasks, BitSet fixable, int step) {
-    private static final int MAX_OTHERS_NAMED = 5;
-
-    /**
-     * Checks that the results remain valid if the given operators change.
-     *
-     * @throws JobDefinitionException if the results cannot be kept
-     */
-    void check(JobGraph graph, BitSet changed) {
-        int[] invalid = changed.stream()
-                .filter(operator -> inFinishedSteps.get(operator) || inFinishedTasks.get(operator))
-                .filter(operator -> !fixable.get(operator) || OperatorCode.mustAgreeAcrossTasks(graph, operator))
-                .toArray();
-        if (invalid.length == 0) {
-            return;
+record ChangedCode(JobGraph graph, List<Integer> firstSteps, int step, Optional<StepOperators> current) {
+    List<WorkChange> between(JobCode before, JobCode now) {
+        List<WorkChange> changes = new ArrayList<>();
+        if (before.getSetup() != now.getSetup()) {
+            changes.add(change(1, false, "the setup code, such as define or a static initializer, has changed"));
         }
-        boolean needsEarlierStep = Arrays.stream(invalid).anyMatch(inFinishedSteps::get);
-        List<String> names = Arrays.stream(invalid)
-                .mapToObj(operator -> OperatorCode.callSite(graph, operator).toString())
-                .distinct()
-                .toList();
-        String others = names.stream().skip(1).limit(MAX_OTHERS_NAMED).collect(Collectors.joining(", "));
-        throw new JobDefinitionException("the code of " + names.get(0)
-                + " has changed, or the setup code that prepares its values, such as define or a static initializer."
-                + (others.isEmpty() ? "" : " This also affects " + others)
-                + (names.size() > 1 + MAX_OTHERS_NAMED ? " and others." : others.isEmpty() ? "" : ".")
-                + " Finished tasks have run the old code: use --from-step "
-                + (needsEarlierStep ? 1 : step)
-                + " to compute their results again, or --keep-results if the new code gives the same results");
+        if (before.getCommandFiles() != now.getCommandFiles()) {
+            changes.add(change(1, false, "a file that a command names has changed"));
+        }
+        BitSet changed = OperatorCode.changed(graph, before, now);
+        if (!changed.isEmpty()
+                && graph.broadcastValues().stream().anyMatch(BroadcastValue.JobStore.class::isInstance)) {
+            // Even a failed attempt may have created an entry, and only a job that starts again loses its entries.
+            changes.add(change(1, false, "the write-once store may have entries of code that has changed"));
+        }
+        List<CallSite> sites = OperatorCode.callSites(graph);
+        changed.stream()
+                .filter(operator -> operator < firstSteps.size() && firstSteps.get(operator) > 0)
+                .forEach(operator -> changes.add(change(
+                                firstSteps.get(operator),
+                                OperatorCode.isIncompatible(graph, operator, before, now),
+                                "the code of " + sites.get(operator) + ", or something that it uses, has changed")
+                        .toBuilder()
+                        .setOfReduces(firstSteps.get(operator) == step
+                                && current.filter(all -> all.isOnlyInReduce(operator))
+                                        .isPresent())
+                        .build()));
+        return changes;
+    }
+
+    static WorkChange change(int step, boolean isIncompatible, String reason) {
+        return WorkChange.newBuilder()
+                .setStep(step)
+                .setIncompatible(isIncompatible)
+                .setReason(reason)
+                .build();
     }
 }

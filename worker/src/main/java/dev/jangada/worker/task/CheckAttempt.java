@@ -9,18 +9,21 @@ import dev.jangada.planner.GraphSignature;
 import dev.jangada.planner.JobGraph;
 import dev.jangada.planner.physical.PlanCursor;
 import dev.jangada.planner.physical.StepOperators;
+import dev.jangada.protocol.JobRequests;
 import dev.jangada.protocol.v1.AttemptOutcome;
+import dev.jangada.protocol.v1.CheckOutcome;
 import dev.jangada.protocol.v1.CheckedInputs;
 import dev.jangada.protocol.v1.FinishedWork;
 import dev.jangada.protocol.v1.InputState;
+import dev.jangada.protocol.v1.JobCode;
 import dev.jangada.protocol.v1.PlannerPaths;
 import dev.jangada.protocol.v1.RepairedFile;
+import dev.jangada.protocol.v1.WorkChange;
+import dev.jangada.protocol.v1.WorkerOptions;
 import dev.jangada.storage.FileVersion;
 import dev.jangada.storage.InputFile;
 import dev.jangada.storage.OutputArea;
-import dev.jangada.storage.StorageException;
 import dev.jangada.worker.attempt.AttemptControl;
-import dev.jangada.worker.code.OperatorCode;
 import dev.jangada.worker.job.JobInputs;
 import dev.jangada.worker.job.JobRuntime;
 import dev.jangada.worker.job.PathFingerprints;
@@ -28,19 +31,24 @@ import dev.jangada.worker.job.StepPlan;
 import dev.jangada.worker.job.UnsharedPathException;
 import java.io.IOException;
 import java.util.ArrayList;
-import java.util.BitSet;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Runs a check task, which compares the current code and inputs of a suspended job with its finished work. It writes
- * nothing. A permanent failure refuses the request to resume the job.
+ * nothing. The masters decide from the changes that it reports what the job keeps. A permanent failure refuses the
+ * request to resume the job.
  */
 final class CheckAttempt {
+    /** The result must fit into the replicated state. */
+    private static final int MAX_REPAIRED_BYTES = 512 << 10;
+
     private final JobRuntime job;
     private final FinishedWork kept;
     private final AttemptControl control;
@@ -48,149 +56,157 @@ final class CheckAttempt {
     /** What the planners recorded up to the current step. It is empty if the job is at its beginning. */
     private final PlannerPaths planned;
 
+    private final List<WorkChange> changes = new ArrayList<>();
+
     CheckAttempt(JobRuntime job, FinishedWork kept, AttemptControl control) {
         this.control = control;
         this.job = job;
         this.kept = kept;
         this.before = job.checkedInputs();
-        this.planned = paths(kept.getLatest());
-    }
-
-    private static PlannerPaths paths(ByteString bytes) {
-        return PathFingerprints.in(bytes).map(PathFingerprints::paths).orElse(PlannerPaths.getDefaultInstance());
+        this.planned = PathFingerprints.in(kept.getLatest())
+                .map(PathFingerprints::paths)
+                .orElse(PlannerPaths.getDefaultInstance());
     }
 
     AttemptOutcome run(JobGraph graph) throws IOException, TaskException {
-        boolean keepsWork = kept.getKeepsPlan() || !kept.getFrom().isEmpty();
-        checkGraph(graph, keepsWork);
+        checkArtifacts();
         if (job.description().hasPlan() && !job.output().area().isPrepared()) {
             throw new UnsharedPathException(
                     "worker " + job.context().worker().getWorker()
                             + " does not see the job's staging directory: mount it there or, if it was deleted, run the job again",
                     null);
         }
+        JobCode code = job.classes().code(graph, job.request());
+        compareCode(graph, code);
         JobInputs inputs = JobInputs.of(
                 job.request(), graph.inputNames(), PlanCursor.START, job.paths().storage());
-        JobInputs.Listing listing = inputs.list();
-        CheckedInputs checked = keepsWork
-                ? checkInputs(inputs, listing)
-                : CheckedInputs.newBuilder()
+        CheckOutcome.Builder outcome = CheckOutcome.newBuilder()
+                .setInputs(compareInputs(inputs).setCode(code).build().toByteString())
+                .setFreshInputs(CheckedInputs.newBuilder()
                         .setGeneration(before.getGeneration() + 1)
-                        .build();
-        if (keepsWork && kept.getChangesCode()) {
-            checked =
-                    checked.toBuilder().clearCode().addAllCode(checkCode(graph)).build();
-        }
-        return AttemptOutcome.newBuilder().setChecked(checked.toByteString()).build();
+                        .build()
+                        .toByteString());
+        // Later changes do not matter, because the job continues before the first one that it heeds.
+        changes.sort(Comparator.comparingInt(WorkChange::getStep).thenComparing(WorkChange::getOfReduces));
+        Stream.concat(
+                        changes.stream().limit(1),
+                        changes.stream().filter(WorkChange::getIncompatible).limit(1))
+                .distinct()
+                .forEach(outcome::addChanges);
+        return AttemptOutcome.newBuilder().setChecked(outcome).build();
     }
 
-    /** Returns the hashes of the new code, after checking that the kept results remain valid with it. */
-    private List<Integer> checkCode(JobGraph graph) throws IOException, TaskException {
-        List<Integer> now = OperatorCode.hashes(graph);
-        BitSet changed =
-                OperatorCode.changed(before.getCodeCount() > 0 ? before.getCodeList() : planned.getCodeList(), now);
-        if (changed.isEmpty() || kept.getKeepResults()) {
-            return now;
-        }
-        BitSet finished = new BitSet();
-        BitSet fixable = new BitSet();
-        Optional<StepPlan> plan = Optional.of(kept)
-                .filter(FinishedWork::getKeepsPlan)
-                .map(work -> StepPlan.decode(work.getLatest()))
-                .filter(step -> !step.isWhole()); // A single task leaves nothing to keep.
-        if (plan.isPresent()) {
-            StepOperators step = graph.operators(plan.get().position());
-            finished = operators(step, kept.getCommittedSplitsList(), kept.getKeepsReduces());
-            fixable = kept.getHasFailed() ? operators(step, kept.getOpenSplitsList(), true) : fixable;
-        }
-        BitSet earlier = BitSet.valueOf(paths(kept.getFrom()).getRanOperators().toByteArray());
-        new ChangedCode(earlier, finished, fixable, kept.getStepNumber()).check(graph, changed);
-        return now;
-    }
-
-    /** Returns the operators of some map tasks, and optionally those of the reduce tasks. */
-    private BitSet operators(StepOperators step, List<ByteString> splits, boolean includesReduce)
-            throws IOException, TaskException {
-        BitSet operators = new BitSet();
-        OutputArea area = job.output().area();
-        for (ByteString split : splits) {
-            control.check();
-            int branch = step.branches().size() == 1
-                    ? 0
-                    : SplitStore.resolve(split.toByteArray(), area).source();
-            step.branches().get(branch).forEach(operators::set);
-        }
-        if (includesReduce) {
-            step.reduce().forEach(operators::set);
-        }
-        return operators;
-    }
-
-    private void checkGraph(JobGraph graph, boolean keepsWork) {
-        if (planned.getOperatorsCount() > 0) {
-            GraphSignature.difference(graph, planned.getOperatorsList()).ifPresent(difference -> {
-                throw new JobDefinitionException("the new code builds a different job: " + difference
-                        + "; a resume cannot change the operators, even with --from-step:"
-                        + " change only the code inside functions, or run it as a new job");
-            });
-        } else if (kept.getChangesCode()
-                && (keepsWork || job.request().getOutput().hasDataSet())) {
-            // A data set is prepared with the types of the old code, even if no work is kept.
+    /** Nothing compares the contents of shipped files or uploaded inputs, so a request may replace only jars. */
+    private void checkArtifacts() {
+        WorkerOptions options = JobRequests.workerOptions(job.request());
+        List<String> old = kept.getArtifactsList();
+        List<String> now = job.request().getArtifactsList();
+        int oldJars = JobRequests.jarCount(old.size(), options);
+        int jars = JobRequests.jarCount(now.size(), options);
+        if (!old.equals(now)
+                && (oldJars < 1
+                        || jars < 1
+                        || !old.subList(oldJars, old.size()).equals(now.subList(jars, now.size())))) {
             throw new JobDefinitionException(
-                    "the job has no record of its graph to compare the new code with: run it as a new job");
+                    "a resume can replace only jars, and not scripts, shipped files or uploaded inputs: run the job again");
         }
     }
 
-    private CheckedInputs checkInputs(JobInputs inputs, JobInputs.Listing listing) throws IOException, TaskException {
+    private void compareCode(JobGraph graph, JobCode code) {
+        if (planned.getOperatorsCount() == 0) {
+            if (!kept.getArtifactsList().equals(job.request().getArtifactsList())) {
+                // A data set is prepared with the types of the old code, even if no work is kept.
+                refuseIf(job.request().getOutput().hasDataSet(), "the job has no record of its old types");
+                changes.add(ChangedCode.change(1, true, "the job has no record of its old code"));
+            }
+            return;
+        }
+        refuseIf(
+                GraphSignature.ofSubmission(graph) != planned.getSubmission(),
+                "the new code loads or saves other data sets, or has another kind of output");
+        Optional<String> difference = GraphSignature.difference(graph, planned.getOperatorsList());
+        if (difference.isPresent()) {
+            changes.add(ChangedCode.change(1, true, difference.get()));
+            return;
+        }
+        Optional<StepOperators> current = Optional.of(kept)
+                .filter(FinishedWork::getHasPlan)
+                .map(work -> StepPlan.decode(work.getLatest()))
+                .filter(plan -> !plan.isWhole()) // A single task leaves nothing to keep.
+                .map(plan -> graph.operators(plan.position()));
+        changes.addAll(new ChangedCode(graph, planned.getFirstStepsList(), kept.getStepNumber(), current)
+                .between(before.hasCode() ? before.getCode() : planned.getCode(), code));
+    }
+
+    private static void refuseIf(boolean isRefused, String problem) {
+        if (isRefused) {
+            throw new JobDefinitionException(problem + ": run it as a new job");
+        }
+    }
+
+    /**
+     * Returns the inputs as the job reads them if it keeps its results. Any change affects the first step, because the
+     * sizes of all inputs determine the partitions and the joins of a job.
+     */
+    private CheckedInputs.Builder compareInputs(JobInputs inputs) throws IOException, TaskException {
+        JobInputs.Listing listing = inputs.list();
         PlannerPaths now = PathFingerprints.of(job.context(), inputs, listing).paths();
+        planned.getDataSetVersionsMap().forEach((name, version) -> {
+            if (now.getDataSetVersionsOrDefault(name, 0) != version) {
+                changes.add(ChangedCode.change(1, false, "the data set " + name + " has a new version"));
+            }
+        });
         boolean hasChanged = false;
         for (var input : (before.hasPaths() ? before.getPaths() : planned)
                 .getInputStatesMap()
                 .entrySet()) {
             InputState state = now.getInputStatesOrDefault(input.getKey(), InputState.getDefaultInstance());
             if (!InputFile.isSameState(input.getValue().getVersions(), state.getVersions())) {
-                checkChange(inputs, input.getKey(), input.getValue().getNames() == state.getNames());
+                addChange(inputs, input.getKey(), input.getValue().getNames() == state.getNames());
                 hasChanged = true;
             }
         }
         if (!hasChanged) {
-            return before;
+            return before.toBuilder();
         }
-        return before.toBuilder()
+        CheckedInputs.Builder checked = before.toBuilder()
                 .setPaths(now.toBuilder().clearDataSets().putAllDataSets(planned.getDataSetsMap()))
                 .setState(InputFile.state(listing.files()))
                 .setStep(kept.getStep())
                 .clearRepaired()
-                .putAllRepaired(repairedFiles(listing))
-                .build();
+                .putAllRepaired(repairedFiles(listing));
+        if (checked.build().getSerializedSize() > MAX_REPAIRED_BYTES) {
+            changes.add(ChangedCode.change(kept.getStepNumber(), true, "too many input files have changed"));
+            checked.clearRepaired();
+        }
+        return checked;
     }
 
-    private void checkChange(JobInputs inputs, String name, boolean hasSameFiles) throws StorageException {
-        String shown = inputs.patterns().stream()
-                .filter(input -> input.name().equals(name))
-                .limit(3)
-                .map(InputPattern::displayName)
-                .collect(Collectors.joining(", "));
-        if (paths(kept.getFrom()).getReadInputsList().contains(name)) {
-            throw refusal("the input " + shown + " has changed, and a finished step has read it", 1);
-        }
-        if (!hasSameFiles && kept.getKeepsPlan() && planned.getReadInputsList().contains(name)) {
-            throw refusal(
-                    "files of the input " + shown + " were added, removed or emptied after it was divided among tasks",
-                    kept.getStepNumber());
+    private void addChange(JobInputs inputs, String name, boolean hasSameFiles) {
+        String input = "the input "
+                + inputs.patterns().stream()
+                        .filter(pattern -> pattern.name().equals(name))
+                        .limit(3)
+                        .map(InputPattern::displayName)
+                        .collect(Collectors.joining(", "));
+        changes.add(ChangedCode.change(1, false, input + " has changed"));
+        int reader = planned.getReadInputsOrDefault(name, 0);
+        if (reader > 0 && reader < kept.getStepNumber()) {
+            changes.add(ChangedCode.change(reader, true, input + " has changed after a finished step read it"));
+        } else if (reader > 0 && !hasSameFiles) {
+            changes.add(ChangedCode.change(reader, true, "files of " + input + " were added, removed or emptied"));
         }
     }
 
     private Map<String, RepairedFile> repairedFiles(JobInputs.Listing listing) throws IOException, TaskException {
         Map<String, InputFile> files = new HashMap<>();
         listing.files().forEach(file -> files.put(file.path(), file));
-        Optional<InputFile> read =
-                changed(kept.getCommittedSplitsList(), files).stream().findFirst();
-        if (read.isPresent()) {
-            throw refusal(
-                    "the file " + read.get().displayName() + " has changed, and a finished task has read it",
-                    kept.getStepNumber());
-        }
+        changed(kept.getCommittedSplitsList(), files).stream()
+                .findFirst()
+                .ifPresent(file -> changes.add(ChangedCode.change(
+                        kept.getStepNumber(),
+                        true,
+                        "the file " + file.displayName() + " has changed after a finished task read it")));
         Map<String, RepairedFile> repaired =
                 new TreeMap<>(RepairedFiles.in(before, kept.getStep()).byPath());
         changed(kept.getOpenSplitsList(), files)
@@ -219,9 +235,5 @@ final class CheckAttempt {
             }
         }
         return changed;
-    }
-
-    private static StorageException refusal(String problem, int fromStep) {
-        return StorageException.permanent(problem + ": use --from-step " + fromStep + " to discard that work");
     }
 }

@@ -88,12 +88,10 @@ final class PlanAttempt {
             PlanCursor start =
                     listing.start(reduces(job.request(), bytes, slots), graph).adaptive(isAdaptive ? slots : 0);
             if (step.getRollbacks() == 0 && SingleTaskJob.appliesTo(graph, job.request(), bytes)) {
-                view = view.map(seen -> seen.withGraph(graph, job.request()));
+                view = view.map(seen -> seen.withGraph(graph, job));
                 return AttemptOutcome.newBuilder()
                         .setPlanned(planned(graph, 0, 1, StepPlan.whole(start))
-                                .setTentative(isAdaptive
-                                        && !job.description().hasStep()
-                                        && SingleTaskJob.canStartAgain(job.request()))
+                                .setTentative(isAdaptive && SingleTaskJob.canStartAgain(job.request()))
                                 .setOutline(StepOutlines.ofSingleTask(graph, start, job.job()))
                                 .setInputFiles(wholeInput.count())
                                 .setInputBytes(wholeInput.bytes())
@@ -114,7 +112,8 @@ final class PlanAttempt {
             inputs.checkUnchanged(withCheckedInputs(position));
         }
         StepOperators operators = graph.operators(position);
-        view = view.map(seen -> seen.withGraph(graph, job.request()).withStep(operators, plan.branches()));
+        int number = Math.max(1, step.getPosition());
+        view = view.map(seen -> seen.withGraph(graph, job).withStep(number, graph, operators, plan.branches()));
         Plan.Builder planned = divide(plan, position, inputs, environment, shared);
         if (!graph.isOneStep()) {
             planned.setLabel(label(graph, plan, before, position));

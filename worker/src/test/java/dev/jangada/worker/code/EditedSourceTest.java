@@ -4,21 +4,29 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.jangada.api.Arguments;
 import dev.jangada.planner.JobGraph;
-import java.net.URL;
-import java.net.URLClassLoader;
+import dev.jangada.planner.loader.UserClassLoader;
+import dev.jangada.protocol.v1.JobCode;
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.jar.JarEntry;
+import java.util.jar.JarOutputStream;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import javax.tools.ToolProvider;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /**
- * Compiles a job before and after an edit. An edit that can change what a function returns must change its hash.
+ * Compiles a job before and after an edit. An edit that can change what a function returns must change its hash, or
+ * that of the setup code.
  *
  * <p>A case consists of members of the job's class, statements of {@code define}, and the arguments of a {@code map}.
- * The edit replaces {@code 11} with {@code 12}.
+ * The edit replaces {@code 11} with {@code 12}, and {@code <<old~new>>} with its second part.
  */
 class EditedSourceTest {
     private static final String JOB = """
@@ -32,6 +40,19 @@ class EditedSourceTest {
                     DataSet<Long> all = job.generate(1);
                     %s
                     all.map(%s).writeText();
+                }
+            }
+            """;
+
+    private static final String LIBRARY = """
+            public class Library {
+                public static long rate() { return %d; }
+                public static byte[] rates() {
+                    try {
+                        return Library.class.getResourceAsStream("/rates").readAllBytes();
+                    } catch (java.io.IOException e) {
+                        throw new IllegalStateException(e);
+                    }
                 }
             }
             """;
@@ -66,9 +87,36 @@ class EditedSourceTest {
             static DataSet<Long> add(DataSet<Long> d, long x) { return d.map(n -> n + x); } | all = add(all, 11); | n -> n
             static DataSet<Long> use(DataSet<Long> d, MapFunction<Long, Long> f) { return d.map(f); } | all = use(all, n -> n + 11); | n -> n
             | long x = 11; long y = Math.abs(x); all = all.iterate(2, (d, round) -> d.map(n -> n + y)); | n -> n
+            | | n -> "11" + n
+            | | n -> "" + <<"1"~1>> + Objects.hash(n, <<"1"~(Object) 1>>)
+            static long twice(long n) { return 11 * n; } | | Edited::twice
+            static final int X = 11; | | n -> n + X
+            | long a = Math.abs(2), b = Math.abs(3); | n -> <<a - b~b - a>>
+            | long[] a = new long[1], b = new long[1]; a[0] = 1; | n -> <<a~b>>[0]
+            | Broadcast<Long> a = all.fold(0L, Long::sum), b = all.fold(0L, Long::max); | n -> <<a~b>>.get()
+            | long x = 1; if (Math.abs(5) > 6) { x += 1; <<} x *= 2;~x *= 2; }>> long y = x; | n -> n + y
+            | long x = job.arguments().longValue("x", 11); | n -> n + x
+            | TimeZone.setDefault(TimeZone.getDefault()); System.getProperties().remove("no.11"); | n -> n
+            static class C { static long x; } static class D { static final Long Y = 1L; static { C.x = 11; } } | Long y = D.Y; | n -> n + C.x
+            enum E { <<A, B~B, A>> } | | n -> E.values()[0].name()
+            static class B { long f() { return 0; } } static class C extends B { long f() { return 11; } } | B b = new C(); | n -> b.f()
+            static class B { long f() { return 0; } long g() { return 0; } } static class C extends B { long f() { return 1; } } | | n -> ((B) new C()).<<f~g>>()
+            interface I { default long f() { return 11; } } static class C implements I {} | | n -> new C().f()
+            interface I { long f(); } static class B { public long f() { return 11; } } static class C extends B implements I {} | | n -> ((I) new C()).f()
+            static class C { public String toString() { return "11"; } } | | n -> "" + ((java.util.function.Supplier<C>) C::new).get()
+            record R(long x) { public long x() { return x + 11; } } | | R::new
+            interface M {} static class C <<~implements M>> {} | | n -> (Object) new C() instanceof M
+            public static long hidden() { return 11; } | | n -> "" + Edited.class.getMethod("hidden").invoke(null)
+            public static long hidden() { return List.of(1L).stream().mapToLong(x -> x + 11).sum(); } | | n -> "" + Edited.class.getMethod("hidden").invoke(null)
+            public static class Plugin implements Runnable { public void run() { Math.abs(11); } } | | n -> ServiceLoader.load(Runnable.class).stream().count()
+            /* resource */ | | n -> Edited.class.getResourceAsStream("/rates").read()
+            /* resource */ | byte[] rates = Library.rates(); | n -> rates[0]
+            /* library */ | | n -> Library.rate()
+            | Counter c = job.counter("c"); all = all.iterate(2, (d, round) -> { round.until(c, x -> x > 11); return d.filter(n -> true); }); | n -> n
+            static DataSet<Long> keys(KeyedDataSet<Long, Long> d) { return d.count().keys(); } | all = keys(all.keyBy(n -> n).partitionBy((k, parts) -> 11 % parts)); | n -> n
             """)
     void editThatAffectsAFunctionChangesIt(String members, String statements, String function) throws Exception {
-        assertThat(changed(members, statements, function)).containsOnly("map");
+        assertThat(changed(members, statements, function)).containsAnyOf("map", "setup");
     }
 
     @ParameterizedTest
@@ -78,6 +126,17 @@ class EditedSourceTest {
             enum E { A, B } | long x = Math.abs(11); all = all.filter(n -> n > x); | n -> switch (E.valueOf("A")) { case A -> 1; case B -> 2; }
             | List<Long> list = new ArrayList<>(); list.add(1L); all = all.filter(n -> n > 11); | list::contains
             static long x; static boolean large(long n) { return n > 11; } | x = 1; all = all.filter(Edited::large); | n -> n + x
+            | all = all.filter(n -> <<true~List.of(n).stream().anyMatch(x -> ("" + x).isEmpty())>>); | n -> List.of(n).stream().map(x -> x + 1).count()
+            <<~static final Pattern P = Pattern.compile("a"); static boolean ok(long n) { return P.matcher("").find(); }>> | all = all.filter(n -> <<true~ok(n)>>); | n -> n
+            | <<~long x = Math.abs(1);>> long y = Math.abs(2); all = all.filter(n -> n > <<0~x>>); | n -> n + y
+            boolean large(long n) { return n > 11; } long same(long n) { return n; } | all = all.filter(this::large); | this::same
+            record R(long x) { boolean large() { return x > 11; } } | all = all.filter(n -> new R(n).large()); | R::new
+            | all = all.filter(new FilterFunction<Long>() { public boolean test(Long n) { return n > 11; } }); | n -> n
+            | all = all.iterate(2, (d, round) -> d.filter(n -> n > 11)); | n -> n
+            static DataSet<Long> large(DataSet<Long> d) { return d.filter(n -> n > 11); } | all = large(all); | n -> n
+            | all = all.filter(n -> n > 11); | n -> Edited.class.getResourceAsStream("/rates").read()
+            /* library */ | all = all.filter(n -> n > Library.rate()); | n -> n
+            /* resource */ | all = all.filter(n -> Library.rates().length > 0); | n -> n
             """)
     void editOfOneFunctionLeavesTheOthersUnchanged(String members, String statements, String function)
             throws Exception {
@@ -90,20 +149,58 @@ class EditedSourceTest {
             record Q(long x) { Q { x = Math.min(x, 11); } } record R(Q q) {} | all = all.union(job.readTsv(R.class).map(r -> 1L)); | readTsv
             record R(long x) {} | all = all.aggregate(R.class, a -> a.sum(n -> n + 11)).map(r -> 1L); | aggregate
             | all = all.orderBy(by -> by.asc(n -> n % 11)); | orderBy
+            | all = all.keyBy(n -> n % 11).count().keys(); | keyBy
+            | all = all.keyBy(n -> n).partitionBy((key, parts) -> 11 % parts).count().keys(); | count
+            @interface Name { String value(); } record R(@Name("11") long x) {} | all = all.union(job.readTsv(R.class).map(r -> 1L)); | readTsv
             """)
     void editChangesOnlyTheOperatorThatUsesIt(String members, String statements, String operator) throws Exception {
         String withList = "List<Long> list = new ArrayList<>(); " + statements;
         assertThat(changed(members, withList, "list::contains")).containsOnly(operator);
     }
 
+    @Test
+    void linesAndUnusedCodeDoNotMatter() throws Exception {
+        assertThat(changed("<<~\n\nstatic long unused() { return 1; }>>", "<<~\n>>", "n -> n"))
+                .isEmpty();
+    }
+
+    @Test
+    void operatorsBeyondTheLimitAreCompared() throws Exception {
+        assertThat(changed("", "for (int i = 0; i < 250; i++) all = all.filter(n -> true);", "n -> n + 11"))
+                .contains("map");
+    }
+
+    @Test
+    void methodsBeyondTheLimitAreCompared() throws Exception {
+        String chain = IntStream.range(1000, 1600)
+                .mapToObj(i -> "static long f%s() { return f%s(); }"
+                        .formatted(Integer.toString(i, 26), Integer.toString(i + 1, 26)))
+                .collect(Collectors.joining())
+                .replace("11", "xx");
+        String last = "static long f%s() { return 11; }".formatted(Integer.toString(1600, 26));
+        String other = "class Other { " + chain + last + "}";
+        assertThat(changedSource(JOB.formatted("", "", "n -> Other.f" + Integer.toString(1000, 26) + "()") + other))
+                .containsExactly("map");
+    }
+
     private List<String> changed(String members, String statements, String function) throws Exception {
-        String source = JOB.formatted(members == null ? "" : members, statements == null ? "" : statements, function);
-        try (URLClassLoader before = compile("before", source);
-                URLClassLoader after = compile("after", source.replace("11", "12"))) {
+        return changedSource(
+                JOB.formatted(members == null ? "" : members, statements == null ? "" : statements, function));
+    }
+
+    private List<String> changedSource(String source) throws Exception {
+        String edit = "(?s)<<(.*?)~(.*?)>>";
+        try (UserClassLoader before = compile(source.replaceAll(edit, "$1"), 0);
+                UserClassLoader after = compile(source.replaceAll(edit, "$2").replace("11", "12"), 1)) {
+            JobCode old = OperatorCode.of(graph(before), before.loadClass("Edited"));
             JobGraph graph = graph(after);
-            return OperatorCode.changed(OperatorCode.hashes(graph(before)), OperatorCode.hashes(graph)).stream()
-                    .mapToObj(operator -> OperatorCode.callSite(graph, operator).method())
-                    .toList();
+            JobCode now = OperatorCode.of(graph, after.loadClass("Edited"));
+            return old.getSetup() != now.getSetup()
+                    ? List.of("setup")
+                    : OperatorCode.changed(graph, old, now).stream()
+                            .mapToObj(operator ->
+                                    OperatorCode.callSites(graph).get(operator).method())
+                            .toList();
         }
     }
 
@@ -111,12 +208,32 @@ class EditedSourceTest {
         return JobGraph.of(loader.loadClass("Edited"), Arguments.none());
     }
 
-    private URLClassLoader compile(String name, String source) throws Exception {
-        Path classes = Files.createDirectory(directory.resolve(name));
-        Path file = Files.writeString(classes.resolve("Edited.java"), source);
-        assertThat(ToolProvider.getSystemJavaCompiler().run(null, null, null, "-proc:none", file.toString()))
+    /** Builds the job's jar and a library. A comment in the source tells whether the library or a resource changes. */
+    private UserClassLoader compile(String source, int version) throws Exception {
+        Path classes = Files.createDirectory(directory.resolve("v" + version));
+        Path job = Files.writeString(classes.resolve("Edited.java"), source);
+        Path library = Files.writeString(
+                classes.resolve("Library.java"), LIBRARY.formatted(source.contains("/* library */") ? version : 0));
+        assertThat(ToolProvider.getSystemJavaCompiler()
+                        .run(null, null, null, "-proc:none", job.toString(), library.toString()))
                 .isZero();
-        return new URLClassLoader(
-                new URL[] {classes.toUri().toURL()}, getClass().getClassLoader());
+        Files.delete(job);
+        Files.delete(library);
+        Files.writeString(classes.resolve("rates"), source.contains("/* resource */") ? "v" + version : "same");
+        return new UserClassLoader(
+                List.of(jar(classes, false), jar(classes, true)), getClass().getClassLoader());
+    }
+
+    private static Path jar(Path classes, boolean isLibrary) throws IOException {
+        Path jar = classes.resolveSibling(classes.getFileName() + (isLibrary ? "-library.jar" : ".jar"));
+        try (JarOutputStream out = new JarOutputStream(Files.newOutputStream(jar));
+                Stream<Path> files = Files.list(classes)) {
+            for (Path file : files.filter(each -> each.endsWith("Library.class") == isLibrary)
+                    .toList()) {
+                out.putNextEntry(new JarEntry(file.getFileName().toString()));
+                Files.copy(file, out);
+            }
+        }
+        return jar;
     }
 }

@@ -105,7 +105,8 @@ public final class StatusDecoder {
                 Instant.ofEpochMilli(info.getSinceMillis()),
                 instant(info.getHeldUntilMillis()),
                 info.getFinishedWork(),
-                info.getUnstoredOutputs());
+                info.getUnstoredOutputs(),
+                info.getJars() > 0);
     }
 
     private static JobStatus.Steps steps(StepsInfo info) {

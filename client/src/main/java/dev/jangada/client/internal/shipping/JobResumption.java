@@ -15,7 +15,6 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.UUID;
 
 /** Resumes a paused or held job, with new jars if it gets any. */
@@ -25,21 +24,22 @@ public final class JobResumption {
     /**
      * Sends the request and waits for its answer.
      *
+     * @param isDryRun whether only to ask what the job would keep
      * @return a description of the results that are kept
      * @throws RefusedException if the job is not resumed
      */
-    public static String resume(MasterClient masters, String job, ResumeOptions options, JobWatch.Options wait) {
+    public static String resume(
+            MasterClient masters, String job, ResumeOptions options, boolean isDryRun, JobWatch.Options wait) {
         String token = UUID.randomUUID().toString();
-        ResumeChanges.Builder changes =
-                ResumeChanges.newBuilder().setToken(token).setKeepResults(options.keepsResults());
+        ResumeChanges.Builder changes = ResumeChanges.newBuilder()
+                .setToken(token)
+                .setKeepResults(options.keepsResults())
+                .setDryRun(isDryRun);
         options.skippableRecords().ifPresent(changes::setSkippableRecords);
         options.fromStep().ifPresent(changes::setFromStep);
-        Map<String, byte[]> jar = read(options.jar().stream().toList());
-        Map<String, byte[]> libraries = read(options.libraries());
-        Map<String, byte[]> uploads = new LinkedHashMap<>(jar);
-        uploads.putAll(libraries);
-        if (!uploads.isEmpty()) {
-            changes.addAllArtifacts(artifacts(masters.job(job), jar.keySet(), libraries.keySet()));
+        Map<String, byte[]> uploads = new LinkedHashMap<>();
+        if (options.jar().isPresent() || !options.libraries().isEmpty()) {
+            changes.addAllArtifacts(artifacts(masters.job(job), options, uploads));
         }
         masters.resume(job, changes.build(), uploads);
         JobInfo info;
@@ -78,8 +78,8 @@ public final class JobResumption {
         return contents;
     }
 
-    /** Returns the new artifacts of a job: its jar, its libraries, its shipped files, and its uploaded inputs. */
-    private static List<String> artifacts(JobInfo job, Set<String> jar, Set<String> libraries) {
+    /** Returns the new artifacts of a job: its jar, its libraries, its shipped files, and its uploaded inputs. Adds the new jars to {@code uploads}. */
+    private static List<String> artifacts(JobInfo job, ResumeOptions options, Map<String, byte[]> uploads) {
         if (!job.hasSuspension()) {
             throw new RefusedException(
                     RefusedException.Reason.WRONG_STATE,
@@ -91,11 +91,16 @@ public final class JobResumption {
         if (jars < 1) {
             throw new InvalidJobException(
                     InvalidJobException.Fault.REQUEST,
-                    job.getId() + " has no jar that you can replace: it was submitted without one, or by another user",
+                    job.getId() + " has no jar that you can replace: it was submitted without one, or by another user."
+                            + " A resume cannot change a script or a shipped file: to change one, run the job again",
                     null);
         }
-        List<String> artifacts = new ArrayList<>(jar.isEmpty() ? old.subList(0, 1) : jar);
-        artifacts.addAll(libraries.isEmpty() ? old.subList(1, jars) : libraries);
+        Map<String, byte[]> jar = read(options.jar().stream().toList());
+        Map<String, byte[]> libraries = read(options.libraries());
+        uploads.putAll(jar);
+        uploads.putAll(libraries);
+        List<String> artifacts = new ArrayList<>(jar.isEmpty() ? old.subList(0, 1) : jar.keySet());
+        artifacts.addAll(libraries.isEmpty() ? old.subList(1, jars) : libraries.keySet());
         artifacts.addAll(old.subList(jars, old.size()));
         return artifacts;
     }

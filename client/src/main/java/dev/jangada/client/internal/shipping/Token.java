@@ -84,7 +84,8 @@ public record Token(String text, boolean isGiven, boolean retriesFailed) {
         notices.accept("attaching to " + id + ", which was submitted with the same token");
         if (state == JobPhase.HELD) {
             JobWatch.Options wait = new JobWatch.Options(Optional.empty(), info -> {}, notices);
-            notices.accept(id + " is resumed and keeps " + JobResumption.resume(masters, id, ResumeOptions.NONE, wait));
+            notices.accept(
+                    id + " is resumed and keeps " + JobResumption.resume(masters, id, ResumeOptions.NONE, false, wait));
         }
         return id;
     }

@@ -11,6 +11,7 @@ import dev.jangada.core.state.ResumePoint;
 import dev.jangada.core.value.FailureCause;
 import dev.jangada.core.value.JobCounts;
 import dev.jangada.master.leader.SoftState;
+import dev.jangada.master.view.JobView;
 import dev.jangada.master.view.StepViews;
 import dev.jangada.protocol.v1.Problem;
 import java.util.Optional;
@@ -64,7 +65,10 @@ public final class JobDiagnosis {
                     "job/" + job,
                     Phrases.job(job) + " failed and is held: "
                             + Limits.truncate(job.resume().heldFailure().get().describe(), Limits.REASON_LENGTH) + ".",
-                    "Its finished work is kept. Fix the cause and resume it, with --jar or --skip-records if needed:",
+                    JobView.replaceableJars(job.spec()) > 0
+                            ? "Its finished work is kept. Fix the cause and resume it, with --jar or --skip-records if needed:"
+                            : "Its code cannot be replaced: to change a script, run the job again. Otherwise fix the cause and"
+                                    + " resume it, with --skip-records if needed:",
                     "jangada jobs resume " + job));
         }
         return job.failureCause()

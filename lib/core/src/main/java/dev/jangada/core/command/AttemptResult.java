@@ -2,6 +2,7 @@ package dev.jangada.core.command;
 
 import dev.jangada.core.Blob;
 import dev.jangada.core.CounterSet;
+import java.util.List;
 import java.util.Optional;
 
 /** The result of a successful attempt. Each kind of task has its own result type. */
@@ -116,11 +117,30 @@ public sealed interface AttemptResult {
     }
 
     /**
-     * The result of a CHECK task, which allows its job to resume.
+     * The result of a CHECK task, from which the core decides what a resumed job keeps.
      *
-     * @param inputs describes the inputs as the job reads them from now on; only workers interpret it
+     * @param inputs describes the code and the inputs of the job from now on; only workers interpret it
+     * @param freshInputs takes the place of {@code inputs} if the job starts again
+     * @param changes the differences from what the finished work has used
      */
-    record Checked(Blob inputs) implements AttemptResult {
+    record Checked(Blob inputs, Blob freshInputs, List<Change> changes) implements AttemptResult {
+        /** The maximum number of changes in a result. */
+        public static final int MAX_CHANGES = 16;
+
+        public Checked {
+            changes = List.copyOf(changes);
+        }
+
+        /**
+         * A difference that can alter the results of a step, and so those of all later steps.
+         *
+         * @param step the first step that it affects, counted from 1 as users see it
+         * @param isOfReduces whether that step is the current one, and its plan and its map outputs are not affected
+         * @param isIncompatible whether old and new results do not fit together, as with a changed key or type
+         * @param reason a clause, such as "the code of map (Report.java:12) has changed"
+         */
+        public record Change(int step, boolean isOfReduces, boolean isIncompatible, String reason) {}
+
         @Override
         public <R> R accept(Visitor<R> visitor) {
             return visitor.checked(this);

@@ -9,11 +9,17 @@ import java.util.Optional;
  * @param token identifies the request, so that repeating it has no effect
  * @param artifacts all artifacts of the job from now on; empty to keep them
  * @param skippableRecords the new limit on skipped records; empty to keep it
- * @param fromStep the first step whose results are discarded, counted from 1 as users see it; 0 to keep all results
- * @param keepsResults whether the CHECK task accepts results of functions that have changed; the core only passes this on
+ * @param fromStep the first step whose results are discarded, counted from 1 as users see it; 0 for none
+ * @param keepsResults whether to keep results although the code or the inputs have changed
+ * @param isDryRun whether only to report what the request would keep
  */
 public record ResumeRequest(
-        String token, List<String> artifacts, Optional<Integer> skippableRecords, int fromStep, boolean keepsResults) {
+        String token,
+        List<String> artifacts,
+        Optional<Integer> skippableRecords,
+        int fromStep,
+        boolean keepsResults,
+        boolean isDryRun) {
     public ResumeRequest {
         artifacts = List.copyOf(artifacts);
     }

@@ -160,8 +160,12 @@ final class AttemptResultValidator implements AttemptResult.Visitor<Optional<Str
         if (kind != TaskKind.CHECK) {
             return wrongKind("the result of a check");
         }
-        return result.inputs().size() > Limits.CHECKED_INPUTS_BYTES
-                ? Optional.of("too many input files have changed: resume the job with --from-step 1")
+        if (result.changes().size() > AttemptResult.Checked.MAX_CHANGES
+                || result.changes().stream().anyMatch(change -> change.step() < 1)) {
+            return Optional.of("the check reports too many changes, or one before the first step");
+        }
+        return Math.max(result.inputs().size(), result.freshInputs().size()) > Limits.CHECKED_INPUTS_BYTES
+                ? Optional.of("the description of the inputs is too large: run the job again")
                 : Optional.empty();
     }
 

@@ -106,8 +106,8 @@ final class CommitDecisions {
                         context,
                         step.job().spec(),
                         "resuming " + step,
-                        checked.inputs().size(),
-                        "use --from-step 1");
+                        Math.max(checked.inputs().size(), checked.freshInputs().size()),
+                        "run the job again");
                 if (refusal.isPresent()) {
                     return refusal.get();
                 }

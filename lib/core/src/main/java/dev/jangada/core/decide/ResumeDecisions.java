@@ -10,7 +10,9 @@ import dev.jangada.core.command.Reply;
 import dev.jangada.core.command.ResumeRequest;
 import dev.jangada.core.event.Event;
 import dev.jangada.core.lifecycle.StepState;
+import dev.jangada.core.lifecycle.TaskState;
 import dev.jangada.core.state.Job;
+import dev.jangada.core.state.ResumeChoice;
 import dev.jangada.core.state.ResumePoint;
 import dev.jangada.core.state.Stage;
 import dev.jangada.core.state.Step;
@@ -24,7 +26,8 @@ import java.util.Optional;
  * Decides how a suspended job resumes.
  *
  * <p>Masters neither run user code nor see the inputs. If either may have changed, a CHECK task first compares them with
- * the finished work. The request changes nothing until that task commits.
+ * the finished work. The request changes nothing until that task commits. {@link ResumeChoice} then decides which work
+ * is kept.
  *
  * <p>If the request took effect at once:
  *
@@ -55,16 +58,28 @@ final class ResumeDecisions {
                         "another request to resume " + job
                                 + " is being checked: wait for it, or withdraw it by pausing the job");
             }
-            boolean needsCheck =
-                    request.changesJob() || job.resume().heldFailure().isPresent();
+            boolean needsCheck = !onlyContinues(job, request) || (mayHaveNewInputs(job) && !request.keepsResults());
             Optional<String> problem = JobSpecValidator.validate(request.token(), request.applyTo(job.spec()))
                     .or(() -> needsCheck ? validate(job, request) : Optional.empty());
             if (problem.isPresent()) {
                 return CommandContext.refused(Refusal.INVALID, problem.get());
             }
-            context.emit(needsCheck ? new Event.CheckQueued(job.id(), request) : resumed(job, request));
+            context.emit(needsCheck ? new Event.CheckQueued(job.id(), request) : continued(job, request));
             return CommandContext.accepted();
         });
+    }
+
+    private static boolean onlyContinues(Job job, ResumeRequest request) {
+        return !request.changesJob()
+                && !request.isDryRun()
+                && job.resume().heldFailure().isEmpty();
+    }
+
+    /** Returns whether a job has listed inputs that may have changed since. A runtime job cannot be checked. */
+    private static boolean mayHaveNewInputs(Job job) {
+        return !job.spec().inputs().isEmpty()
+                && !job.spec().isRuntimeJob()
+                && job.firstStep().plan().isPresent();
     }
 
     private static boolean isRepeated(ResumeState state, String token) {
@@ -91,11 +106,7 @@ final class ResumeDecisions {
         if (ResumePoint.of(job, wanted).isPresent()) {
             return Optional.empty();
         }
-        int earlier = job.checkpoints()
-                .latest()
-                .map(checkpoint -> checkpoint.steps() + 1)
-                .filter(step -> step < wanted)
-                .orElse(1);
+        int earlier = ResumePoint.before(job, wanted).keptSteps() + 1;
         return Optional.of("the results that step " + wanted + " reads are no longer kept: use --from-step " + earlier);
     }
 
@@ -113,16 +124,38 @@ final class ResumeDecisions {
                             () -> context.emit(new Event.CheckQueued(job.id(), request)));
             return;
         }
-        if (step.state() == StepState.RUNNING && !step.isCommitted(TaskKind.MAP)) {
-            // Committed reduces have read a map output that is lost, and that may now come out different.
+        ResumeChoice choice = new ResumeChoice(job, request, point.get(), result.changes());
+        if (choice.refusal().isPresent()) {
+            refuse(context, job, choice.refusal().get());
+        } else if (request.isDryRun()) {
+            context.emit(new Event.ResumePreviewed(job.id(), choice.point().describe(job) + choice.explain()));
+        } else if (onlyContinues(job, request)
+                && result.changes().isEmpty()
+                && !ResumePoint.current(job).startsOver(job)) {
+            context.emit(continued(job, request));
+        } else {
+            String explanation = choice.explain();
+            revise(context, job, choice.point(), result);
+            context.emit(new Event.JobResumed(job.id(), request.token(), ResumePoint.describeKept(job) + explanation));
+        }
+    }
+
+    /** Changes the job, and discards the work after {@code point}. */
+    private static void revise(CommandContext context, Job job, ResumePoint point, AttemptResult.Checked result) {
+        Step step = job.currentStep();
+        if (step.state() == StepState.RUNNING && point.keepsCurrentStep() && !point.keepsReduces()) {
+            // This precedes the revision, which makes unfinished tasks forget the records that the old code skipped.
             LossDecisions.loseUnwatchedOutputs(context, step);
-            LossDecisions.resetReduces(context, step.stage(TaskKind.REDUCE).orElseThrow());
+            Stage reduces = step.stage(TaskKind.REDUCE).orElseThrow();
+            LossDecisions.resetReduces(context, reduces);
+            if (step.isCommitted(TaskKind.MAP) && reduces.count(TaskState.BLOCKED) > 0) {
+                context.emit(new Event.StageReady(step.id(), TaskKind.REDUCE));
+            }
         }
-        context.emit(new Event.JobRevised(job.id(), result.inputs()));
-        if (!point.get().keepsCurrentStep()) {
-            discard(context, job, step, point.get());
+        context.emit(new Event.JobRevised(job.id(), point.startsOver(job) ? result.freshInputs() : result.inputs()));
+        if (!point.keepsCurrentStep()) {
+            discard(context, job, step, point);
         }
-        context.emit(resumed(job, request));
     }
 
     /** Refuses the pending request. The job stays suspended and keeps its results. */
@@ -130,7 +163,7 @@ final class ResumeDecisions {
         context.emit(new Event.ResumeRefused(job.id(), reason));
     }
 
-    private static Event resumed(Job job, ResumeRequest request) {
+    private static Event continued(Job job, ResumeRequest request) {
         return new Event.JobResumed(job.id(), request.token(), ResumePoint.describeKept(job));
     }
 

@@ -30,7 +30,7 @@ final class SizingDecisions {
         boolean isSingleTask = plan.maps() == 0
                 && plan.maxReduces() == 1
                 && planned.next().isEmpty()
-                && step.id().isFirst();
+                && step.job().position() == 1;
         if (plan.isTentative() && !isSingleTask) {
             return Optional.of("only a plan with one task for the whole job can be tentative");
         }
@@ -86,6 +86,9 @@ final class SizingDecisions {
     /** Starts a job from its beginning in ordinary steps, because its data has outgrown the single task. */
     static void distribute(CommandContext context, Step first) {
         context.emit(new Event.StepEnded(first.id(), StepState.FINISHED));
+        if (!first.id().isFirst()) { // The job has started again after a resume.
+            context.emit(new Event.ResultReleased(first.id()));
+        }
         StepDecisions.begin(context, first.job(), Blob.EMPTY, List.of(), List.of());
     }
 }

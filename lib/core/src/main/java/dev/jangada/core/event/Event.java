@@ -103,13 +103,16 @@ public sealed interface Event {
     /** The pending request to resume a job was refused. The job stays suspended. */
     record ResumeRefused(JobId job, String reason) implements OfSuspension {}
 
+    /** The pending request was a dry run. The job stays suspended. {@code kept} describes what it would keep. */
+    record ResumePreviewed(JobId job, String kept) implements OfSuspension {}
+
     /** The pending request passed its check. The job's spec changes, and its unfinished tasks get new budgets. */
     record JobRevised(JobId job, Blob inputs) implements OfSuspension {}
 
-    /** The results of all but the first {@code keptSteps} steps were discarded on request. */
+    /** The results of all but the first {@code keptSteps} steps were discarded by a resume. */
     record StepsDiscarded(JobId job, int keptSteps) implements OfSuspension {}
 
-    /** A job runs again. {@code kept} describes the results that it keeps. */
+    /** A job runs again. {@code kept} describes the results that it keeps, and those that it computes again. */
     record JobResumed(JobId job, String token, String kept) implements OfSuspension {}
 
     /** The details of a finished job were dropped. */

@@ -42,6 +42,9 @@ record SuspensionApplier(ClusterState cluster, Job job, EntryPosition now, Trans
             setPending(Optional.empty());
             job.stage(TaskKind.CHECK).orElseThrow().dropUnfinished(listener);
             record(EventKind.OPERATION, "was not resumed: " + refused.reason());
+        } else if (event instanceof Event.ResumePreviewed previewed) {
+            job.setResume(before.with(new ResumeState.Outcome(request().token(), false, previewed.kept())));
+            setPending(Optional.empty());
         } else if (event instanceof Event.JobRevised revised) {
             revise(revised.inputs());
         } else if (event instanceof Event.StepsDiscarded discarded) {

@@ -12,10 +12,8 @@ import org.jspecify.annotations.Nullable;
  * @param method the API method, such as {@code keyBy}
  * @param line the source location, such as {@code Visits.java:17}, or an empty string if it is unknown
  * @param instruction the call in the bytecode, if it is known
- * @param outermostCall the call in {@code define}, or in the body of a loop, that led to this one
  */
-public record CallSite(
-        String method, String line, Optional<Instruction> instruction, Optional<Instruction> outermostCall) {
+public record CallSite(String method, String line, Optional<Instruction> instruction) {
     private static final String OURS = "dev.jangada.planner.";
 
     private static final String EXEC = "dev.jangada.api.Exec";
@@ -47,7 +45,7 @@ public record CallSite(
     /** Attributes the API calls that {@code calls} makes to a place outside Java code, such as a line of a script. */
     public static <T> T as(String method, String line, Supplier<T> calls) {
         CallSite enclosing = FOREIGN.get();
-        FOREIGN.set(new CallSite(method, line, Optional.empty(), Optional.empty()));
+        FOREIGN.set(new CallSite(method, line, Optional.empty()));
         try {
             return calls.get();
         } finally {
@@ -64,25 +62,11 @@ public record CallSite(
                 return new CallSite(
                         method,
                         file == null ? "" : file + ":" + frame.getLineNumber(),
-                        Optional.of(Instruction.of(frame)),
-                        Optional.of(Instruction.of(outermost(frame, frames))));
+                        Optional.of(Instruction.of(frame)));
             }
             method = frame.getMethodName();
         }
-        return new CallSite(method, "", Optional.empty(), Optional.empty());
-    }
-
-    /** Returns the frame that the planner has called, given a frame of user code and its callers. */
-    private static StackFrame outermost(StackFrame frame, Iterator<StackFrame> callers) {
-        StackFrame outermost = frame;
-        while (callers.hasNext()) {
-            StackFrame caller = callers.next();
-            if (isOurs(caller)) {
-                break;
-            }
-            outermost = caller;
-        }
-        return outermost;
+        return new CallSite(method, "", Optional.empty());
     }
 
     private static boolean isOurs(StackFrame frame) {

@@ -87,7 +87,7 @@ public final class UserClassLoader extends URLClassLoader {
 
     /** Returns whether the class must come from the framework because both sides exchange its instances, or because it
      * needs libraries that the job must not see. */
-    private static boolean isShared(String name) {
+    public static boolean isShared(String name) {
         return name.startsWith("dev.jangada.api.")
                 || name.startsWith("dev.jangada.pipe.")
                 || name.startsWith("dev.jangada.planner.")

@@ -20,6 +20,7 @@ import dev.jangada.planner.physical.PhysicalPlan.Compute;
 import dev.jangada.planner.physical.PhysicalPlan.OperatorChain;
 import dev.jangada.planner.physical.PhysicalPlan.ShuffleTarget;
 import dev.jangada.planner.physical.PhysicalPlan.SortSide;
+import dev.jangada.planner.shuffle.Partitioning;
 import dev.jangada.planner.shuffle.Reduction;
 import dev.jangada.planner.shuffle.Shuffle;
 import dev.jangada.planner.transform.Pair;
@@ -51,6 +52,7 @@ public final class StepCompiler {
     private final Deque<Integer> downstream = new ArrayDeque<>();
 
     private List<Integer> reduceOperators = List.of();
+    private final List<Integer> shuffleOperators = new ArrayList<>();
     private final List<JoinUse> joinUses = new ArrayList<>();
 
     /**
@@ -100,7 +102,7 @@ public final class StepCompiler {
 
     /** Returns the operators of the step that was compiled. */
     public StepOperators operators() {
-        return new StepOperators(branchOperators, reduceOperators);
+        return new StepOperators(branchOperators, reduceOperators, shuffleOperators);
     }
 
     /**
@@ -155,6 +157,7 @@ public final class StepCompiler {
             return new CompiledStep(branches, mergedSteps, List.of(), sink);
         }
         reduceOperators = operators(grouping, chain);
+        addShuffle(grouping);
         ProbeSide probeSide = addInputs(grouping);
         Optional<StoredSide> stored = plan.reduceSideJoin(grouping).map(this::storedSide);
         StepSink sink;
@@ -267,8 +270,17 @@ public final class StepCompiler {
         branchOperators.add(List.copyOf(downstream));
     }
 
-    private static StepSink shuffleOutput(ShuffleTarget next) {
+    /** Records that the step writes the input of a grouping, which may run functions of that grouping. */
+    private void addShuffle(Node.Grouping grouping) {
+        if (grouping.spec().combiner().isPresent()
+                || grouping.spec().partitioning() instanceof Partitioning.ByFunction) {
+            shuffleOperators.add(nodes.number(grouping));
+        }
+    }
+
+    private StepSink shuffleOutput(ShuffleTarget next) {
         Node.Grouping grouping = next.grouping();
+        addShuffle(grouping);
         return new StepSink.ShuffleOutput(new Shuffle(grouping.spec(), grouping.reduction()), next.function());
     }
 

@@ -5,13 +5,11 @@ import dev.jangada.core.TaskKind;
 import dev.jangada.core.command.JobSpec;
 import dev.jangada.core.command.PlanOutline;
 import dev.jangada.core.command.PlanSummary;
-import dev.jangada.core.command.ResumeRequest;
 import dev.jangada.core.lifecycle.TaskState;
 import dev.jangada.core.lifecycle.WorkerState;
 import dev.jangada.core.state.Attempt;
 import dev.jangada.core.state.ClusterState;
 import dev.jangada.core.state.Job;
-import dev.jangada.core.state.ResumePoint;
 import dev.jangada.core.state.Stage;
 import dev.jangada.core.state.Step;
 import dev.jangada.core.state.Task;
@@ -19,7 +17,6 @@ import dev.jangada.core.state.Worker;
 import dev.jangada.core.value.ResumeState;
 import dev.jangada.core.value.RetryRestrictions;
 import dev.jangada.core.value.StoredSplit;
-import dev.jangada.core.value.Suspension;
 import dev.jangada.master.codec.AttemptCodec;
 import dev.jangada.master.codec.BlobCodec;
 import dev.jangada.master.codec.IdCodec;
@@ -99,7 +96,6 @@ public final class JobMessages {
     }
 
     private static FinishedWork finishedWork(Job job) {
-        ResumeRequest request = job.resume().pending().orElseThrow().request();
         Step step = job.currentStep();
         Blob latest = step.plan()
                 .map(PlanSummary::shared)
@@ -109,25 +105,17 @@ public final class JobMessages {
                 .setStep(step.id().value())
                 .setStepNumber(job.position())
                 .setLatest(BlobCodec.encode(latest))
-                .setChangesCode(!request.artifacts().isEmpty())
-                .setKeepResults(request.keepsResults())
-                .setHasFailed(
-                        job.resume().suspension().flatMap(Suspension::failure).isPresent());
-        ResumePoint.of(job, request.fromStep())
-                .ifPresent(point -> kept.setFrom(BlobCodec.encode(point.from()))
-                        .setKeepsPlan(point.keepsCurrentStep() && step.plan().isPresent()));
-        for (int i = 0; kept.getKeepsPlan() && i < step.splits().size(); i++) {
+                .setFrom(BlobCodec.encode(step.spec().from()))
+                .setHasPlan(step.plan().isPresent())
+                .addAllArtifacts(job.spec().artifacts());
+        for (int i = 0; kept.getHasPlan() && i < step.splits().size(); i++) {
             if (step.stage(TaskKind.MAP).orElseThrow().state(i) == TaskState.COMMITTED) {
                 kept.addCommittedSplits(BlobCodec.encode(split(step, i)));
             } else {
                 kept.addOpenSplits(BlobCodec.encode(split(step, i)));
             }
         }
-        return kept.setKeepsReduces(kept.getKeepsPlan()
-                        && step.stage(TaskKind.REDUCE)
-                                .filter(reduces -> reduces.count(TaskState.COMMITTED) > 0)
-                                .isPresent())
-                .build();
+        return kept.build();
     }
 
     private static Blob split(Step step, int index) {

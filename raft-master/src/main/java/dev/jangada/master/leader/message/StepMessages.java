@@ -46,9 +46,11 @@ final class StepMessages {
         // The task of a tentative plan has already passed records to user code. So have the steps that a roll forward
         // skips.
         boolean hasRolledForward = step.id().number() < job.taken().last();
+        boolean hasOutgrown = job.hasOutgrownOneTask()
+                || (job.position() > 1 && step.spec().from().size() == 0);
         return description
-                .setRollbacks(
-                        2 * job.taken().undone() + (hasRolledForward ? 1 : 0) + (job.hasOutgrownOneTask() ? 1 : 0))
+                .setPosition(job.position())
+                .setRollbacks(2 * job.taken().undone() + (hasRolledForward ? 1 : 0) + (hasOutgrown ? 1 : 0))
                 .build();
     }
 

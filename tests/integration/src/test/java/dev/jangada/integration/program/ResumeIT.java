@@ -103,8 +103,11 @@ class ResumeIT {
                 .contains("has failed and is held", "steps 1 to 2")
                 .doesNotContain("waiting");
 
-        assertThat(jobs(1, "resume", id, "--jar", job.source(code -> code.replace("EVEN, ODD", "ODD, EVEN"))))
-                .contains("was not resumed", "builds a different job", "Totals.java:");
+        String reordered = job.source(code -> code.replace("EVEN, ODD", "ODD, EVEN"));
+        assertThat(jobs(1, "resume", id, "--keep-results", "--jar", reordered))
+                .contains("was not resumed", "do not fit together", "Totals.java:");
+        assertThat(jobs(0, "resume", id, "--dry-run", "--jar", reordered))
+                .contains("is unchanged", "Steps 1 to 3 run again", "--keep-results would be refused");
         assertThat(jobs(1, "resume", id)).contains("a bug", "is held until");
         assertThat(jobs(0, "resume", id, "--jar", job.source(identity())))
                 .contains("keeps the results of steps 1 to 2");
@@ -114,12 +117,36 @@ class ResumeIT {
     }
 
     @Test
-    void changedFunctionOfAFinishedStepIsRefused() throws IOException {
+    void changedFunctionOfAFinishedStepRunsAgain() throws IOException {
         String id = held(code -> ResumableJob.BUG.apply(code).replace("% 7", "% 5"));
 
-        assertThat(jobs(1, "resume", id, "--jar", job.source(identity())))
-                .contains("the code of map (Totals.java:14) has changed", "--from-step 1 ");
-        jobs(0, "resume", id, "--jar", job.source(identity()), "--from-step=1");
+        assertThat(jobs(0, "resume", id, "--jar", job.source(identity())))
+                .contains("Steps 1 to 3 run again", "the code of map (Totals.java:14)", "and save about");
+
+        assertEqualsFreshRun();
+    }
+
+    @Test
+    void jobWithOtherOperatorsStartsAgain() throws IOException {
+        String id = held(code -> ResumableJob.BUG.apply(code).replace("-> count)", "-> count).filter(n -> n > 7)"));
+
+        assertThat(jobs(0, "resume", id, "--jar", job.source(identity()))).contains("keeps no results");
+
+        assertEqualsFreshRun();
+    }
+
+    @Test
+    void pausedJobNoticesThatItsInputHasChanged() throws IOException {
+        write("first", "7\n");
+        Gate gate = job.gate().close();
+        String id =
+                jangada(0, job.run(identity(), "--detach")).lines().findFirst().orElseThrow();
+        await().atMost(Timeouts.LONG).until(gate::isReached);
+        jobs(0, "pause", id);
+        gate.open();
+        write("first", ResumableJob.numbers(0, 50));
+
+        assertThat(jobs(0, "resume", id)).contains("keeps no results", "first has changed");
 
         assertEqualsFreshRun();
     }
@@ -129,7 +156,8 @@ class ResumeIT {
         String id = held(ResumableJob.BUG);
         UnaryOperator<String> rewritten = code -> code.replace("return n;", "return Math.abs(n);");
 
-        assertThat(jobs(1, "resume", id, "--jar", job.source(rewritten))).contains("--keep-results");
+        assertThat(jobs(0, "resume", id, "--dry-run", "--jar", job.source(rewritten)))
+                .contains("--keep-results would keep the results of steps 1 to 2");
         assertThat(jobs(
                         1,
                         "resume",
@@ -145,11 +173,17 @@ class ResumeIT {
     }
 
     @Test
-    void functionThatFailedInTheLastSplitMayChange() throws IOException {
+    void userCanKeepTheResultsOfTheFunctionThatFailed() throws IOException {
         write("last", ResumableJob.numbers(50, 100).replace("\n", " \n"));
         String id = held(identity());
 
-        assertThat(jobs(0, "resume", id, "--jar", job.source(code -> code.replace("toString()", "toString().strip()"))))
+        assertThat(jobs(
+                        0,
+                        "resume",
+                        id,
+                        "--keep-results",
+                        "--jar",
+                        job.source(code -> code.replace("toString()", "toString().strip()"))))
                 .contains("1 of 2 map tasks");
 
         assertEqualsFreshRun();
@@ -158,7 +192,7 @@ class ResumeIT {
 
     /** With the old key in one task and the new key in the other, the join would lose all of its matches. */
     @Test
-    void changedKeyOfAJoinIsRefused() throws IOException {
+    void resultsOfAChangedKeyCannotBeKept() throws IOException {
         UnaryOperator<String> join = code -> code.replace(
                 "job.readText(\"first\").union(job.readText(\"last\"))",
                 "job.readText(\"first\").fullJoin(job.readText(\"last\"), a -> KEY(a), b -> KEY(b))"
@@ -170,9 +204,9 @@ class ResumeIT {
         write("last", "bad\n" + ResumableJob.numbers(0, 50));
         String id = held(buggy);
 
-        assertThat(jobs(1, "resume", id, "--jar", job.source(fixed)))
-                .contains("the code of fullJoin (Totals.java:11) has changed", "--from-step 1 ");
-        jobs(0, "resume", id, "--jar", job.source(fixed), "--from-step=1");
+        assertThat(jobs(1, "resume", id, "--keep-results", "--jar", job.source(fixed)))
+                .contains("the code of fullJoin (Totals.java:11)", "do not fit together", "--from-step 1");
+        jobs(0, "resume", id, "--jar", job.source(fixed));
 
         assertThat(job.log()).filteredOn("read 1"::equals).hasSize(50);
     }
@@ -199,7 +233,7 @@ class ResumeIT {
         String id = held(identity());
         write("last", ResumableJob.numbers(50, 100));
 
-        assertThat(jobs(0, "resume", id)).contains("1 of 2 map tasks");
+        assertThat(jobs(0, "resume", id, "--keep-results")).contains("keeps the results of 1 of 2 map tasks");
 
         assertEqualsFreshRun();
         assertThat(job.log()).hasSize(200).doesNotHaveDuplicates();
@@ -210,10 +244,10 @@ class ResumeIT {
         write("last", "bad\n".repeat(700_000));
         String id = held(identity(), "--split-size=1MiB");
         write("last", "worse\n");
-        assertThat(jobs(1, "resume", id)).contains("1 of 4 map tasks", "worse");
+        assertThat(jobs(1, "resume", id, "--keep-results")).contains("1 of 4 map tasks", "worse");
         write("last", ResumableJob.numbers(50, 100));
 
-        jobs(0, "resume", id);
+        jobs(0, "resume", id, "--keep-results");
 
         assertEqualsFreshRun();
         assertThat(job.log()).hasSize(200).doesNotHaveDuplicates();
@@ -227,9 +261,9 @@ class ResumeIT {
         write("first", ResumableJob.numbers(0, 50));
         write("last", ResumableJob.numbers(50, 100));
 
-        assertThat(jobs(1, "resume", id))
-                .contains("first has changed, and a finished task has read it", "--from-step 1");
-        assertThat(jobs(0, "resume", id, "--from-step=1")).contains("keeps no results");
+        assertThat(jobs(1, "resume", id, "--keep-results"))
+                .contains("first has changed after a finished task read it", "--from-step 1");
+        assertThat(jobs(0, "resume", id)).contains("keeps no results");
 
         assertEqualsFreshRun();
     }
@@ -251,7 +285,7 @@ class ResumeIT {
         write("first", "7\n");
         String id = held(ResumableJob.BUG);
         write("first", ResumableJob.numbers(0, 50));
-        assertThat(jobs(1, "resume", id)).contains("a finished step has read it");
+        assertThat(jobs(1, "resume", id, "--keep-results")).contains("a finished step read it");
 
         jangada(0, job.run(identity()));
 

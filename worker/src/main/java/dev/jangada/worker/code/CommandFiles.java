@@ -1,0 +1,55 @@
+package dev.jangada.worker.code;
+
+import dev.jangada.protocol.v1.Argument;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.InvalidPathException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Set;
+import java.util.regex.Pattern;
+import java.util.zip.CRC32C;
+
+/**
+ * Hashes the files that the commands of a streaming job name by absolute paths. Unlike shipped files, such a script can
+ * be edited while the job is suspended.
+ */
+public final class CommandFiles {
+    /** The arguments in which a streaming job has its commands. */
+    private static final Set<String> COMMANDS = Set.of("streaming.mapper", "streaming.combiner", "streaming.reducer");
+
+    /** An absolute path, which group 1 precedes if the command writes to it. */
+    private static final Pattern PATH = Pattern.compile("(?:(>\\s*['\"]?)|(?<![^\\s'\"=<(|;&]))(/[^\\s'\"|;&<>()]+)");
+
+    /** Only the beginning and the size of a larger file are hashed. */
+    private static final int MAX_BYTES = 16 << 20;
+
+    private CommandFiles() {}
+
+    /** Returns the hash for a job with the given arguments. It is 0 if they name no such file. */
+    public static int hash(List<Argument> arguments) {
+        CRC32C hash = new CRC32C();
+        arguments.stream()
+                .filter(argument -> COMMANDS.contains(argument.getKey()))
+                .flatMap(argument -> PATH.matcher(argument.getValue()).results())
+                .filter(path -> path.group(1) == null)
+                .forEach(path -> add(path.group(2), hash));
+        return (int) hash.getValue();
+    }
+
+    private static void add(String name, CRC32C hash) {
+        try {
+            Path file = Path.of(name);
+            if (Files.isRegularFile(file)) {
+                try (InputStream in = Files.newInputStream(file)) {
+                    hash.update(in.readNBytes(MAX_BYTES));
+                    hash.update(Long.toString(Files.size(file)).getBytes(StandardCharsets.UTF_8));
+                }
+            }
+        } catch (IOException | InvalidPathException e) {
+            hash.update(0); // It counts as changed once it can be read.
+        }
+    }
+}
