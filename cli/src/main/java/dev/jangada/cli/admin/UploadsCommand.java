@@ -72,9 +72,10 @@ public final class UploadsCommand {
             throw CommandException.usage("specify either a digest or --unused");
         }
         try (MasterClient client = options.client(terminal)) {
-            UploadsResponse removed = client.ask(
+            UploadsResponse removed = client.change(
                     ClientGrpc.getRemoveUploadsMethod(),
-                    RemoveUploadsRequest.newBuilder().setDigest(digest).build());
+                    RemoveUploadsRequest.newBuilder().setDigest(digest).build(),
+                    "uploads list");
             form.print(terminal, removed, () -> terminal.out().println("removed " + total(removed)));
         }
     }

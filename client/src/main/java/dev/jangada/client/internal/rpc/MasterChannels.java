@@ -30,6 +30,12 @@ final class MasterChannels implements AutoCloseable {
     private static final int MAX_ANSWER = 64 << 20;
     private static final long CLOSE_SECONDS = 2;
 
+    /**
+     * A small window makes the client acknowledge a download often, and gRPC enlarges it on a fast link. With the default
+     * of 1 MiB, the client would be silent for so long on a slow link that the master's keep-alive closes the connection.
+     */
+    private static final int FIRST_WINDOW_BYTES = 64 << 10;
+
     private final Map<HostPort, ManagedChannel> channels = new HashMap<>();
     /**
      * A dedicated event loop that stops on close. gRPC's shared threads stay blocked in the kernel for another second,
@@ -82,6 +88,7 @@ final class MasterChannels implements AutoCloseable {
                 builder(master)
                         .eventLoopGroup(network)
                         .channelType(NioSocketChannel.class)
+                        .initialFlowControlWindow(FIRST_WINDOW_BYTES)
                         .maxInboundMessageSize(MAX_ANSWER)
                         .disableServiceConfigLookUp(),
                 security);

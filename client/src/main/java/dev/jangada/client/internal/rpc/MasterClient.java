@@ -381,7 +381,8 @@ public final class MasterClient implements AutoCloseable {
     public JobInfo setPriority(String job, Priority priority) {
         SetJobPriorityRequest.Builder request =
                 SetJobPriorityRequest.newBuilder().setJob(job).setPriority(JobRequests.encode(priority));
-        return ask(ClientGrpc.getSetJobPriorityMethod(), request.build()).getJob();
+        return change(ClientGrpc.getSetJobPriorityMethod(), request.build(), "jobs status " + job)
+                .getJob();
     }
 
     /** Uploads any missing artifacts and requests that a job resume. The answer appears in the job's state. */

@@ -108,7 +108,8 @@ public final class ReturnedOutput implements AutoCloseable {
         try {
             if (end.summarized().isPresent()) {
                 throw new ResultUnavailableException(
-                        end.id() + " has succeeded, but the masters no longer keep the list of its parts: run it again",
+                        end.id()
+                                + " has succeeded, but the masters no longer keep the list of its parts: run it again with a new token",
                         false,
                         null);
             }

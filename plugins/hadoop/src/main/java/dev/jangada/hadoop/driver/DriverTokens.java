@@ -4,14 +4,14 @@ import dev.jangada.hadoop.job.Settings;
 import dev.jangada.hadoop.protocol.Field;
 import dev.jangada.hadoop.protocol.Message;
 import java.io.File;
-import java.io.FileInputStream;
 import java.io.IOException;
-import java.io.InputStream;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Collectors;
+import java.util.zip.ZipFile;
 import org.apache.hadoop.conf.Configuration;
 import org.apache.hadoop.fs.Path;
 import org.apache.hadoop.io.MD5Hash;
@@ -105,12 +105,17 @@ final class DriverTokens {
         return System.getProperty("sun.java.command", "");
     }
 
+    /** Hashes the entries of a jar without their times, because Hadoop Streaming packs a new jar in each run. */
     private static String digest(File jar) throws IOException {
         if (!jar.exists()) {
             return "";
         }
-        try (InputStream in = new FileInputStream(jar)) {
-            return MD5Hash.digest(in).toString();
+        try (ZipFile zip = new ZipFile(jar)) {
+            return MD5Hash.digest(zip.stream()
+                            .map(entry -> entry.getName() + " " + entry.getSize() + " " + entry.getCrc())
+                            .sorted()
+                            .collect(Collectors.joining("\n")))
+                    .toString();
         }
     }
 }

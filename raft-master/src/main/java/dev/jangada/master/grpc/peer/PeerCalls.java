@@ -42,6 +42,7 @@ public final class PeerCalls implements AutoCloseable {
     private static final Duration SURVEY_TIMEOUT = Duration.ofMillis(1_500);
     private static final Duration SURVEY_CACHE_TIME = Duration.ofMillis(900);
     private static final Duration PROBE_TIMEOUT = Duration.ofSeconds(1);
+    private static final Duration ARTIFACTS_TIMEOUT = Duration.ofSeconds(8);
     private static final Duration SAMPLES_TIMEOUT = Duration.ofSeconds(5);
     private static final Duration TRANSFER_STALL = Duration.ofSeconds(20);
 
@@ -243,7 +244,7 @@ public final class PeerCalls implements AutoCloseable {
         submitter.ifPresent(request::setSubmitter);
         UnaryObserver<FindMissingArtifactsResponse> answer = new UnaryObserver<>();
         PeerGrpc.newStub(channel(master))
-                .withDeadlineAfter(PROBE_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS)
+                .withDeadlineAfter(ARTIFACTS_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS)
                 .findMissingArtifacts(request.build(), answer);
         return answer.future.thenApply(FindMissingArtifactsResponse::getDigestsList);
     }

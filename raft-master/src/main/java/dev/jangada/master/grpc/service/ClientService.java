@@ -88,6 +88,9 @@ public final class ClientService extends ClientGrpc.ClientImplBase {
 
     private static final int TOKEN_LENGTH = 200;
 
+    /** A lookup passes over this many missing jobs of a token, because its failed jobs are forgotten before its last. */
+    private static final int MAX_FORGOTTEN_RETRIES = 100;
+
     private final RequestGuard guard;
     private final StateQueries queries;
     private final StorageRelay storage;
@@ -114,22 +117,23 @@ public final class ClientService extends ClientGrpc.ClientImplBase {
     public void submitJob(SubmitJobRequest request, StreamObserver<SubmitJobResponse> call) {
         Responses.answer(guard, call, () -> {
             LeaderSession leader = guard.leader(request.getHeader());
-            return submit(leader, storedToken(request.getToken(), request.getRetry()), asCaller(request.getJob()));
+            String token = storedToken(Authorization.caller(), checked(request.getToken()), request.getRetry());
+            return submit(leader, token, asCaller(request.getJob()));
         });
+    }
+
+    private static String checked(String token) throws MalformedMessageException {
+        if (token.isEmpty() || token.length() > TOKEN_LENGTH) {
+            throw new MalformedMessageException(
+                    "a submission needs an idempotency token of 1 to " + TOKEN_LENGTH + " characters");
+        }
+        return token;
     }
 
     /**
      * Returns the token under which the core knows one job of a client's token. It is scoped to the user, so that a
      * guessed token cannot return another user's job.
      */
-    private static String storedToken(String token, int retry) throws MalformedMessageException {
-        if (token.isEmpty() || token.length() > TOKEN_LENGTH) {
-            throw new MalformedMessageException(
-                    "a submission needs an idempotency token of 1 to " + TOKEN_LENGTH + " characters");
-        }
-        return storedToken(Authorization.caller(), token, retry);
-    }
-
     private static String storedToken(Optional<Identity> caller, String token, int retry) {
         String hash = UUID.nameUUIDFromBytes((retry + " " + token).getBytes(StandardCharsets.UTF_8))
                 .toString();
@@ -139,14 +143,15 @@ public final class ClientService extends ClientGrpc.ClientImplBase {
     @Override
     public void findJob(FindJobRequest request, StreamObserver<FindJobResponse> call) {
         Responses.answer(guard, call, () -> {
-            String first = storedToken(request.getToken(), 0);
+            String token = checked(request.getToken());
             Optional<Identity> caller = Authorization.caller();
             return queries.read(request.getHeader(), at -> {
                 FindJobResponse.Builder latest = FindJobResponse.newBuilder();
-                Optional<FindJobResponse> next = jobOf(at.state(), first);
-                for (int retry = 1; next.isPresent(); retry++) {
-                    latest = next.get().toBuilder().setNextRetry(retry);
-                    next = jobOf(at.state(), storedToken(caller, request.getToken(), retry));
+                for (int retry = 0; retry < latest.getNextRetry() + MAX_FORGOTTEN_RETRIES; retry++) {
+                    Optional<FindJobResponse> found = jobOf(at.state(), storedToken(caller, token, retry));
+                    if (found.isPresent()) {
+                        latest = found.get().toBuilder().setNextRetry(retry + 1);
+                    }
                 }
                 return latest.setHeader(at.header()).build();
             });
@@ -214,7 +219,8 @@ public final class ClientService extends ClientGrpc.ClientImplBase {
                     .map(user -> user.name().equals(job.getSubmitter()))
                     .orElse(true);
             String token = storedToken(
-                    request.getToken().isEmpty() ? UUID.randomUUID().toString() : request.getToken(),
+                    Authorization.caller(),
+                    request.getToken().isEmpty() ? UUID.randomUUID().toString() : checked(request.getToken()),
                     request.getRetry());
             job.setFingerprint(JobRequests.fingerprint(request));
             return submit(

@@ -30,10 +30,12 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BiFunction;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.regex.Pattern;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -44,6 +46,7 @@ public final class ArtifactTransfers implements AutoCloseable {
     private static final Pattern DIGEST = Pattern.compile("[0-9a-f]{64}");
     private static final int COPYING_THREADS = 4;
     private static final int UPLOADS_LISTED = 1_000;
+    private static final long STRAGGLER_MILLIS = 1_000;
 
     private final RequestGuard guard;
     private final ArtifactRepository disk;
@@ -89,9 +92,7 @@ public final class ArtifactTransfers implements AutoCloseable {
         }
         List<CompletableFuture<List<String>>> answers = new ArrayList<>();
         submitter.ifPresent(user -> space.claimWithinQuota(user, digests));
-        for (MasterAddress master : peers.others()) {
-            answers.add(peers.missingAt(master, digests, submitter).exceptionally(failure -> digests));
-        }
+        answers.addAll(askOthers(digests, master -> peers.missingAt(master, digests, submitter)));
         return CompletableFuture.allOf(answers.toArray(CompletableFuture[]::new))
                 .thenApply(done -> {
                     // This comes last, because a short job of another client may have ended the first claim by now.
@@ -103,6 +104,30 @@ public final class ArtifactTransfers implements AutoCloseable {
                             .filter(digest -> lacking.getOrDefault(digest, 0) > mayLack)
                             .toList();
                 });
+    }
+
+    /**
+     * Asks the other masters which digests they lack. A slow master counts as lacking all of them, but only once a majority
+     * has answered. Otherwise a busy cluster would refuse a job whose artifacts it has just stored.
+     */
+    private List<CompletableFuture<List<String>>> askOthers(
+            List<String> digests, Function<MasterAddress, CompletableFuture<List<String>>> ask) {
+        List<MasterAddress> others = peers.others();
+        AtomicInteger answered = new AtomicInteger(1);
+        CompletableFuture<List<String>> late = new CompletableFuture<>();
+        List<CompletableFuture<List<String>>> answers = new ArrayList<>();
+        for (MasterAddress master : others) {
+            answers.add(ask.apply(master)
+                    .thenApply(missing -> {
+                        if (answered.incrementAndGet() == majority(others.size() + 1)) {
+                            var unused = late.completeOnTimeout(digests, STRAGGLER_MILLIS, TimeUnit.MILLISECONDS);
+                        }
+                        return missing;
+                    })
+                    .exceptionally(failure -> digests)
+                    .applyToEitherAsync(late, missing -> missing));
+        }
+        return answers;
     }
 
     private static int majority(int masters) {
@@ -279,6 +304,7 @@ public final class ArtifactTransfers implements AutoCloseable {
             try {
                 if (!disk.holds(digest)
                         && peers.missingAt(master, List.of(digest), Optional.empty())
+                                .orTimeout(STRAGGLER_MILLIS, TimeUnit.MILLISECONDS)
                                 .join()
                                 .isEmpty()) {
                     fetch(digest, master);
