@@ -157,6 +157,9 @@ public enum Coverage {
                     UNCOMMITTED_SUFFIX_LOST,
                     ATTEMPT_RELEASED,
                     RESULT_RECOMPUTED,
+                    OUTPUTS_RESTORED,
+                    ROLLED_FORWARD,
+                    HOLDER_UNREACHED,
                     CHECKPOINT_LOST,
                     STORED_OUTPUT_LOST,
                     RESULTS_LOST_TOO_OFTEN -> true;
