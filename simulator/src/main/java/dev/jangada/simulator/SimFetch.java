@@ -29,7 +29,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class SimFetch {
     private static final long LOCATION_TIMEOUT = 1_000 * EventQueue.MILLI;
-    private static final long PATIENCE = 12 * EventQueue.SECOND;
+    private static final long RETRY_TIMEOUT = 12 * EventQueue.SECOND;
     private static final long PAUSE = 500 * EventQueue.MILLI;
     private static final long TIMEOUT = 2_000 * EventQueue.MILLI;
 
@@ -209,7 +209,7 @@ final class SimFetch {
         }
         MapOutputTable.Location place = Objects.requireNonNull(places.get(map));
         boolean triesAgain = errorKind == FetchErrorKind.FETCH_ERROR_KIND_UNREACHABLE
-                && sim.events().now() - askedAt.getOrDefault(map, 0L) < PATIENCE
+                && sim.events().now() - askedAt.getOrDefault(map, 0L) < RETRY_TIMEOUT
                 && !outputs().isSuspected(place.holder().getWorker())
                 && outputs().lastVersionOf(place.attempt()) == outputs().version();
         if (!triesAgain) {

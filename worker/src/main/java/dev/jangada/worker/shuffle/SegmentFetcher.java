@@ -101,7 +101,7 @@ public final class SegmentFetcher implements SegmentSource, Closeable {
      * @param tls the TLS setup for connections to other workers
      * @param step the tracker of the reader's own step, which learns of workers that have left
      * @param stored the job's stored outputs
-     * @param patienceMillis how long to keep trying a worker that the leader does not suspect
+     * @param retryTimeoutMillis how long to keep trying a worker that the leader does not suspect
      */
     public record Access(
             String clusterId,
@@ -110,7 +110,7 @@ public final class SegmentFetcher implements SegmentSource, Closeable {
             ShuffleClientTls tls,
             MapOutputTracker step,
             StoredSegments.Source stored,
-            long patienceMillis) {}
+            long retryTimeoutMillis) {}
 
     /** Creates a fetcher for one attempt. */
     public SegmentFetcher(Request request, Access access, CancellationCheck cancellation) {
@@ -198,7 +198,7 @@ public final class SegmentFetcher implements SegmentSource, Closeable {
         } catch (TaskCancelledException e) {
             return false;
         }
-        return failingMillis < access.patienceMillis()
+        return failingMillis < access.retryTimeoutMillis()
                 && !stored.has(Objects.requireNonNull(consumed.get(output.getIndex())));
     }
 

@@ -40,7 +40,7 @@ final class ShuffleClient implements Closeable {
     private final Predicate<AttemptRef> isLost;
     private final ShuffleClientTls tls;
     private final FetchTimeout timeout;
-    private final Patience patience;
+    private final RetryRule retryRule;
     /**
      * The requests whose segments are not completely read. The first is the current one, with the offset at which to
      * resume.
@@ -62,7 +62,7 @@ final class ShuffleClient implements Closeable {
 
     /** Decides whether to try again after {@link #MAX_TRIES} failures. */
     @FunctionalInterface
-    interface Patience {
+    interface RetryRule {
         boolean triesAgain(AttemptRef output, long failingMillis);
     }
 
@@ -72,8 +72,8 @@ final class ShuffleClient implements Closeable {
 
     /** Creates a client that stops waiting for an output once {@code isLost} returns true for it. */
     ShuffleClient(
-            Supplier<String> latestAddress, ShuffleClientTls tls, Predicate<AttemptRef> isLost, Patience patience) {
-        this.patience = patience;
+            Supplier<String> latestAddress, ShuffleClientTls tls, Predicate<AttemptRef> isLost, RetryRule retryRule) {
+        this.retryRule = retryRule;
         this.timeout = new FetchTimeout(() -> isLost() || hasMoved());
         this.tls = tls;
         this.isLost = isLost;
@@ -208,7 +208,7 @@ final class ShuffleClient implements Closeable {
         long failingMillis = TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - waitsSinceNanos);
         if (isLost()
                 || (failures >= MAX_TRIES
-                        && !patience.triesAgain(asked.element().getMap(), failingMillis))) {
+                        && !retryRule.triesAgain(asked.element().getMap(), failingMillis))) {
             throw FetchException.broken(message, cause);
         }
     }

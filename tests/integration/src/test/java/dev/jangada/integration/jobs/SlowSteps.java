@@ -8,6 +8,7 @@ import dev.jangada.client.Job;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
 
 /** A job of several shuffles whose reduce tasks mostly sleep. It writes no checkpoint, so a lost result restarts it. */
 public final class SlowSteps implements JobDefinition {
@@ -39,7 +40,7 @@ public final class SlowSteps implements JobDefinition {
                 for (long value : values) {
                     sum = 31 * sum + value;
                 }
-                TimeUnit.MILLISECONDS.sleep(millis);
+                LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(millis));
                 out.emit((key + 1) % KEYS, sum);
             });
         }

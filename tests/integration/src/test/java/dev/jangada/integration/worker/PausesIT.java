@@ -1,6 +1,7 @@
 package dev.jangada.integration.worker;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import dev.jangada.chaos.junit.JangadaCluster;
 import dev.jangada.client.JobExplanation;
@@ -95,7 +96,7 @@ class PausesIT {
                         Stream.of(Victim.values()).map(victim -> Arguments.of(victim, Integer.valueOf(seconds))));
     }
 
-    private static List<String> pause(Victim victim, int seconds, Duration taskTime) throws InterruptedException {
+    private static List<String> pause(Victim victim, int seconds, Duration taskTime) {
         String name = victim + "-" + seconds + "s-" + taskTime.toMillis();
         JobHandle job = start(name, taskTime);
         List<String> nodes = switch (victim) {
@@ -104,7 +105,8 @@ class PausesIT {
             case MACHINE -> cluster.cluster().nodes();
         };
         nodes.forEach(cluster::pause);
-        TimeUnit.SECONDS.sleep(seconds); // This is the length of the fault, and not a wait for anything.
+        // This is the length of the fault, and not a wait for anything.
+        await().pollDelay(Duration.ofSeconds(seconds)).forever().until(() -> true);
         nodes.forEach(cluster::resume);
         return finish(name, job);
     }
