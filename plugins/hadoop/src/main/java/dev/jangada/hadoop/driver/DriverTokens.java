@@ -72,7 +72,8 @@ final class DriverTokens {
                 : output.getFileSystem(job).makeQualified(output).toString();
         int count = counts.merge(place, 1, Integer::sum);
         String key = output == null ? place + " " + count : place;
-        List<String> fingerprint = List.of(job.getJobName(), String.valueOf(count), digest(jar), commandLine());
+        // The name is left out, because Hadoop names a streaming job after its temporary jar.
+        List<String> fingerprint = List.of(String.valueOf(count), digest(jar), commandLine());
         Claim first =
                 new Claim(given.orElse(generated), key, fingerprint, output == null ? 0 : count - 1, Optional.empty());
         if (given.isEmpty()) {
