@@ -11,7 +11,7 @@ import java.util.function.LongSupplier;
  * @param incarnation the id for a cluster incarnation that starts under this leader; random for each process
  * @param settings timeouts and limits
  * @param clock monotonic time in milliseconds
- * @param wallClock the log time in milliseconds, which the entries of this leader carry
+ * @param logClock the log time in milliseconds, which the entries of this leader carry
  * @param jobs is notified of job changes
  * @param fatal ends the process after an unrecoverable bug
  */
@@ -21,7 +21,7 @@ public record LeaderContext(
         String incarnation,
         LeaderSettings settings,
         LongSupplier clock,
-        LongSupplier wallClock,
+        LongSupplier logClock,
         JobObserver jobs,
         FatalErrorHandler fatal) {
     /** Returns the system's monotonic time in milliseconds. */

@@ -75,8 +75,8 @@ public final class LeaderTerm {
         this.context = context;
         this.meters = meters;
         this.clock = context.clock();
-        this.soft = new SoftState(clock.getAsLong(), context.wallClock(), core.clocks());
-        this.timekeeper = new Timekeeper(context.wallClock().getAsLong());
+        this.soft = new SoftState(clock.getAsLong(), context.logClock(), core.clocks());
+        this.timekeeper = new Timekeeper(context.logClock().getAsLong());
         this.proposals = new CommandBatcher(term, core, pendingCommands, inbox);
         this.sessions =
                 new WorkerSessions(new WorkerSession.LeaderIdentity(term, context.clusterId()), core, pendingCommands);
@@ -153,7 +153,7 @@ public final class LeaderTerm {
     }
 
     private void recordTime() {
-        long now = context.wallClock().getAsLong();
+        long now = context.logClock().getAsLong();
         OptionalLong date = core.clocks().agreedDateMillis(core.leadership().masters());
         core.read(state -> timekeeper.due(state, now, date)).ifPresent(time -> propose(List.of(time)));
     }

@@ -67,7 +67,7 @@ final class Scheduler implements WorkerReports.Listener {
     private final ShareTracker shares = new ShareTracker();
     private final AttemptActivityTracker activityTracker;
     private final LongSupplier clock;
-    private final LongSupplier wallClock;
+    private final LongSupplier logClock;
     private final Liveness liveness;
     private final Retention retention;
     private final OutputWait outputWait;
@@ -101,7 +101,7 @@ final class Scheduler implements WorkerReports.Listener {
         this.health = health;
         this.activityTracker = new AttemptActivityTracker(term, soft);
         this.clock = context.clock();
-        this.wallClock = context.wallClock();
+        this.logClock = context.logClock();
         this.retention = settings.retention();
         this.leaseMillis = settings.lease().toMillis();
         this.tickMillis = settings.tick().toMillis();
@@ -162,7 +162,7 @@ final class Scheduler implements WorkerReports.Listener {
         }
         boolean couldCompute = !isLate && !state.suspected().isEmpty() && hasRunningWorker(state);
         wanted.addAll(outputWait.expired(state, couldCompute ? passedMillis : 0));
-        wanted.addAll(Timeouts.expiredJobs(state, wallClock.getAsLong()));
+        wanted.addAll(Timeouts.expiredJobs(state, logClock.getAsLong()));
         if (ticks % TICKS_PER_ATTEMPT_CHECK == 0) {
             checkAttempts(state, nowMillis, wanted);
         }
@@ -171,7 +171,7 @@ final class Scheduler implements WorkerReports.Listener {
                     .keySet()
                     .removeIf(
                             id -> state.step(id).filter(Step::isNeededOnWorkers).isEmpty());
-            retention.expired(state, wallClock.getAsLong()).stream()
+            retention.expired(state, logClock.getAsLong()).stream()
                     .limit(MAX_FORGOTTEN_PER_CLEANUP)
                     .forEach(wanted::add);
             forgetWorkers(state, nowMillis, wanted);
@@ -203,7 +203,7 @@ final class Scheduler implements WorkerReports.Listener {
                 >= Math.max(
                         graceUntil,
                         electionGraceUntil)) { // until then, a drained worker may still be searching for this leader
-            Retention.departed(state, soft::isAttached, wallClock.getAsLong()).stream()
+            Retention.departed(state, soft::isAttached, logClock.getAsLong()).stream()
                     .limit(MAX_FORGOTTEN_PER_CLEANUP)
                     .forEach(wanted::add);
         }
@@ -233,7 +233,7 @@ final class Scheduler implements WorkerReports.Listener {
 
     private void updateExclusion(ClusterState state) {
         availability = health.availability(state);
-        exclusion = Exclusion.of(state, wallClock.getAsLong(), availability);
+        exclusion = Exclusion.of(state, logClock.getAsLong(), availability);
     }
 
     /** Returns the last reported log tails of the attempts on a worker that is about to be suspected. */
@@ -310,7 +310,7 @@ final class Scheduler implements WorkerReports.Listener {
                         open,
                         withheld(state),
                         MAX_ASSIGNMENTS_PER_ROUND,
-                        wallClock.getAsLong(),
+                        logClock.getAsLong(),
                         exclusion,
                         shares(state)));
     }
@@ -325,7 +325,7 @@ final class Scheduler implements WorkerReports.Listener {
                 workers,
                 withheld(state),
                 MAX_ASSIGNMENTS_PER_ROUND,
-                wallClock.getAsLong(),
+                logClock.getAsLong(),
                 exclusion,
                 shares(state)));
     }

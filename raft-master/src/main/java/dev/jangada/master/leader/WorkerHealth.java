@@ -7,10 +7,10 @@ import dev.jangada.core.command.JobOrigin.Directory;
 import dev.jangada.core.policy.Availability;
 import dev.jangada.core.policy.DirectoryTable;
 import dev.jangada.core.policy.DiskSpace;
-import dev.jangada.core.policy.Endpoint;
-import dev.jangada.core.policy.LinkSpeeds;
-import dev.jangada.core.policy.LinkTable;
 import dev.jangada.core.policy.StorageOutage;
+import dev.jangada.core.policy.link.Endpoint;
+import dev.jangada.core.policy.link.LinkSpeeds;
+import dev.jangada.core.policy.link.LinkTable;
 import dev.jangada.core.state.ClusterState;
 import dev.jangada.core.state.Worker;
 import dev.jangada.master.codec.SpecCodec;
@@ -53,7 +53,7 @@ final class WorkerHealth {
     private final ReplicatedCore core;
     private final SoftState soft;
     private final LongSupplier clock;
-    private final LongSupplier wallClock;
+    private final LongSupplier logClock;
     private final long silenceMillis;
     private final LinkTable links = new LinkTable();
     private final DirectoryTable directories = new DirectoryTable();
@@ -89,7 +89,7 @@ final class WorkerHealth {
         this.core = core;
         this.soft = soft;
         this.clock = context.clock();
-        this.wallClock = context.wallClock();
+        this.logClock = context.logClock();
         this.silenceMillis = 2 * context.settings().heartbeat().toMillis();
     }
 
@@ -141,7 +141,7 @@ final class WorkerHealth {
         }
         // Workers on one host share their mounts and their link.
         hasSeveralHosts = hostIds.values().stream().distinct().count() > 1;
-        directories.update(state, rounds.keySet(), wallClock.getAsLong());
+        directories.update(state, rounds.keySet(), logClock.getAsLong());
         toMeasure = speeds.next(
                 rounds.keySet().stream()
                         .map(id -> state.worker(id).orElseThrow())

@@ -7,6 +7,8 @@ import dev.jangada.core.command.Failure;
 import dev.jangada.core.command.FetchErrorKind;
 import dev.jangada.core.lifecycle.AttemptState;
 import dev.jangada.core.lifecycle.WorkerState;
+import dev.jangada.core.policy.link.FailedLink;
+import dev.jangada.core.policy.link.LinkSpeeds;
 import dev.jangada.core.state.Attempt;
 import dev.jangada.core.state.ClusterState;
 import dev.jangada.core.state.Job;

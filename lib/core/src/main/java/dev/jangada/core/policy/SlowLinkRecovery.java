@@ -5,6 +5,7 @@ import dev.jangada.core.WorkerId;
 import dev.jangada.core.command.Command;
 import dev.jangada.core.command.FetchErrorKind;
 import dev.jangada.core.lifecycle.TaskState;
+import dev.jangada.core.policy.link.LinkSpeeds;
 import dev.jangada.core.state.Attempt;
 import dev.jangada.core.state.ClusterState;
 import dev.jangada.core.state.Job;

@@ -12,6 +12,8 @@ import dev.jangada.core.command.Command;
 import dev.jangada.core.command.Failure;
 import dev.jangada.core.command.FetchErrorKind;
 import dev.jangada.core.command.JobSpec;
+import dev.jangada.core.policy.link.Endpoint;
+import dev.jangada.core.policy.link.FailedLink;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

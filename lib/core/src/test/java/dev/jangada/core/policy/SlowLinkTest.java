@@ -14,6 +14,7 @@ import dev.jangada.core.command.AttemptResult;
 import dev.jangada.core.command.AttemptStatistics;
 import dev.jangada.core.command.Command;
 import dev.jangada.core.lifecycle.TaskState;
+import dev.jangada.core.policy.link.LinkSpeeds;
 import dev.jangada.core.state.Job;
 import java.util.List;
 import java.util.Map;

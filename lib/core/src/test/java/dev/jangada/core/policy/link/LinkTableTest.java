@@ -1,4 +1,4 @@
-package dev.jangada.core.policy;
+package dev.jangada.core.policy.link;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
