@@ -16,6 +16,7 @@ import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableSet;
 import java.util.Optional;
 import java.util.TreeSet;
 import java.util.function.Predicate;
@@ -43,7 +44,7 @@ final class Preemption {
     private final FairShares shares;
     private final Comparator<Victim> order;
     private final Map<Group, Job> holders = new LinkedHashMap<>();
-    private final Map<Group, TreeSet<Victim>> victims = new LinkedHashMap<>();
+    private final Map<Group, NavigableSet<Victim>> victims = new LinkedHashMap<>();
     /** The number of attempts that each worker holds in addition to those in its slots. */
     private final Map<WorkerRef, Integer> queued = new LinkedHashMap<>();
 
@@ -115,7 +116,7 @@ final class Preemption {
     }
 
     /** Returns the attempts of a job's group, the cheapest first. Most rounds never need to list any. */
-    private TreeSet<Victim> victimsOf(Job holder) {
+    private NavigableSet<Victim> victimsOf(Job holder) {
         if (queued.isEmpty()) {
             workers.forEach(worker -> list(state.trusted(worker).orElseThrow()));
         }
@@ -133,7 +134,7 @@ final class Preemption {
         }
     }
 
-    private TreeSet<Victim> group(Job job) {
+    private NavigableSet<Victim> group(Job job) {
         return victims.computeIfAbsent(
                 Group.of(job),
                 first -> new TreeSet<>(
