@@ -155,9 +155,10 @@ public final class CommandRules {
         int losses = before.losses;
         for (Event event : decision.events()) {
             if (event instanceof Event.AttemptFailed failed) {
-                boolean isFetch = failed.failure().kind() == Failure.Kind.FETCH;
-                failures += isFetch ? 0 : 1;
-                losses += isFetch ? 1 : 0;
+                Failure.Kind kind = failed.failure().kind();
+                boolean isLoss = kind == Failure.Kind.FETCH || kind == Failure.Kind.UNSHARED;
+                failures += isLoss ? 0 : 1;
+                losses += isLoss ? 1 : 0;
             } else if (event instanceof Event.AttemptLost || event instanceof Event.AttemptSuspected) {
                 losses++;
             } else if (event instanceof Event.MapOutputsLost lost) {
