@@ -80,7 +80,7 @@ final class JobPaths {
                                     ? ""
                                     : ". To add to the data set, end the job with append instead of save"));
             WriteMode mode = saveTarget.get().appends() ? WriteMode.APPEND : WriteMode.REPLACE;
-            addDataSet(request, saveTarget.get().name(), mode);
+            addDataSet(request, graph, saveTarget.get().name(), mode);
             return;
         }
         if (graph.writes() && given.isEmpty()) {
@@ -98,10 +98,10 @@ final class JobPaths {
                 job.appends() && job.overwrites(),
                 "cannot both append to its output and replace it: remove --append or --overwrite");
         if (isDataSet) {
-            graph.intoDataSet();
+            JobGraph saving = graph.intoDataSet();
             String name = dataSetName(given.orElseThrow());
             WriteMode mode = job.appends() ? WriteMode.APPEND : job.overwrites() ? WriteMode.REPLACE : WriteMode.CREATE;
-            addDataSet(request, name, mode);
+            addDataSet(request, saving, name, mode);
         } else if (resultLimit.isPresent()) {
             request.setOutput(OutputTarget.newBuilder()
                     .setResult(ResultOutput.newBuilder()
@@ -113,8 +113,8 @@ final class JobPaths {
     }
 
     /** Includes the schemas, because a worker with a sandbox prepares the output before it runs the job's code. */
-    private void addDataSet(JobRequest.Builder request, String name, WriteMode mode) {
-        Schemas schemas = Schemas.of(graph.outputTypes().orElseThrow());
+    private void addDataSet(JobRequest.Builder request, JobGraph saving, String name, WriteMode mode) {
+        Schemas schemas = Schemas.of(saving.outputTypes().orElseThrow());
         JobRequests.changeWorkerOptions(
                 request.setOutput(JobRequests.dataSet(warehouse(), name, mode)),
                 options -> options.addSchemas(schemas.keys().toString())
