@@ -1,6 +1,7 @@
 package dev.jangada.simulator;
 
 import dev.jangada.core.WorkerId;
+import dev.jangada.core.WorkerRef;
 import dev.jangada.core.command.ClusterEvent;
 import dev.jangada.core.command.Command;
 import dev.jangada.core.command.EventKind;
@@ -96,6 +97,7 @@ final class FaultInjector {
             case CRASH_WORKER -> crash(worker(fault), length, false, fault.other());
             case FORGET_WORKER -> crash(worker(fault), length, true, 1);
             case OVERSTAY_WORKER -> overstay(worker(fault), fault);
+            case FENCE_WORKER -> pauseAndFence(touched(fault), length);
             case KILL_WORKER -> worker(fault).leave("killed");
             case PAUSE_WORKER -> {
                 sim.costs().away(worker(fault), length);
@@ -263,6 +265,15 @@ final class FaultInjector {
     private SimWorker worker(SimFault fault) {
         List<SimWorker> workers = sim.firstWorkers();
         return workers.get(fault.target() % workers.size());
+    }
+
+    private void pauseAndFence(SimWorker worker, long length) {
+        SimSession session = worker.session();
+        if (session != null && session.epoch() > 0) {
+            WorkerId id = new WorkerId(worker.id());
+            pause(worker, length);
+            operate(new Command.FenceWorker(new WorkerRef(id, session.epoch()), "it was away for too long"), id);
+        }
     }
 
     private void drainAndResume(WorkerId worker, long length) {

@@ -288,4 +288,9 @@ final class SimSession implements Instruction.Visitor, SimStream.Caller {
         }
         self.leave("refused");
     }
+
+    /** Returns the worker's current epoch, or 0 if it has none. */
+    long epoch() {
+        return core.token().getEpoch();
+    }
 }

@@ -121,6 +121,7 @@ public final class ScheduleGenerator {
             if (kind != SimFault.Kind.UPGRADE_MASTER
                     && kind != SimFault.Kind.REST_WORKER
                     && kind != SimFault.Kind.OVERSTAY_WORKER
+                    && kind != SimFault.Kind.FENCE_WORKER
                     && kind != SimFault.Kind.PAUSE_JOB
                     && kind != SimFault.Kind.BUG_IN_JOB
                     && !kind.isContention()
@@ -263,8 +264,14 @@ public final class ScheduleGenerator {
             case CRASH_ALL_MASTERS, PAUSE_JOB, BUG_IN_JOB, LONG_JOB, SET_PRIORITY ->
                 new SimFault(at, kind, 0, 0, length);
             case CRASH_WORKER -> new SimFault(at, kind, worker, (int) (at % 3), length);
-            case OVERSTAY_WORKER, FORGET_WORKER, KILL_WORKER, PAUSE_WORKER, DOUBLE_WORKER, DRAIN_WORKER, REST_WORKER ->
-                new SimFault(at, kind, worker, 0, length);
+            case OVERSTAY_WORKER,
+                    FENCE_WORKER,
+                    FORGET_WORKER,
+                    KILL_WORKER,
+                    PAUSE_WORKER,
+                    DOUBLE_WORKER,
+                    DRAIN_WORKER,
+                    REST_WORKER -> new SimFault(at, kind, worker, 0, length);
             case FREEZE_LEADER, UNPLUG_LEADER, CUT_LEADER_FROM_WORKERS -> new SimFault(at, kind, master, 0, 0);
             case FREEZE_WORKER -> new SimFault(at, kind, worker, 0, 0);
             case SPLIT_WORKERS -> new SimFault(at / 4, kind, Math.max(1, worker), 0, 0);

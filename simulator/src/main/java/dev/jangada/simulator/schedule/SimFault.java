@@ -37,6 +37,8 @@ public record SimFault(long at, Kind kind, int target, int other, long length) {
          * is killed and restarted with its disk instead.
          */
         OVERSTAY_WORKER,
+        /** A worker is paused and fenced, as after ten minutes of suspicion. Only saved schedules have this fault. */
+        FENCE_WORKER,
         /** A second process starts with the id of an existing worker. */
         DOUBLE_WORKER,
         /** A worker drains and exits. */

@@ -323,7 +323,7 @@ class EverydayJobsIT {
             jar(ClosesStreams.class, Map.of("built", "again"));
             assertThatThrownBy(() -> jangada.submit(job))
                     .isInstanceOf(RefusedException.class)
-                    .hasMessageContaining("use a new token, or submit exactly the same job again: a rebuilt jar");
+                    .hasMessageContaining("use a new token, or submit exactly the same job again. Changed code");
         }
     }
 
