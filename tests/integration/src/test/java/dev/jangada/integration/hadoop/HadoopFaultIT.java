@@ -24,7 +24,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** Runs Hadoop programs on a cluster with certificates and the sandbox, and breaks that cluster. */
+/** Runs Hadoop programs on a cluster with certificates, and breaks that cluster. */
 @Tag("nightly")
 @Tag("processes")
 class HadoopFaultIT {

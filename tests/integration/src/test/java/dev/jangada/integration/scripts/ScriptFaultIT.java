@@ -25,7 +25,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Runs scripts on a cluster with certificates and the sandbox, and breaks that cluster. */
+/** Runs scripts on a cluster with certificates, and breaks that cluster. */
 @Tag("nightly")
 @Tag("processes")
 class ScriptFaultIT {
