@@ -31,6 +31,7 @@ final class FaultCostChecker {
     private final Set<String> touched = new HashSet<>();
     private final Set<String> damaged = new HashSet<>();
     private final Map<String, Long> awayMicros = new HashMap<>();
+    private final Map<String, Long> cutMetAt = new HashMap<>();
     private final Map<String, Runnable> afterGiveUp = new HashMap<>();
     /** The map tasks whose outputs were given up, and have not been computed again. */
     private final Map<TaskId, WorkerRef> givenUp = new LinkedHashMap<>();
@@ -95,10 +96,15 @@ final class FaultCostChecker {
                                 < 2);
     }
 
-    /** Checks that tasks stop reading across a lasting cut, once the leader has had time to find it. */
-    void fetchMeetsCut(SimWorker reader, SimWorker holder) {
+    /**
+     * Checks that tasks stop reading across a lasting cut, once the leader has had time to find it. Outputs behind the
+     * cut are given up only when they are needed, so a late step may still try to read them for a while.
+     */
+    void fetchMeetsCut(SimWorker reader, SimWorker holder, String step) {
+        long now = sim.events().now();
+        long firstMet = cutMetAt.computeIfAbsent(step, first -> now);
         ShadowState.require(
-                sim.events().now() - sim.schedule().healAt() < CUT_FOUND_WITHIN,
+                now - sim.schedule().healAt() < CUT_FOUND_WITHIN || now - firstMet < CUT_FOUND_WITHIN / 2,
                 SimCheck.CUT_IS_AVOIDED,
                 reader.id() + " still reads from " + holder.id() + ", which it cannot reach");
     }

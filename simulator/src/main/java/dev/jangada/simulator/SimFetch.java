@@ -143,7 +143,7 @@ final class SimFetch {
             sim.costs().touchLink(self.node(), there);
         }
         if (!sim.network().isConnected(self.node(), there)) {
-            sim.costs().fetchMeetsCut(self, holder);
+            sim.costs().fetchMeetsCut(self, holder, attempt.attempt().getJob());
         }
         if (isDropped || !sim.network().isConnected(self.node(), there)) {
             sim.events()

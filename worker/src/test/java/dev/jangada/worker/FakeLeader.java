@@ -222,6 +222,15 @@ public final class FakeLeader implements AutoCloseable {
                 worker = message.getHello().getWorker();
                 answer(message.getHello());
             } else {
+                if (message.getPing() && mood != Mood.SAYS_NOTHING) {
+                    // Without a pong, the worker opens a new stream after a second, and repeats its reports.
+                    synchronized (out) {
+                        out.onNext(LeaderMessage.newBuilder()
+                                .setTerm(term)
+                                .setPong(true)
+                                .build());
+                    }
+                }
                 if (remembers) {
                     reports.add(message.getReport());
                 }

@@ -157,6 +157,7 @@ class WholeJobIT {
     private void map(JobDescription planned) {
         List<ByteString> splits = leader.reports().stream()
                 .flatMap(report -> report.getPlanChunksList().stream())
+                .distinct() // A worker repeats on each new stream what the leader has not acknowledged.
                 .flatMap(chunk -> chunk.getSplitsList().stream())
                 .toList();
         assertThat(splits).hasSize(planned.getPlan().getMaps());

@@ -2,9 +2,11 @@ package dev.jangada.chaos.check;
 
 import java.lang.management.ManagementFactory;
 import java.lang.management.ThreadMXBean;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Deque;
+import java.util.List;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.LongSupplier;
 
@@ -14,6 +16,9 @@ import java.util.function.LongSupplier;
  * <p>A thread that no fault touches sleeps and computes in turn. The time that a round takes beyond its sleep and its
  * CPU time is a stall. Sleeping alone would not do: the kernel wakes a sleeper on time even while it starves the threads
  * that compute. The CPU use of the machine would not do either, because a chaos run keeps a small machine busy.
+ *
+ * <p>The kernel shares the cores among control groups, so it may starve the nodes in containers and spare that thread. The
+ * machine is therefore also overloaded while several nodes are starved. No fault takes CPU time from more than one.
  */
 public final class MachineLoad implements AutoCloseable {
     /**
@@ -33,6 +38,7 @@ public final class MachineLoad implements AutoCloseable {
     private final Deque<Period> stalls = new ArrayDeque<>();
     private final Deque<Period> overloads = new ArrayDeque<>();
     private volatile boolean isMeasuring;
+    private volatile List<Long> nodes = List.of();
 
     /** The time of the latest round. */
     private long measuredAt;
@@ -60,14 +66,33 @@ public final class MachineLoad implements AutoCloseable {
         this.clock = clock;
     }
 
-    /** Starts to measure, on a new thread. */
+    /** Starts to measure, on new threads. */
     public synchronized MachineLoad start() {
         isMeasuring = true;
         measuredAt = clock.getAsLong();
-        Thread thread = new Thread(this::measure, "chaos-machine-load");
-        thread.setDaemon(true);
-        thread.start();
+        for (Runnable meter : List.<Runnable>of(this::measure, this::watchNodes)) {
+            Thread thread = new Thread(meter, "chaos-machine-load");
+            thread.setDaemon(true);
+            thread.start();
+        }
         return this;
+    }
+
+    /** Sets the process ids of the nodes. Call it again when nodes have restarted. */
+    public void watch(List<Long> pids) {
+        nodes = List.copyOf(pids);
+    }
+
+    private void watchNodes() {
+        RunQueues queues = new RunQueues(Path.of("/proc"));
+        for (long from = clock.getAsLong(); isMeasuring; ) {
+            LockSupport.parkNanos(WINDOW_NANOS / 2);
+            long to = clock.getAsLong();
+            if (queues.starved(nodes, Duration.ofNanos(to - from)) > 1) {
+                addOverload(from);
+            }
+            from = to;
+        }
     }
 
     private void measure() {
@@ -94,12 +119,17 @@ public final class MachineLoad implements AutoCloseable {
         stalls.add(new Period(now - length.toNanos(), now));
         stalls.removeIf(stall -> stall.to() < now - WINDOW_NANOS);
         if (2 * overlap(stalls, now - WINDOW_NANOS, now) >= WINDOW_NANOS) {
-            long from = stalls.getFirst().from();
-            if (!overloads.isEmpty() && (overloads.getLast().to() >= from || overloads.size() == MAX_PERIODS)) {
-                from = overloads.removeLast().from();
-            }
-            overloads.add(new Period(from, now));
+            addOverload(stalls.getFirst().from());
         }
+    }
+
+    /** Records an overload that ends now. The recorded periods never overlap. */
+    private synchronized void addOverload(long began) {
+        long from = began;
+        while (!overloads.isEmpty() && (overloads.getLast().to() >= from || overloads.size() == MAX_PERIODS)) {
+            from = Math.min(from, overloads.removeLast().from());
+        }
+        overloads.add(new Period(from, clock.getAsLong()));
     }
 
     private static long overlap(Deque<Period> periods, long from, long to) {

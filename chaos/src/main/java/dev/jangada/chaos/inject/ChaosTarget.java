@@ -150,6 +150,14 @@ public abstract class ChaosTarget implements AutoCloseable {
     /** Returns the JVM of a node, or empty if it is not running. */
     protected abstract Optional<ProcessHandle> server(String node);
 
+    /** Returns the process ids of the nodes that are running. */
+    public final List<Long> pids() {
+        return nodes().stream()
+                .flatMap(node -> server(node).stream())
+                .map(ProcessHandle::pid)
+                .toList();
+    }
+
     /** Returns whether a process is a JVM. */
     protected static boolean isJvm(ProcessHandle process) {
         return process.info().command().orElse("").endsWith("/java");

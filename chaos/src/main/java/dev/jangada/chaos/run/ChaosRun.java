@@ -95,6 +95,7 @@ public final class ChaosRun {
                 "starting " + target.description() + " for a run of " + Format.duration(plan.duration()) + ", seed "
                         + plan.seed());
         target.start();
+        load.watch(target.pids());
         JobMix mix = new JobMix(target.data(), plan.seed());
         // A job may meet several faults in a row.
         Duration jobTimeout = plan.bound().multipliedBy(3);
@@ -205,6 +206,7 @@ public final class ChaosRun {
 
     /** Checks that a newly submitted job finishes within the bound. */
     private boolean runProbeJob(JobMix mix, Workload work, Duration bound, String after) {
+        load.watch(target.pids());
         MixedJob job = mix.probe();
         long begin = System.nanoTime();
         Deadline deadline = load.deadline(bound);

@@ -44,13 +44,14 @@ import java.util.stream.Stream;
  * to any master. It does not wait for an election, because the console polls. Thread-safe.
  */
 public final class ApiClient implements AutoCloseable {
-    /** Longer than the leader's own timeouts for reaching a quorum and for collecting logs. */
+    /** Longer than the leader's own timeout for reaching a quorum. */
     private static final long TIMEOUT_MILLIS = 4_000;
 
-    /** Longer than the leader waits for a worker that reads data. */
-    private static final long STORAGE_TIMEOUT_MILLIS = 13_000;
+    /** Longer than the leader waits for the answer of a worker. */
+    private static final long WORKER_TIMEOUT_MILLIS = 13_000;
 
-    private static final Set<String> READS_STORAGE = Set.of("PreviewOutput", "ListDataSets", "PreviewDataSet");
+    private static final Set<String> ASKS_WORKERS =
+            Set.of("PreviewOutput", "ListDataSets", "PreviewDataSet", "GetJobLogs", "GetProfile", "GetThreadDump");
     private static final int ANSWER_BYTES = 64 << 20;
     private static final long POLL_MILLIS = 100;
 
@@ -170,7 +171,7 @@ public final class ApiClient implements AutoCloseable {
     }
 
     private static long timeoutMillis(MethodDescriptor<?, ?> method) {
-        return READS_STORAGE.contains(method.getBareMethodName()) ? STORAGE_TIMEOUT_MILLIS : TIMEOUT_MILLIS;
+        return ASKS_WORKERS.contains(method.getBareMethodName()) ? WORKER_TIMEOUT_MILLIS : TIMEOUT_MILLIS;
     }
 
     /** The deadline of the call bounds the wait. */
