@@ -179,7 +179,10 @@ public final class ClusterCommand {
         }
     }
 
-    @Command(name = "restart", description = "Restart processes gracefully, one at a time. Their data is kept.")
+    @Command(
+            name = "restart",
+            description =
+                    "Restart processes, one at a time. Their data is kept. A task that runs for another 10 s starts again.")
     void restart(
             @Parameters(paramLabel = "NAME", arity = "0..*", description = "a process, such as m2 (default: all)")
                     @Nullable

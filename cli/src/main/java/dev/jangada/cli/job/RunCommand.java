@@ -325,7 +325,11 @@ public final class RunCommand implements Callable<Integer> {
                     terminal,
                     token -> token.submit(
                             client, fingerprint, () -> shared.prepare(submission), terminal::printMessage));
-            if (detach) {
+            JobPhase found = tokens.stateOf(client, id);
+            if (found == JobPhase.SUCCEEDED) {
+                shared.verifyEarlierOutput(id, submission.request().getOutput());
+            }
+            if (detach && !TokenOptions.isLost(found)) {
                 terminal.out().println(id);
                 return ExitCode.SUCCEEDED;
             }

@@ -5,7 +5,9 @@ import dev.jangada.cli.terminal.InterruptHook;
 import dev.jangada.cli.terminal.Terminal;
 import dev.jangada.client.internal.rpc.MasterClient;
 import dev.jangada.client.internal.shipping.Token;
+import dev.jangada.protocol.v1.JobPhase;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
@@ -50,6 +52,19 @@ final class TokenOptions {
             token = Token.of(Optional.ofNullable(given), retriesFailed);
         }
         return token;
+    }
+
+    /** Returns the state of a job that {@link #submit} has returned. It may be any, if the user gave the token. */
+    JobPhase stateOf(MasterClient client, String job) {
+        return given == null
+                ? JobPhase.SUBMITTED
+                : token().awaiting(job, () -> client.job(job).getState());
+    }
+
+    /** Returns whether a job in this state will not succeed by itself, which even {@code --detach} must report. */
+    static boolean isLost(JobPhase state) {
+        return Set.of(JobPhase.CANCELLING, JobPhase.CANCELLED, JobPhase.FAILING, JobPhase.FAILED, JobPhase.HELD)
+                .contains(state);
     }
 
     /** Submits a job to a cluster and returns its id. If a signal ends the command first, it prints the token. */

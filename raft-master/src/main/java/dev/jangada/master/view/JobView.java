@@ -124,9 +124,10 @@ public final class JobView {
         JobProgress progress = JobProgress.of(job, ofStep, soft.nowMillis(state));
         info.setProgress(progress.fraction()).setMayEndEarly(progress.mayEndEarly());
         progress.remainingMillis().ifPresent(info::setRemainingMillis);
-        job.firstStep()
-                .plan()
-                .ifPresent(plan -> info.setInputFiles(plan.inputFiles()).setInputBytes(plan.inputBytes()));
+        job.steps().stream()
+                .filter(step -> step.spec().from().size() == 0) // A resume may have listed the inputs again.
+                .flatMap(step -> step.plan().stream())
+                .forEach(plan -> info.setInputFiles(plan.inputFiles()).setInputBytes(plan.inputBytes()));
         job.resume().outcome().map(ResumeCodec::encode).ifPresent(info::setLastResume);
         job.resume()
                 .suspension()

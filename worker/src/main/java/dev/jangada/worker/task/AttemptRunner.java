@@ -76,7 +76,9 @@ public final class AttemptRunner {
 
     private static final String SCOPE =
             " (in the sandbox, a job can read only its inputs, and write only its output and"
-                    + " temporary files: declare the path as an input (in Hadoop, with jangada.job.side-inputs), or ask the operator to start the workers with"
+                    + " temporary files: ship a small file with --file and open it by its name,"
+                    + " declare the path as an input (in Hadoop, with jangada.job.side-inputs),"
+                    + " or ask the operator to start the workers with"
                     + " --allow-read PATH or --allow-write PATH)";
 
     private final JobRuntime job;

@@ -35,6 +35,7 @@ import dev.jangada.protocol.v1.ResumeChanges;
 import dev.jangada.protocol.v1.ResumeJobRequest;
 import dev.jangada.protocol.v1.SetJobPriorityRequest;
 import dev.jangada.protocol.v1.SubmitJobRequest;
+import dev.jangada.protocol.v1.SubmitJobResponse;
 import dev.jangada.protocol.v1.TransferLeadershipRequest;
 import dev.jangada.protocol.v1.WorkerInfo;
 import io.grpc.MethodDescriptor;
@@ -120,8 +121,7 @@ public final class MasterClient implements AutoCloseable {
         for (int round = 1; ; round++) {
             try {
                 upload(artifacts);
-                return change(ClientGrpc.getSubmitJobMethod(), request, mayBeAccepted(token), token)
-                        .getJob();
+                return accepted(change(ClientGrpc.getSubmitJobMethod(), request, mayBeAccepted(token), token));
             } catch (RefusedException e) {
                 // The masters may have garbage-collected an artifact between the upload and the submission.
                 if (e.reason() != RefusedException.Reason.MISSING_ARTIFACT || round == UPLOAD_ROUNDS) {
@@ -136,8 +136,16 @@ public final class MasterClient implements AutoCloseable {
 
     /** Submits a job again, with the guarantees of {@link #submit}. Returns the id of the new job. */
     public String rerun(RerunJobRequest request) {
-        return change(ClientGrpc.getRerunJobMethod(), request, mayBeAccepted(request.getToken()), request.getToken())
-                .getJob();
+        return accepted(
+                change(ClientGrpc.getRerunJobMethod(), request, mayBeAccepted(request.getToken()), request.getToken()));
+    }
+
+    private String accepted(SubmitJobResponse response) {
+        if (!response.getDiscardedJob().isEmpty()) {
+            notices.accept(response.getJob() + " replaces " + response.getDiscardedJob()
+                    + ", which was held with the same output and can no longer be resumed");
+        }
+        return response.getJob();
     }
 
     /** Tells the user how to find out whether a submission has created a job. */

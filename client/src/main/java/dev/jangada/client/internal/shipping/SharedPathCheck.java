@@ -28,6 +28,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -326,6 +327,30 @@ public final class SharedPathCheck {
                     "The job has published its output, but not on this host: " + describe(views, true, output.path)
                             + ". Copy it from the worker's host. Next time choose an output on a shared file system, or "
                             + REMOTE + ".",
+                    null);
+        }
+    }
+
+    /**
+     * Checks that the output of an earlier job is still there, if it is on a file system.
+     *
+     * @param id the job, which has succeeded
+     * @throws PathMismatchException if a worker answers, and neither it nor this host has the output
+     */
+    public void verifyEarlierOutput(String id, OutputTarget output) {
+        String path = localPath(JobRequests.location(output));
+        if (!output.hasFiles() || !Storages.isLocal(path)) {
+            return;
+        }
+        HostViews<DirectoryFingerprint> views = new PathSurvey(this::askIfLeaderExists).directory(path);
+        Predicate<DirectoryFingerprint> hasOutput = view -> view.exists() && !view.isEmpty();
+        if (!views.workers().isEmpty()
+                && !hasOutput.test(views.here())
+                && views.workers().values().stream().noneMatch(hasOutput)) {
+            throw new PathMismatchException(
+                    id + " has this token and has succeeded, but its output " + path
+                            + " has been removed or moved since."
+                            + " A token runs its job only once: use a new token to compute the output again.",
                     null);
         }
     }

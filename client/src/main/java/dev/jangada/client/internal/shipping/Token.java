@@ -80,6 +80,10 @@ public record Token(String text, boolean isGiven, boolean retriesFailed) {
             notices.accept(id + " has this token and has failed, so a new job is submitted");
             return submit.apply(found.getNextRetry());
         }
+        if (state == JobPhase.HELD && found.getFingerprint() != fingerprint) {
+            notices.accept(id + " has this token and has failed. This job differs from it, so it is submitted anew");
+            return submit.apply(found.getNextRetry());
+        }
         requireSame(found, fingerprint);
         notices.accept("attaching to " + id + ", which was submitted with the same token");
         if (state == JobPhase.HELD) {

@@ -3,6 +3,7 @@ package dev.jangada.console.view.diagnosis;
 import dev.jangada.console.view.Phrases;
 import dev.jangada.console.view.Problems;
 import dev.jangada.core.command.EventKind;
+import dev.jangada.core.lifecycle.JobState;
 import dev.jangada.core.lifecycle.TaskState;
 import dev.jangada.core.lifecycle.WorkerState;
 import dev.jangada.core.state.ClusterState;
@@ -16,7 +17,10 @@ import dev.jangada.protocol.v1.Severity;
 import dev.jangada.protocol.v1.StatusResponse;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
@@ -118,7 +122,7 @@ public final class ClusterDiagnosis {
                 .forEach(problems::add);
         recent.sort(Comparator.comparingLong((Job job) -> job.isEnded() ? job.endedMillis() : Long.MAX_VALUE)
                 .reversed());
-        recent.stream()
+        unrepaired(recent).stream()
                 .flatMap(job -> JobDiagnosis.failure(job).stream())
                 .limit(JOBS_NAMED)
                 .forEach(problems::add);
@@ -134,6 +138,21 @@ public final class ClusterDiagnosis {
                 .ifPresent(command -> problems.replaceAll(problem -> withRestart(problem, command)));
         problems.sort(Comparator.comparingInt(Problem::getSeverityValue).reversed());
         return problems;
+    }
+
+    /** Leaves out the jobs whose output a later job has written. The latest jobs must come first. */
+    private static List<Job> unrepaired(List<Job> recent) {
+        Set<String> written = new HashSet<>();
+        List<Job> unrepaired = new ArrayList<>();
+        for (Job job : recent) {
+            Optional<String> output = job.spec().output().map(target -> target.describe());
+            if (job.state() == JobState.SUCCEEDED) {
+                output.ifPresent(written::add);
+            } else if (output.filter(written::contains).isEmpty()) {
+                unrepaired.add(job);
+            }
+        }
+        return unrepaired;
     }
 
     /**

@@ -12,6 +12,7 @@ import dev.jangada.core.command.Reply;
 import dev.jangada.core.command.ResumeRequest;
 import dev.jangada.core.lifecycle.WorkerState;
 import dev.jangada.core.state.ClusterState;
+import dev.jangada.core.state.Job;
 import dev.jangada.master.codec.IdCodec;
 import dev.jangada.master.codec.MalformedMessageException;
 import dev.jangada.master.codec.ResumeCodec;
@@ -186,10 +187,21 @@ public final class ClientService extends ClientGrpc.ClientImplBase {
         // A known token creates no job, so it does not matter that the artifacts of its job may have been deleted.
         boolean isKnown =
                 queries.readApplied(leader, at -> jobOf(at.state(), token).isPresent());
+        // The core accepts a new job for an output in use only if the other job is held.
+        String discarded = queries.readApplied(
+                leader,
+                at -> spec.output()
+                        .filter(output -> !isKnown)
+                        .flatMap(at.state()::jobByOutput)
+                        .filter(Job::isSuspended)
+                        .map(held -> held.id().value())
+                        .orElse(""));
         return requireArtifacts(
                         isKnown ? List.of() : spec.artifacts(), spec.origin().submitter())
                 .thenCompose(stored -> leader.submit(new Command.SubmitJob(token, spec)))
-                .thenApply(this::submitted);
+                .thenApply(decided -> submitted(decided).toBuilder()
+                        .setDiscardedJob(discarded)
+                        .build());
     }
 
     /** If an operator reruns another user's job, it stays that user's, so that its code never gets the operator's rights. */

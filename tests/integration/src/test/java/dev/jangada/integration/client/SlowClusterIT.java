@@ -24,6 +24,7 @@ import org.junit.jupiter.api.io.TempDir;
 /**
  * Runs commands with default settings while the client, the masters or the whole machine are slow. The system
  * properties {@code busy.jobs} and {@code busy.loops} set the number of jobs, and of busy loops for each core.
+ * By default each kind of job runs twice. The 200 jobs of the acceptance test take an hour on 2 cores.
  */
 @Tag("nightly")
 class SlowClusterIT {
@@ -123,8 +124,9 @@ class SlowClusterIT {
             while (loops.size() < cores * Integer.getInteger("busy.loops", 4)) {
                 loops.add(new ProcessBuilder("sh", "-c", "while :; do :; done").start());
             }
-            for (int job = 0; job < Integer.getInteger("busy.jobs", 200); job++) {
+            for (int job = 0; job < Integer.getInteger("busy.jobs", 2 * COMMANDS.size()); job++) {
                 shell.succeed(onCluster("N=" + job + "; " + COMMANDS.get(job % COMMANDS.size())));
+                System.out.println("SlowClusterIT: job " + (job + 1) + " has succeeded");
             }
         } finally {
             loops.forEach(loop -> loop.destroyForcibly().onExit().join());

@@ -78,14 +78,36 @@ class TokensIT {
     }
 
     @Test
-    void heldJobIsResumedOnRequest() throws IOException {
+    void heldJobIsResumedOrReplacedOnRequest() throws IOException {
         Files.writeString(directory.resolve("map.sh"), "cat && test -e " + directory + "/repaired\n");
         String run =
                 "run @in --file @map.sh --mapper=sh\tmap.sh --attempts 1 --hold-after 0s --output @out --token TOKEN";
         String held = jangada(ExitCode.FAILED, run).job();
         Ended again = jangada(ExitCode.FAILED, run + " --retry-failed");
         assertThat(again.err()).contains(held + " is resumed");
-        jangada(0, "jobs cancel " + held);
+        jangada(ExitCode.FAILED, run + " --detach");
+
+        Files.writeString(directory.resolve("map.sh"), "cat\n");
+        assertThat(jangada(ExitCode.FAILED, run).err()).contains("a different job");
+        assertThat(jangada(0, run + " --retry-failed").err()).contains("replaces " + held);
+        assertThat(jangada(0, "status").out()).doesNotContain(held + " ");
+    }
+
+    @Test
+    void repeatedRunReportsNoOutputThatIsGone() {
+        String run = "run wordcount @in --output @out --token TOKEN";
+        jangada(0, run);
+        jangada(0, "output rm @out");
+        assertThat(jangada(ExitCode.FAILED, run).err()).contains("has been removed");
+        assertThat(jangada(ExitCode.FAILED, run + " --detach --retry-failed").err())
+                .contains("has been removed");
+    }
+
+    @Test
+    void detachedRunReportsThatItsJobWasCancelled() {
+        String run = "run pause --arg tasks=1 --arg millis=500000 --output @out --token TOKEN --detach";
+        jangada(0, "jobs cancel " + jangada(0, run).job());
+        jangada(ExitCode.CANCELLED, run);
     }
 
     @Test
