@@ -144,9 +144,9 @@ final class ShadowState {
             this.plan = plan;
         }
 
-        /** Returns whether the step has a live attempt. */
+        /** Returns whether the step has a live attempt. A check belongs to the job, although it names the first step. */
         boolean runs() {
-            return !live.isEmpty();
+            return live.keySet().stream().anyMatch(attempt -> attempt.task().kind() != TaskKind.CHECK);
         }
 
         SimJobPlan plan() {

@@ -23,7 +23,7 @@ public final class CommandFiles {
     /** An absolute path, which group 1 precedes if the command writes to it. */
     private static final Pattern PATH = Pattern.compile("(?:(>\\s*['\"]?)|(?<![^\\s'\"=<(|;&]))(/[^\\s'\"|;&<>()]+)");
 
-    /** Only the beginning and the size of a larger file are hashed. */
+    /** Of a larger file, the beginning, the size and the modification time are hashed. */
     private static final int MAX_BYTES = 16 << 20;
 
     private CommandFiles() {}
@@ -45,7 +45,10 @@ public final class CommandFiles {
             if (Files.isRegularFile(file)) {
                 try (InputStream in = Files.newInputStream(file)) {
                     hash.update(in.readNBytes(MAX_BYTES));
-                    hash.update(Long.toString(Files.size(file)).getBytes(StandardCharsets.UTF_8));
+                    if (in.read() >= 0) {
+                        hash.update((Files.size(file) + " " + Files.getLastModifiedTime(file))
+                                .getBytes(StandardCharsets.UTF_8));
+                    }
                 }
             }
         } catch (IOException | InvalidPathException e) {

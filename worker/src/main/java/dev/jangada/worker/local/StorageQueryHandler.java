@@ -58,6 +58,11 @@ public final class StorageQueryHandler {
                         answer.addWritable(DirectoryFingerprint.isWritable(path));
                     }
                 }
+                case OUTPUTS -> {
+                    for (String path : query.getOutputs().getPathsList()) {
+                        answer.addViews(ByteString.copyFrom(new byte[] {(byte) (Storages.isPublished(path) ? 1 : 0)}));
+                    }
+                }
                 case READ -> read(query.getRead()).map(ByteString::copyFrom).ifPresent(answer::setContent);
                 case LIST -> answer.addAllNames(list(query.getList()));
                 case QUESTION_NOT_SET -> answer.setError("This worker does not support the query: upgrade it.");

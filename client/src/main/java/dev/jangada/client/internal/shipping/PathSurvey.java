@@ -13,6 +13,7 @@ import dev.jangada.storage.HostName;
 import dev.jangada.storage.StorageException;
 import dev.jangada.storage.fingerprint.DirectoryFingerprint;
 import dev.jangada.storage.fingerprint.InputFingerprint;
+import dev.jangada.storage.routing.Storages;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
@@ -50,6 +51,14 @@ final class PathSurvey {
             DirectoryFingerprint::decode,
             DirectoryFingerprint::equals,
             StorageQuery.Builder::setDirectories);
+
+    /** The client need not have credentials for other storages, and looking for them can take long. */
+    private static final Kind<Boolean> OUTPUTS = new Kind<>(
+            path -> Storages.isLocal(path) && Storages.isPublished(path),
+            false,
+            view -> view[0] == 1,
+            Boolean::equals,
+            StorageQuery.Builder::setOutputs);
 
     private final Function<QueryStorageRequest, QueryStorageResponse> leader;
 
@@ -105,6 +114,11 @@ final class PathSurvey {
 
     HostViews<DirectoryFingerprint> directory(String path) {
         return survey(DIRECTORIES, List.of(path)).get(0);
+    }
+
+    /** Returns whether each host finds a published output at a path, in any storage. */
+    HostViews<Boolean> output(String path) {
+        return sample(OUTPUTS, List.of(path)).get(0);
     }
 
     /** Takes one sample of each directory. */

@@ -28,7 +28,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Function;
-import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -332,21 +331,18 @@ public final class SharedPathCheck {
     }
 
     /**
-     * Checks that the output of an earlier job is still there, if it is on a file system.
+     * Checks that the output of an earlier job is still there.
      *
      * @param id the job, which has succeeded
      * @throws PathMismatchException if a worker answers, and neither it nor this host has the output
      */
     public void verifyEarlierOutput(String id, OutputTarget output) {
-        String path = localPath(JobRequests.location(output));
-        if (!output.hasFiles() || !Storages.isLocal(path)) {
+        if (!output.hasFiles()) {
             return;
         }
-        HostViews<DirectoryFingerprint> views = new PathSurvey(this::askIfLeaderExists).directory(path);
-        Predicate<DirectoryFingerprint> hasOutput = view -> view.exists() && !view.isEmpty();
-        if (!views.workers().isEmpty()
-                && !hasOutput.test(views.here())
-                && views.workers().values().stream().noneMatch(hasOutput)) {
+        String path = JobRequests.location(output);
+        HostViews<Boolean> views = new PathSurvey(this::askIfLeaderExists).output(path);
+        if (!views.workers().isEmpty() && !views.here() && !views.workers().containsValue(true)) {
             throw new PathMismatchException(
                     id + " has this token and has succeeded, but its output " + path
                             + " has been removed or moved since."

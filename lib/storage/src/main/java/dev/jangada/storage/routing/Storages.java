@@ -77,6 +77,11 @@ public final class Storages {
                 + " class path of this program.");
     }
 
+    /** Returns whether a directory has the manifest of a published output. Blocks on the storage. */
+    public static boolean isPublished(String path) throws StorageException {
+        return byPath().ancestors(path).get(0).publisher().isPresent();
+    }
+
     /** Returns whether a path is on the host's own file system, and so may name a different file on another host. */
     public static boolean isLocal(String path) {
         Matcher matcher = SCHEME.matcher(path);

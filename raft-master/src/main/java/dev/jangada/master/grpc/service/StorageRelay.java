@@ -52,12 +52,15 @@ final class StorageRelay {
 
     private static void check(QueryStorageRequest request) throws MalformedMessageException {
         StorageQuery query = request.getQuery();
-        if (query.getInputs().getPathsCount() + query.getDirectories().getPathsCount() > MAX_PATHS
+        if (query.getInputs().getPathsCount()
+                                + query.getOutputs().getPathsCount()
+                                + query.getDirectories().getPathsCount()
+                        > MAX_PATHS
                 || query.getSerializedSize() > MAX_QUERY_BYTES) {
             throw new MalformedMessageException(
                     "a storage query may have at most " + MAX_PATHS + " paths and " + MAX_QUERY_BYTES + " bytes");
         }
-        if (!query.hasInputs() && !query.hasDirectories() && request.getWorkersCount() != 1) {
+        if ((query.hasRead() || query.hasList()) && request.getWorkersCount() != 1) {
             throw new MalformedMessageException("a query that reads or lists storage must name exactly one worker");
         }
     }

@@ -113,6 +113,32 @@ class SlowClusterIT {
                 """));
     }
 
+    /** The program runs for a twentieth of the time, while its threads load classes and make their first handshakes. */
+    @Test
+    void starvedProgramSubmitsFromSeveralThreads() throws IOException {
+        shell.write("Submit.java", """
+                import dev.jangada.client.*;
+                public class Submit {
+                    public static void main(String[] args) throws Exception {
+                        java.nio.file.Files.createFile(java.nio.file.Path.of("started"));
+                        try (Jangada jangada = Jangada.connect()) {
+                            java.util.stream.IntStream.range(0, 4)
+                                    .mapToObj(n -> java.util.concurrent.CompletableFuture.runAsync(
+                                            () -> jangada.run(Job.builtIn("noop")), task -> new Thread(task).start()))
+                                    .toList()
+                                    .forEach(java.util.concurrent.CompletableFuture::join);
+                        }
+                    }
+                }
+                """);
+        shell.succeed(onCluster("""
+                java -cp "$EXAMPLES/../cli/target/dist/lib/jangada-cli.jar" Submit.java & client=$!
+                until [ -e started ] || ! kill -0 $client; do sleep 0.1; done
+                while kill -STOP $client 2> /dev/null; do sleep 0.95; kill -CONT $client || true; sleep 0.05; done
+                wait $client
+                """));
+    }
+
     @Test
     @Timeout(value = 6, unit = TimeUnit.HOURS)
     void noCommandFailsBesideBusyLoops() throws IOException {

@@ -139,19 +139,18 @@ class S3JobsIT {
         try {
             String masters = Files.readString(directory.resolve("out.txt")).strip();
             commands.succeed("run", "sort", in, "--output", sorted, "--reducers", "3", "--masters", masters);
-            commands.succeed(
-                    "run",
-                    "sort",
-                    "s3://bucket/in",
-                    "--output",
-                    "s3://bucket/sorted",
-                    "--reducers",
-                    "3",
-                    "--masters",
-                    masters);
+            String[] sort = ("run sort s3://bucket/in --output s3://bucket/sorted --reducers 3 --token t --masters "
+                            + masters)
+                    .split(" ", -1);
+            commands.succeed(sort);
             assertThat(stored("sorted")).hasSize(3);
             assertThat(String.join("", stored("sorted").values()))
                     .isEqualTo(String.join("", Commands.parts(Path.of(sorted)).values()));
+
+            commands.succeed(sort);
+            commands.succeed("output", "rm", "s3://bucket/sorted", "--masters", masters);
+            assertThat(commands.run(sort)).isEqualTo(FAILED);
+            assertThat(commands.said()).contains("has been removed");
         } finally {
             commands.succeed("cluster", "stop", "--dir", cluster);
         }

@@ -10,6 +10,7 @@ import dev.jangada.client.JobState;
 import dev.jangada.client.JobStatus;
 import dev.jangada.integration.jobs.SlowSteps;
 import dev.jangada.integration.support.Parts;
+import dev.jangada.integration.support.UserShell;
 import dev.jangada.testsupport.Timeouts;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -27,7 +28,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /**
  * Tests what pauses and restarts cost a job with several steps, and prints one line for each. {@code -Dpauses=7,30}
- * selects the lengths in seconds.
+ * selects the lengths in seconds, and {@code -Dpaused=CLIENT} the victim.
  */
 @Tag("processes")
 class PausesIT {
@@ -46,6 +47,7 @@ class PausesIT {
     private enum Victim {
         WORKER,
         LEADER,
+        CLIENT,
         MACHINE
     }
 
@@ -92,23 +94,40 @@ class PausesIT {
 
     static Stream<Arguments> pauses() {
         return Stream.of(System.getProperty("pauses", "3,7,30,120").split(","))
-                .flatMap(seconds ->
-                        Stream.of(Victim.values()).map(victim -> Arguments.of(victim, Integer.valueOf(seconds))));
+                .flatMap(seconds -> Stream.of(Victim.values())
+                        .filter(victim -> victim.name().matches(System.getProperty("paused", ".*")))
+                        .map(victim -> Arguments.of(victim, Integer.valueOf(seconds))));
     }
 
     private static List<String> pause(Victim victim, int seconds, Duration taskTime) {
         String name = victim + "-" + seconds + "s-" + taskTime.toMillis();
         JobHandle job = start(name, taskTime);
+        if (victim == Victim.CLIENT) {
+            pauseClient(job, seconds);
+            return finish(name, job);
+        }
         List<String> nodes = switch (victim) {
             case WORKER -> List.of("w1");
             case LEADER -> List.of(cluster.leader());
-            case MACHINE -> cluster.cluster().nodes();
+            default -> cluster.cluster().nodes();
         };
         nodes.forEach(cluster::pause);
         // This is the length of the fault, and not a wait for anything.
         await().pollDelay(Duration.ofSeconds(seconds)).forever().until(() -> true);
         nodes.forEach(cluster::resume);
         return finish(name, job);
+    }
+
+    /** Pauses a command that waits for the job. It must still report the job's success. */
+    private static void pauseClient(JobHandle job, int seconds) {
+        String script = """
+                jangada jobs watch %s --masters %s > log 2>&1 & client=$!
+                until [ -s log ]; do sleep 0.1; done
+                kill -STOP $client; sleep %d; kill -CONT $client
+                wait $client || { cat log; exit 1; }
+                """;
+        new UserShell(cluster.data())
+                .succeed("rm -f log; " + script.formatted(job.id(), cluster.masterAddresses(), seconds));
     }
 
     @ParameterizedTest
