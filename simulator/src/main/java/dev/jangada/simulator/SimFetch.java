@@ -142,7 +142,9 @@ final class SimFetch {
         if (isDropped) {
             sim.costs().touchLink(self.node(), there);
         }
-        if (!sim.network().isConnected(self.node(), there)) {
+        // An attempt whose timeout is shorter than one try never reports the cut. Its job fails with that timeout.
+        long limit = attempt.job().description().getRequest().getOptions().getAttemptTimeoutMillis() * EventQueue.MILLI;
+        if (!sim.network().isConnected(self.node(), there) && (limit == 0 || limit > TIMEOUT)) {
             sim.costs().fetchMeetsCut(self, holder, attempt.attempt().getJob());
         }
         if (isDropped || !sim.network().isConnected(self.node(), there)) {

@@ -186,6 +186,7 @@ public final class SegmentFetcher implements SegmentSource, Closeable {
 
     /** An attempt does not keep its slot for a suspected worker. Its task is assigned again when the output is back. */
     private boolean stopsWaitingFor(WorkerLocation holder, AttemptRef output) {
+        showAlive();
         return access.outputs().isLost(output)
                 || access.step().isSuspected(holder.getWorker())
                 || prefersStorage(holder, output);
@@ -193,13 +194,19 @@ public final class SegmentFetcher implements SegmentSource, Closeable {
 
     /** A report would have the worker's outputs computed again, so a restart or a short outage must not cause one. */
     private boolean triesAgain(AttemptRef output, long failingMillis) {
+        return showAlive()
+                && failingMillis < access.retryTimeoutMillis()
+                && !stored.has(Objects.requireNonNull(consumed.get(output.getIndex())));
+    }
+
+    /** Keeps the attempt from timing out while a fetch waits, which has its own limit. Returns false if it is cancelled. */
+    private boolean showAlive() {
         try {
-            cancellation.check(); // This also shows that the attempt is alive.
+            cancellation.check();
+            return true;
         } catch (TaskCancelledException e) {
             return false;
         }
-        return failingMillis < access.retryTimeoutMillis()
-                && !stored.has(Objects.requireNonNull(consumed.get(output.getIndex())));
     }
 
     private void sort(Location place) {

@@ -6,6 +6,7 @@ import static dev.jangada.worker.TestJobs.map;
 import static dev.jangada.worker.TestJobs.reduce;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
 
 import dev.jangada.engine.run.Extent;
 import dev.jangada.engine.run.RunFile;
@@ -32,6 +33,7 @@ import dev.jangada.security.Security;
 import dev.jangada.storage.JobIdentity;
 import dev.jangada.storage.OutputArea;
 import dev.jangada.storage.routing.Storages;
+import dev.jangada.testsupport.Timeouts;
 import dev.jangada.worker.TestJobs;
 import dev.jangada.worker.attempt.AttemptControl;
 import dev.jangada.worker.attempt.AttemptListener;
@@ -48,6 +50,7 @@ import java.io.RandomAccessFile;
 import java.io.UncheckedIOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.net.ServerSocket;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
@@ -58,6 +61,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
+import java.util.concurrent.FutureTask;
 import java.util.stream.Stream;
 import java.util.zip.CRC32C;
 import org.junit.jupiter.api.AfterEach;
@@ -166,6 +170,10 @@ class ShuffleIT {
     }
 
     private SegmentFetcher fetcher(String hostId) {
+        return fetcher(hostId, new AttemptControl());
+    }
+
+    private SegmentFetcher fetcher(String hostId, AttemptControl control) {
         MapOutputTracker known = new MapOutputTracker(JOB);
         known.apply(outputs());
         return new SegmentFetcher(
@@ -178,7 +186,7 @@ class ShuffleIT {
                         known,
                         name -> Optional.empty(),
                         0),
-                new AttemptControl());
+                control);
     }
 
     private Path runFile(int map) {
@@ -394,6 +402,23 @@ class ShuffleIT {
             assertThat(List.of(segments.next().mapIndex(), segments.next().mapIndex()))
                     .containsExactlyInAnyOrder(1, 2);
         }
+    }
+
+    /** Otherwise a paused holder would make its readers time out, which spends their budget of failures. */
+    @Test
+    void readerIsAliveWhileItWaitsForASilentHolder() throws Exception {
+        AttemptControl control = new AttemptControl();
+        FutureTask<Segment> read;
+        try (ServerSocket silent = new ServerSocket(0, 10, InetAddress.getLoopbackAddress())) {
+            address = "127.0.0.1:" + silent.getLocalPort();
+            SegmentFetcher segments = fetcher("elsewhere", control);
+            opened.add(segments);
+            read = new FutureTask<>(segments::next);
+            new Thread(read).start();
+            await().atMost(Timeouts.MEDIUM).until(() -> control.pulse() > 4 || read.isDone());
+            assertThat(read).isNotDone();
+        }
+        await().atMost(Timeouts.MEDIUM).until(read::isDone);
     }
 
     @Test
