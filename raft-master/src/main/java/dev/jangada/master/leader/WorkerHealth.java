@@ -295,4 +295,9 @@ final class WorkerHealth {
             return availability(state).filterReport(state, report);
         });
     }
+
+    /** Returns the reports that follow from one that {@link #judge} has returned. */
+    List<Command.ReportOutputLost> impliedBy(Command.ReportOutputLost report) {
+        return core.read(state -> availability(state).impliedReports(state, report, this::isRunning));
+    }
 }

@@ -39,6 +39,9 @@ import java.util.stream.IntStream;
  */
 final class WorkerReports {
 
+    /** The outputs for which an implied report is in flight. Every reduce of a step may imply the same ones. */
+    private final Set<AttemptId> impliedLosses = new HashSet<>();
+
     private final CommandBatcher proposals;
     private final PendingCommands pendingCommands;
     private final WorkerSessions sessions;
@@ -298,6 +301,11 @@ final class WorkerReports {
         if (command.isEmpty()) {
             sessions.of(worker).ifPresent(session -> session.settleLoss(lost));
             return;
+        }
+        for (Command.ReportOutputLost implied : health.impliedBy(command.get())) {
+            if (impliedLosses.add(implied.lost())) {
+                proposals.add(implied, (decision, applied) -> impliedLosses.remove(implied.lost()));
+            }
         }
         proposals.add(command.get(), (decision, applied) -> {
             if (!isOfAnotherTerm(decision)) {

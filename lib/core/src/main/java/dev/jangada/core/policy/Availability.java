@@ -1,5 +1,6 @@
 package dev.jangada.core.policy;
 
+import dev.jangada.core.StepId;
 import dev.jangada.core.TaskKind;
 import dev.jangada.core.WorkerId;
 import dev.jangada.core.command.Command;
@@ -23,6 +24,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.Predicate;
 
 /**
  * Determines which workers get no tasks because their disk is full or their links are down. Immutable.
@@ -276,6 +278,36 @@ public final class Availability {
                 .filter(this::getsTasks)
                 .map(reader -> new Command.ReportOutputLost(
                         report.reader(), report.worker(), report.lost(), FetchErrorKind.CUT_OFF, report.cause()));
+    }
+
+    /**
+     * Returns a report for each other holder that a reduce cannot reach, after {@link #filterReport} has believed it
+     * about one. Otherwise each of its attempts would wait for one more holder, and spend its loss budget on that.
+     *
+     * @param isRunning tests whether the leader hears a worker. A silent one keeps its outputs, because it may return.
+     */
+    public List<Command.ReportOutputLost> impliedReports(
+            ClusterState state, Command.ReportOutputLost report, Predicate<WorkerId> isRunning) {
+        StepId step = report.reader().task().step();
+        if (report.errorKind() != FetchErrorKind.CUT_OFF
+                || !report.lost().task().step().equals(step)) {
+            return List.of();
+        }
+        return conflicts.getOrDefault(report.worker().worker(), Set.of()).stream()
+                .filter(isRunning)
+                .flatMap(id -> state.worker(id).stream())
+                .map(holder -> holder.unstoredOutputs().getOrDefault(step, Set.of()).stream()
+                        .map(Attempt::id)
+                        .filter(output -> output.task().kind() == TaskKind.MAP)
+                        .toList())
+                .filter(outputs -> !outputs.isEmpty() && !outputs.contains(report.lost()))
+                .map(outputs -> new Command.ReportOutputLost(
+                        report.reader(),
+                        report.worker(),
+                        Collections.min(outputs),
+                        report.errorKind(),
+                        "its link is down too"))
+                .toList();
     }
 
     /**

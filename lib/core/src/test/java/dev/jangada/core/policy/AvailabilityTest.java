@@ -219,6 +219,26 @@ class AvailabilityTest {
     }
 
     @Test
+    void oneFailedFetchGivesUpAllRunningHoldersBehindTheCut() {
+        WorkerRef w3 = world.worker("w3");
+        JobId job = world.planned(w1, 2, 1);
+        AttemptId onW2 = world.run(map(job, 0), w2);
+        AttemptId onW3 = world.run(map(job, 1), w3);
+        world.commitMap(onW2, w2);
+        world.commitMap(onW3, w3);
+        AttemptId reduce = world.run(new TaskId(job, TaskKind.REDUCE, 0), w1);
+        var report = new Command.ReportOutputLost(reduce, w1, onW2, FetchErrorKind.CUT_OFF, "timed out");
+
+        Availability both = with(cut(w1, w2), cut(w1, w3));
+        assertThat(both.impliedReports(world.state(), report, worker -> true))
+                .extracting(Command.ReportOutputLost::lost)
+                .containsExactly(onW3);
+        assertThat(both.impliedReports(world.state(), report, worker -> false)).isEmpty();
+        assertThat(with(cut(w1, w2)).impliedReports(world.state(), report, worker -> true))
+                .isEmpty();
+    }
+
+    @Test
     void queuedAttemptsAreTakenBackAndRunningOnesAreNot() {
         JobId job = world.planned(w1, 3, 1);
         world.run(map(job, 0), w2);
