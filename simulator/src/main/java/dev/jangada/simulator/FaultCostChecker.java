@@ -9,6 +9,7 @@ import dev.jangada.core.event.Event;
 import dev.jangada.simulator.check.Coverage;
 import dev.jangada.simulator.check.SimCheck;
 import dev.jangada.simulator.event.EventQueue;
+import dev.jangada.simulator.schedule.RandomFault;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -103,8 +104,10 @@ final class FaultCostChecker {
     void fetchMeetsCut(SimWorker reader, SimWorker holder, String step) {
         long now = sim.events().now();
         long firstMet = cutMetAt.computeIfAbsent(step, first -> now);
+        // A stored copy that the storage has lost is tried several times, each time with the holder first.
+        long limit = CUT_FOUND_WITHIN * (sim.schedule().rates().containsKey(RandomFault.LOSE_CHECKPOINT) ? 2 : 1);
         ShadowState.require(
-                now - sim.schedule().healAt() < CUT_FOUND_WITHIN || now - firstMet < CUT_FOUND_WITHIN / 2,
+                now - sim.schedule().healAt() < limit || now - firstMet < CUT_FOUND_WITHIN / 2,
                 SimCheck.CUT_IS_AVOIDED,
                 reader.id() + " still reads from " + holder.id() + ", which it cannot reach");
     }

@@ -143,7 +143,9 @@ public final class Simulation {
                 checker.shadow().steps().checkReleased();
                 checker.checkShares();
                 if (mayEnd()) {
-                    end = Math.min(end, events.now() + SETTLE);
+                    // A worker may return late with its outputs, and learns only from the leader that it can delete
+                    // them.
+                    end = Math.min(isAnyWorkerSearching() ? schedule.endAt() : end, events.now() + SETTLE);
                     if (!isHealed || (checker.isFormatAgreed() && checker.leak().isEmpty())) {
                         break;
                     }
@@ -173,6 +175,15 @@ public final class Simulation {
             }
         }
         return true;
+    }
+
+    private boolean isAnyWorkerSearching() {
+        return workers().stream().anyMatch(worker -> {
+            SimSession session = worker.session();
+            return session != null
+                    && !worker.isPermanentlyDown()
+                    && !session.core().isAttached();
+        });
     }
 
     private int endedJobs() {

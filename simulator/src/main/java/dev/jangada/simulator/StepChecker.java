@@ -105,6 +105,8 @@ final class StepChecker {
             releasedAt.put(released.step().value(), sim.events().now());
         } else if (event instanceof Event.JobStateChanged moved && !moved.to().isWorking()) {
             live.remove(moved.job());
+            // The job's own tasks run under its first step, so workers may keep that one until the job ends.
+            releasedAt.remove(StepId.first(moved.job()).value());
         }
     }
 
