@@ -89,7 +89,9 @@ class GrowthIT {
     }
 
     private static Job job(int number, Path input) {
-        Job job = number % RARE == 0 ? Job.of(BrokenJob.class).holdFor(Duration.ZERO) : Job.builtIn("wordcount");
+        Job job = number % RARE == 0
+                ? Job.of(BrokenJob.class).attempts(1).holdFor(Duration.ZERO)
+                : Job.builtIn("wordcount");
         return (number % RARE > 1 ? job.reuseExecutors() : job)
                 .token("growth-" + number)
                 .input(input.toString())
