@@ -81,7 +81,7 @@ public record Token(String text, boolean isGiven, boolean retriesFailed) {
             return submit.apply(found.getNextRetry());
         }
         if (state == JobPhase.HELD && found.getFingerprint() != fingerprint) {
-            notices.accept(id + " has this token and has failed. This job differs from it, so it is submitted anew");
+            notices.accept(id + " has this token and has failed. This job differs from it, and takes its place");
             return submit.apply(found.getNextRetry());
         }
         requireSame(found, fingerprint);
