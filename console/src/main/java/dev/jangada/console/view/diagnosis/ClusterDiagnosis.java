@@ -3,6 +3,7 @@ package dev.jangada.console.view.diagnosis;
 import dev.jangada.console.view.Phrases;
 import dev.jangada.console.view.Problems;
 import dev.jangada.core.command.EventKind;
+import dev.jangada.core.command.JobSpec;
 import dev.jangada.core.lifecycle.JobState;
 import dev.jangada.core.lifecycle.TaskState;
 import dev.jangada.core.lifecycle.WorkerState;
@@ -140,12 +141,18 @@ public final class ClusterDiagnosis {
         return problems;
     }
 
-    /** Leaves out the jobs whose output a later job has written. The latest jobs must come first. */
+    /**
+     * Leaves out the jobs whose output directory a later job has written. The latest jobs must come first. Data sets
+     * do not count, because one append does not make up for another.
+     */
     private static List<Job> unrepaired(List<Job> recent) {
         Set<String> written = new HashSet<>();
         List<Job> unrepaired = new ArrayList<>();
         for (Job job : recent) {
-            Optional<String> output = job.spec().output().map(target -> target.describe());
+            Optional<String> output = job.spec()
+                    .output()
+                    .filter(JobSpec.Output.Files.class::isInstance)
+                    .map(JobSpec.Output::describe);
             if (job.state() == JobState.SUCCEEDED) {
                 output.ifPresent(written::add);
             } else if (output.filter(written::contains).isEmpty()) {
