@@ -369,7 +369,7 @@ public final class JobsCommand {
                 terminal.out().println(id);
                 terminal.out().flush();
             }
-            return detach && !TokenOptions.isLost(tokens.stateOf(client, id))
+            return detach && !TokenOptions.cannotSucceed(tokens.stateOf(client, id))
                     ? ExitCode.SUCCEEDED
                     : tokens.token().awaiting(id, () -> follow(client, id, timeout, options, output));
         }

@@ -329,7 +329,7 @@ public final class RunCommand implements Callable<Integer> {
             if (found == JobPhase.SUCCEEDED) {
                 shared.verifyEarlierOutput(id, submission.request().getOutput());
             }
-            if (detach && !TokenOptions.isLost(found)) {
+            if (detach && !TokenOptions.cannotSucceed(found)) {
                 terminal.out().println(id);
                 return ExitCode.SUCCEEDED;
             }

@@ -62,7 +62,7 @@ final class TokenOptions {
     }
 
     /** Returns whether a job in this state will not succeed by itself, which even {@code --detach} must report. */
-    static boolean isLost(JobPhase state) {
+    static boolean cannotSucceed(JobPhase state) {
         return Set.of(JobPhase.CANCELLING, JobPhase.CANCELLED, JobPhase.FAILING, JobPhase.FAILED, JobPhase.HELD)
                 .contains(state);
     }
