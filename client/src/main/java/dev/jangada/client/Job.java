@@ -57,6 +57,7 @@ public final class Job implements Cloneable {
     private Duration deadline = Duration.ZERO;
     private int skippableRecords;
     private @Nullable String token;
+    private boolean acceptsStale;
     private @Nullable Codec compression;
     private boolean reusesExecutors;
     private boolean profiles;
@@ -526,12 +527,18 @@ public final class Job implements Cloneable {
     /**
      * Sets an idempotency token. Submitting the same job again with the same token returns the existing job, even from
      * another process or after it has ended. A different job is refused. Without a token, each submission is a new job.
+     * If the job has succeeded, but its inputs have changed or its output is gone, the submission is refused too.
      *
      * @param unique 1 to 200 characters that identify this submission among the user's own
      * @return the modified copy
      */
     public Job token(String unique) {
         return with(job -> job.token = unique);
+    }
+
+    /** Makes a repeated {@link #token(String) token} accept an earlier success whatever has happened to its files since. */
+    public Job acceptStale() {
+        return with(job -> job.acceptsStale = true);
     }
 
     private static <T> List<T> append(List<T> list, T item) {
@@ -775,6 +782,11 @@ public final class Job implements Cloneable {
      */
     public Optional<String> token() {
         return Optional.ofNullable(token);
+    }
+
+    /** Returns whether {@link #acceptStale()} was called. */
+    public boolean acceptsStale() {
+        return acceptsStale;
     }
 
     @Override

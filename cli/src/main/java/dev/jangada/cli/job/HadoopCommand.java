@@ -106,6 +106,7 @@ public final class HadoopCommand implements Callable<Integer> {
         if (tokens.token().isGiven()) {
             options.add("-D" + Settings.TOKEN + "=" + tokens.token().text());
             options.add("-D" + Settings.RETRY_FAILED + "=" + tokens.token().retriesFailed());
+            options.add("-D" + Settings.ACCEPT_STALE + "=" + tokens.token().acceptsStale());
         }
         List<String> command =
                 new ArrayList<>(HadoopJvm.find(terminal.environment()).driverCommand(options));

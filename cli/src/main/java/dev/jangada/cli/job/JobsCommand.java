@@ -23,7 +23,6 @@ import dev.jangada.client.WaitTimedOutException;
 import dev.jangada.client.internal.rpc.JobWatch;
 import dev.jangada.client.internal.rpc.MasterClient;
 import dev.jangada.client.internal.rpc.StatusDecoder;
-import dev.jangada.protocol.JobRequests;
 import dev.jangada.protocol.v1.ExplainJobResponse;
 import dev.jangada.protocol.v1.JobInfo;
 import dev.jangada.protocol.v1.JobPhase;
@@ -356,15 +355,7 @@ public final class JobsCommand {
                 .setOverwrite(changes.overwrite)
                 .setPriority(changes.priority.encoded());
         try (MasterClient client = options.client(terminal)) {
-            String id = tokens.submit(
-                    terminal,
-                    token -> token.attachOr(
-                            client,
-                            JobRequests.fingerprint(request.build()),
-                            terminal::printMessage,
-                            retry -> client.rerun(request.setToken(token.text())
-                                    .setRetry(retry)
-                                    .build())));
+            String id = tokens.submit(terminal, token -> token.rerun(client, request.build(), terminal::printMessage));
             if (detach || !output.json()) {
                 terminal.out().println(id);
                 terminal.out().flush();

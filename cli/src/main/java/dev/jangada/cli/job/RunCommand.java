@@ -325,11 +325,7 @@ public final class RunCommand implements Callable<Integer> {
                     terminal,
                     token -> token.submit(
                             client, fingerprint, () -> shared.prepare(submission), terminal::printMessage));
-            JobPhase found = tokens.stateOf(client, id);
-            if (found == JobPhase.SUCCEEDED) {
-                shared.verifyEarlierOutput(id, submission.request().getOutput());
-            }
-            if (detach && !TokenOptions.cannotSucceed(found)) {
+            if (detach && !TokenOptions.cannotSucceed(tokens.stateOf(client, id))) {
                 terminal.out().println(id);
                 return ExitCode.SUCCEEDED;
             }

@@ -28,6 +28,12 @@ final class TokenOptions {
             description = "with --token: if that job has failed, resume it if it is held, or else run it again")
     private boolean retriesFailed;
 
+    @Option(
+            names = "--accept-stale",
+            description =
+                    "with --token: accept that job's success even if its inputs have changed or its output is gone")
+    private boolean acceptsStale;
+
     private @Nullable Token token;
 
     /**
@@ -38,6 +44,8 @@ final class TokenOptions {
     void check(boolean hasCluster) {
         if (given == null && retriesFailed) {
             throw CommandException.usage("--retry-failed needs --token, which identifies the job to retry");
+        } else if (given == null && acceptsStale) {
+            throw CommandException.usage("--accept-stale needs --token, which identifies the job to accept");
         } else if (given != null && (given.isBlank() || given.length() > MAX_LENGTH)) {
             throw CommandException.usage("--token takes 1 to " + MAX_LENGTH + " characters, and must not be blank");
         } else if (given != null && !hasCluster) {
@@ -49,7 +57,7 @@ final class TokenOptions {
     /** Returns the given token, or the random one of this command. */
     Token token() {
         if (token == null) {
-            token = Token.of(Optional.ofNullable(given), retriesFailed);
+            token = Token.of(Optional.ofNullable(given), retriesFailed, acceptsStale);
         }
         return token;
     }

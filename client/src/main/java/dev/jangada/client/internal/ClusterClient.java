@@ -44,7 +44,10 @@ final class ClusterClient implements Jangada {
 
     @Override
     public JobHandle submit(Job job) {
-        return submit(job, Token.of(job.token(), false), JobSubmission.of(job, embedded != null, this::warehouse));
+        return submit(
+                job,
+                Token.of(job.token(), false, job.acceptsStale()),
+                JobSubmission.of(job, embedded != null, this::warehouse));
     }
 
     @Override
@@ -55,7 +58,7 @@ final class ClusterClient implements Jangada {
                     "collect returns the records and writes no files: remove the job's output path",
                     null);
         }
-        Token token = Token.of(job.token(), false);
+        Token token = Token.of(job.token(), false, job.acceptsStale());
         try (ReturnedOutput output = ReturnedOutput.create(
                 embedded == null ? Optional.of(masters.masters()) : Optional.empty(),
                 token,
@@ -95,12 +98,12 @@ final class ClusterClient implements Jangada {
 
     @Override
     public void remove(String output) {
-        remove(output, Token.of(Optional.empty(), false));
+        remove(output, Token.of(Optional.empty(), false, false));
     }
 
     @Override
     public void remove(String output, String token) {
-        remove(output, Token.of(Optional.of(token), false));
+        remove(output, Token.of(Optional.of(token), false, false));
     }
 
     private void remove(String output, Token token) {

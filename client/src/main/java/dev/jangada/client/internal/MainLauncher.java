@@ -66,6 +66,7 @@ final class MainLauncher {
             switch (parts[0]) {
                 case "--warehouse" -> job = job.warehouse(Warehouse.at(value(parts)));
                 case "--token" -> job = job.token(value(parts));
+                case "--accept-stale" -> job = job.acceptStale();
                 case "--masters" -> masters = value(parts);
                 default -> job = apply(parts);
             }
@@ -97,6 +98,6 @@ final class MainLauncher {
         for (JobOption option : JobOption.values()) {
             usage.append((option.option() + " " + option.label()).strip()).append(", ");
         }
-        return usage + "--token TOKEN, --warehouse LOCATION and --masters HOST:PORT,...";
+        return usage + "--token TOKEN, --accept-stale, --warehouse LOCATION and --masters HOST:PORT,...";
     }
 }

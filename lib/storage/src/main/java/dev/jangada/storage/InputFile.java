@@ -26,6 +26,16 @@ public record InputFile(String path, String displayName, long length, long versi
     }
 
     /**
+     * Returns the sum of a hash of each file's name, length and modification time. It is the same on all hosts, and the
+     * sums of several inputs can be added.
+     */
+    public static long versionSum(List<InputFile> files) {
+        return files.stream()
+                .mapToLong(file -> state(List.of(file)) >>> Integer.SIZE)
+                .sum();
+    }
+
+    /**
      * Returns whether two {@link #state states} can belong to the same unchanged files, even if different hosts listed
      * them.
      */

@@ -133,6 +133,7 @@ public final class AttemptCodec {
                 .setShared(BlobCodec.encode(plan.shared()))
                 .setInputFiles(plan.inputFiles())
                 .setInputBytes(plan.inputBytes())
+                .setInputVersion(plan.inputVersion())
                 .setTentative(plan.isTentative());
         plan.label().map(AttemptCodec::encode).ifPresent(encoded::setLabel);
         plan.sizing().map(SizingCodec::encode).ifPresent(encoded::setSizing);
@@ -173,6 +174,7 @@ public final class AttemptCodec {
                         BlobCodec.decode(plan.getShared()),
                         plan.getInputFiles(),
                         plan.getInputBytes(),
+                        plan.getInputVersion(),
                         plan.hasLabel() ? Optional.of(decode(plan.getLabel())) : Optional.empty(),
                         sizing,
                         plan.getTentative(),

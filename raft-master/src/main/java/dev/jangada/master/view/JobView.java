@@ -1,9 +1,12 @@
 package dev.jangada.master.view;
 
 import com.google.protobuf.ByteString;
+import com.google.protobuf.InvalidProtocolBufferException;
+import dev.jangada.core.Blob;
 import dev.jangada.core.TaskKind;
 import dev.jangada.core.command.JobOrigin;
 import dev.jangada.core.command.JobSpec;
+import dev.jangada.core.command.PlanSummary;
 import dev.jangada.core.lifecycle.JobState;
 import dev.jangada.core.lifecycle.TaskState;
 import dev.jangada.core.state.ClusterState;
@@ -13,7 +16,9 @@ import dev.jangada.core.state.Stage;
 import dev.jangada.core.state.StoredOutputs;
 import dev.jangada.core.state.Task;
 import dev.jangada.core.value.JobCounts;
+import dev.jangada.core.value.ResumeState;
 import dev.jangada.master.codec.AttemptCodec;
+import dev.jangada.master.codec.BlobCodec;
 import dev.jangada.master.codec.IdCodec;
 import dev.jangada.master.codec.ResumeCodec;
 import dev.jangada.master.codec.SpecCodec;
@@ -21,6 +26,8 @@ import dev.jangada.master.leader.SoftState;
 import dev.jangada.protocol.JobRequests;
 import dev.jangada.protocol.TraceIds;
 import dev.jangada.protocol.v1.Argument;
+import dev.jangada.protocol.v1.CheckedInputs;
+import dev.jangada.protocol.v1.FindJobResponse;
 import dev.jangada.protocol.v1.JobInfo;
 import dev.jangada.protocol.v1.JobPhase;
 import dev.jangada.protocol.v1.JobProgram;
@@ -149,6 +156,33 @@ public final class JobView {
                         .setRecords(output.records())
                         .setBytes(output.bytes()));
         return info.build();
+    }
+
+    /** Returns what a client compares before it attaches to a job. */
+    public static FindJobResponse.Builder found(Job job) {
+        List<String> artifacts = job.spec().artifacts();
+        int uploads = JobRequests.workerOptions(BlobCodec.encode(job.spec().workerOptions()))
+                .getUploadArtifacts();
+        return FindJobResponse.newBuilder()
+                .setJob(job.id().value())
+                .setFingerprint(job.submittedHash())
+                .setInputVersion(inputVersion(job))
+                .addAllUploads(artifacts.stream()
+                        .skip(Math.max(0, (long) artifacts.size() - uploads))
+                        .toList());
+    }
+
+    /** A resume that accepts changed inputs replaces what the planners saw. */
+    private static long inputVersion(Job job) {
+        Blob inputs = job.resume().revision().map(ResumeState.Revision::inputs).orElse(Blob.EMPTY);
+        try {
+            CheckedInputs checked = CheckedInputs.parseFrom(inputs.toByteArray());
+            return checked.hasPaths()
+                    ? checked.getPaths().getInputVersion()
+                    : job.currentStep().plan().map(PlanSummary::inputVersion).orElse(0L);
+        } catch (InvalidProtocolBufferException e) {
+            return 0; // It matches no files, so the client does not take the job's result for current.
+        }
     }
 
     /** Maps a job state to the phase that clients see. */

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.jangada.testsupport.Timeouts;
 import java.lang.reflect.Proxy;
 import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
@@ -125,7 +126,8 @@ class LeadershipTransferTest {
     void slowMasterIsReportedInPlainWords() throws Exception {
         CompletableFuture<String> told = transfer()
                 .transfer("")
-                .exceptionally(failure -> failure.getCause().getMessage());
+                .exceptionally(
+                        failure -> Objects.requireNonNull(failure.getCause()).getMessage());
         next().answer.completeExceptionally(new TimeoutException());
         Sent second = next();
         second.answer.complete(RaftClientReply.newBuilder()

@@ -11,9 +11,11 @@ import dev.jangada.protocol.JobRequests;
 import dev.jangada.protocol.v1.DataSetRef;
 import dev.jangada.protocol.v1.InputPath;
 import dev.jangada.protocol.v1.JobRequest;
+import dev.jangada.protocol.v1.OutputTarget;
 import dev.jangada.storage.InputFile;
 import dev.jangada.storage.Storage;
 import dev.jangada.storage.StorageException;
+import dev.jangada.storage.upload.UploadedFiles;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -80,6 +82,18 @@ public record JobInputs(List<InputPattern> patterns, Storage storage) {
             Map<String, InputFile> once = new TreeMap<>();
             files.forEach(file -> once.putIfAbsent(file.identity(), file));
             return new Listing(List.copyOf(once.values()), dataSets, byName);
+        }
+
+        /** Returns the version by which a client tells later whether the inputs have changed; see FindJobResponse. */
+        long version(OutputTarget output) {
+            String written = output.getDataSet().getTarget().getName();
+            return InputFile.versionSum(files.stream()
+                            .filter(file -> !UploadedFiles.isUploaded(file.path()))
+                            .toList())
+                    + dataSets.entrySet().stream()
+                            .filter(dataSet -> !dataSet.getKey().equals(written))
+                            .mapToLong(dataSet -> dataSet.getValue().changed())
+                            .sum();
         }
 
         /** Returns the initial plan cursor of a job with these inputs. */

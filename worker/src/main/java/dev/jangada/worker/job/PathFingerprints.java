@@ -42,14 +42,15 @@ public record PathFingerprints(PlannerPaths paths) {
     private static final String REMEDY = " Mount one shared file system at the same path on all workers.";
 
     /** Computes the fingerprints of inputs that this worker has just listed. */
-    public static PathFingerprints of(ExecutorContext context, JobInputs inputs, JobInputs.Listing listing)
+    public static PathFingerprints of(JobRuntime job, JobInputs inputs, JobInputs.Listing listing)
             throws StorageException {
         List<InputFile> local = listing.files().stream()
                 .filter(file -> Storages.isLocal(file.path()))
                 .toList();
         PlannerPaths.Builder paths = PlannerPaths.newBuilder()
-                .setWorker(context.worker().getWorker())
-                .setHostId(context.hostId())
+                .setWorker(job.context().worker().getWorker())
+                .setHostId(job.context().hostId())
+                .setInputVersion(listing.version(job.request().getOutput()))
                 .setInputs(ByteString.copyFrom(InputFingerprint.of(local).encode()));
         for (int i = 0; i < inputs.patterns().size() && paths.getDataSetsCount() < MAX_DATA_SETS; i++) {
             int index = i;

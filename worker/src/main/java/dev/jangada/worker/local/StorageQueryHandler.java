@@ -11,6 +11,7 @@ import dev.jangada.storage.fingerprint.DirectoryFingerprint;
 import dev.jangada.storage.fingerprint.InputFingerprint;
 import dev.jangada.storage.routing.Storages;
 import java.io.IOException;
+import java.nio.ByteBuffer;
 import java.nio.channels.Channels;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
@@ -61,6 +62,13 @@ public final class StorageQueryHandler {
                 case OUTPUTS -> {
                     for (String path : query.getOutputs().getPathsList()) {
                         answer.addViews(ByteString.copyFrom(new byte[] {(byte) (Storages.isPublished(path) ? 1 : 0)}));
+                    }
+                }
+                case VERSIONS -> {
+                    for (String path : query.getVersions().getPathsList()) {
+                        ByteBuffer view = ByteBuffer.allocate(Long.BYTES);
+                        Storages.versionSum(path).ifPresent(view::putLong);
+                        answer.addViews(ByteString.copyFrom(view.flip()));
                     }
                 }
                 case READ -> read(query.getRead()).map(ByteString::copyFrom).ifPresent(answer::setContent);

@@ -150,7 +150,7 @@ final class CheckAttempt {
      */
     private CheckedInputs.Builder compareInputs(JobInputs inputs) throws IOException, TaskException {
         JobInputs.Listing listing = inputs.list();
-        PlannerPaths now = PathFingerprints.of(job.context(), inputs, listing).paths();
+        PlannerPaths now = PathFingerprints.of(job, inputs, listing).paths();
         planned.getDataSetVersionsMap().forEach((name, version) -> {
             if (now.getDataSetVersionsOrDefault(name, 0) != version) {
                 changes.add(ChangedCode.change(1, false, "the data set " + name + " has a new version"));

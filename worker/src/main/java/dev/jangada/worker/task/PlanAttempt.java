@@ -171,6 +171,8 @@ final class PlanAttempt {
                 .setReduces(reduces)
                 .setDeterministic(graph.deterministic())
                 .setPublishes(graph.writes())
+                .setInputVersion(
+                        view.map(seen -> seen.paths().getInputVersion()).orElse(0L))
                 .setShared(PlannerStates.encode(view, sent.encode()));
     }
 
@@ -222,7 +224,7 @@ final class PlanAttempt {
 
     private JobInputs.Listing seen(JobInputs inputs, JobInputs.Listing listing) throws IOException {
         if (job.request().hasOutput() || !inputs.patterns().isEmpty()) {
-            view = Optional.of(PathFingerprints.of(job.context(), inputs, listing));
+            view = Optional.of(PathFingerprints.of(job, inputs, listing));
         }
         return listing;
     }

@@ -83,6 +83,7 @@ final class RuntimeTask implements RuntimeAttempt, AutoCloseable {
                         .setDeterministic(plan.isDeterministic())
                         .setPublishes(true)
                         .setInputBytes(plan.inputBytes())
+                        .setInputVersion(plan.inputVersion())
                         .setShared(PlannerStates.encode(
                                 Optional.of(PathFingerprints.ofOutput(job.context())),
                                 job.stepPlan().encode()))

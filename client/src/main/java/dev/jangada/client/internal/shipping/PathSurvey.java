@@ -14,12 +14,14 @@ import dev.jangada.storage.StorageException;
 import dev.jangada.storage.fingerprint.DirectoryFingerprint;
 import dev.jangada.storage.fingerprint.InputFingerprint;
 import dev.jangada.storage.routing.Storages;
+import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BiFunction;
@@ -35,6 +37,7 @@ final class PathSurvey {
     private static final int BATCH = 200;
 
     private static final int MAX_SAMPLES = 4;
+    private static final int MAX_REMOTE_LISTINGS = 3;
     private static final int MAX_SILENT_TRIES = 3;
     private static final long SILENT_PAUSE_MILLIS = 200;
 
@@ -59,6 +62,15 @@ final class PathSurvey {
             view -> view[0] == 1,
             Boolean::equals,
             StorageQuery.Builder::setOutputs);
+
+    private static final Kind<OptionalLong> VERSIONS = new Kind<>(
+            path -> Storages.isLocal(path) ? Storages.versionSum(path) : OptionalLong.empty(),
+            OptionalLong.empty(),
+            view -> view.length < Long.BYTES
+                    ? OptionalLong.empty()
+                    : OptionalLong.of(ByteBuffer.wrap(view).getLong()),
+            OptionalLong::equals,
+            StorageQuery.Builder::setVersions);
 
     private final Function<QueryStorageRequest, QueryStorageResponse> leader;
 
@@ -118,7 +130,27 @@ final class PathSurvey {
 
     /** Returns whether each host finds a published output at a path, in any storage. */
     HostViews<Boolean> output(String path) {
-        return sample(OUTPUTS, List.of(path)).get(0);
+        return here(OUTPUTS, path)
+                ? new HostViews<>(true, Map.of(), OUTPUTS.isSame, false)
+                : sample(OUTPUTS, List.of(path)).get(0);
+    }
+
+    /** Returns the version of an input on this host, or empty if it is not on a local file system. */
+    static OptionalLong versionHere(String pattern) {
+        return here(VERSIONS, pattern);
+    }
+
+    /** Returns the version of each input, in any storage. Few workers list a storage that is the same for all. */
+    List<HostViews<OptionalLong>> versions(List<String> patterns) {
+        if (patterns.stream().noneMatch(Storages::isLocal)) {
+            directory("/");
+            responsive = responsive.stream().limit(MAX_REMOTE_LISTINGS).toList();
+        }
+        List<HostViews<OptionalLong>> all = new ArrayList<>();
+        for (int from = 0; from < patterns.size(); from += BATCH) {
+            all.addAll(sample(VERSIONS, patterns.subList(from, Math.min(patterns.size(), from + BATCH))));
+        }
+        return all;
     }
 
     /** Takes one sample of each directory. */

@@ -330,27 +330,6 @@ public final class SharedPathCheck {
         }
     }
 
-    /**
-     * Checks that the output of an earlier job is still there.
-     *
-     * @param id the job, which has succeeded
-     * @throws PathMismatchException if a worker answers, and neither it nor this host has the output
-     */
-    public void verifyEarlierOutput(String id, OutputTarget output) {
-        if (!output.hasFiles()) {
-            return;
-        }
-        String path = JobRequests.location(output);
-        HostViews<Boolean> views = new PathSurvey(this::askIfLeaderExists).output(path);
-        if (!views.workers().isEmpty() && !views.here() && !views.workers().containsValue(true)) {
-            throw new PathMismatchException(
-                    id + " has this token and has succeeded, but its output " + path
-                            + " has been removed or moved since."
-                            + " A token runs its job only once: use a new token to compute the output again.",
-                    null);
-        }
-    }
-
     /** Ignores a missing leader, because the job has already ended. */
     private QueryStorageResponse askIfLeaderExists(QueryStorageRequest request) {
         try {

@@ -7,10 +7,12 @@ import dev.jangada.client.internal.rpc.JobWatch;
 import dev.jangada.client.internal.rpc.MasterClient;
 import dev.jangada.protocol.JobRequests;
 import dev.jangada.protocol.v1.FindJobResponse;
+import dev.jangada.protocol.v1.JobInfo;
 import dev.jangada.protocol.v1.JobPhase;
 import dev.jangada.protocol.v1.JobPriority;
 import dev.jangada.protocol.v1.JobRequest;
 import dev.jangada.protocol.v1.OutputTarget;
+import dev.jangada.protocol.v1.RerunJobRequest;
 import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
@@ -24,12 +26,14 @@ import java.util.function.Supplier;
  * @param text the user's token, or a random one
  * @param isGiven whether the user chose the token, so that it may have been used before and may be used again
  * @param retriesFailed whether a failed job of the token is run again, and a held one is resumed
+ * @param acceptsStale whether a job's success counts even if its inputs have changed or its output is gone
  */
-public record Token(String text, boolean isGiven, boolean retriesFailed) {
+public record Token(String text, boolean isGiven, boolean retriesFailed, boolean acceptsStale) {
 
     /** Returns the user's token, or else a random one. */
-    public static Token of(Optional<String> given, boolean retriesFailed) {
-        return new Token(given.orElseGet(() -> UUID.randomUUID().toString()), given.isPresent(), retriesFailed);
+    public static Token of(Optional<String> given, boolean retriesFailed, boolean acceptsStale) {
+        return new Token(
+                given.orElseGet(() -> UUID.randomUUID().toString()), given.isPresent(), retriesFailed, acceptsStale);
     }
 
     /**
@@ -41,7 +45,7 @@ public record Token(String text, boolean isGiven, boolean retriesFailed) {
      */
     public String submit(
             MasterClient masters, long fingerprint, Supplier<JobSubmission> prepare, Consumer<String> notices) {
-        return attachOr(masters, fingerprint, notices, retry -> {
+        return attachOr(masters, fingerprint, true, notices, retry -> {
             JobSubmission ready = prepare.get();
             return masters.submit(
                     text,
@@ -61,21 +65,41 @@ public record Token(String text, boolean isGiven, boolean retriesFailed) {
         return submit(masters, JobRequests.fingerprint(request), checked, notices);
     }
 
+    /** Submits a job again, or attaches to the job that does. It reads the uploads of the first job. Returns its id. */
+    public String rerun(MasterClient masters, RerunJobRequest request, Consumer<String> notices) {
+        return attachOr(
+                masters,
+                JobRequests.fingerprint(request),
+                false,
+                notices,
+                retry -> masters.rerun(
+                        request.toBuilder().setToken(text).setRetry(retry).build()));
+    }
+
     /**
      * Returns the job of this token, or else the result of {@code submit}, which receives the number of the retry. The
      * lookup comes before the checks of paths, because the first job may have changed those paths. It is not needed for
      * safety: if two calls both find nothing, they submit the same token and retry, and the masters create one job.
      *
-     * @throws RefusedException if the token belongs to a different job
+     * @param uploadsInputs whether a new job would upload the files that this host has now
+     * @throws RefusedException if the token belongs to a different job, or to one whose result is stale
      */
-    public String attachOr(
-            MasterClient masters, long fingerprint, Consumer<String> notices, IntFunction<String> submit) {
+    private String attachOr(
+            MasterClient masters,
+            long fingerprint,
+            boolean uploadsInputs,
+            Consumer<String> notices,
+            IntFunction<String> submit) {
         FindJobResponse found = isGiven ? masters.find(text) : FindJobResponse.getDefaultInstance();
         String id = found.getJob();
         if (id.isEmpty()) {
             return submit.apply(0);
         }
-        JobPhase state = retriesFailed ? masters.job(id).getState() : JobPhase.SUBMITTED;
+        if (!retriesFailed) {
+            requireSame(found, fingerprint);
+        }
+        JobInfo job = awaiting(id, () -> masters.job(id));
+        JobPhase state = retriesFailed ? job.getState() : JobPhase.SUBMITTED;
         if (state == JobPhase.FAILED) {
             notices.accept(id + " has this token and has failed, so a new job is submitted");
             return submit.apply(found.getNextRetry());
@@ -86,7 +110,10 @@ public record Token(String text, boolean isGiven, boolean retriesFailed) {
         }
         requireSame(found, fingerprint);
         notices.accept("attaching to " + id + ", which was submitted with the same token");
-        if (state == JobPhase.HELD) {
+        if (job.getState() == JobPhase.SUCCEEDED && !acceptsStale) {
+            // The job may have been planned after the first lookup.
+            awaiting(id, () -> new EarlierResult(masters, job, masters.find(text), uploadsInputs).requireCurrent());
+        } else if (state == JobPhase.HELD) {
             JobWatch.Options wait = new JobWatch.Options(Optional.empty(), info -> {}, notices);
             notices.accept(
                     id + " is resumed and keeps " + JobResumption.resume(masters, id, ResumeOptions.NONE, false, wait));
@@ -99,7 +126,7 @@ public record Token(String text, boolean isGiven, boolean retriesFailed) {
      *
      * @throws RefusedException if the job has another fingerprint
      */
-    public static void requireSame(FindJobResponse found, long fingerprint) {
+    private static void requireSame(FindJobResponse found, long fingerprint) {
         if (found.getFingerprint() != fingerprint) {
             throw new RefusedException(
                     RefusedException.Reason.TOKEN_CONFLICT,

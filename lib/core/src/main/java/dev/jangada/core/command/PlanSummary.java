@@ -14,6 +14,7 @@ import java.util.Optional;
  * @param shared data that is sent to every task, such as partition boundaries
  * @param inputFiles the number of input files
  * @param inputBytes the total length of the input files
+ * @param inputVersion identifies the state of the job's inputs, so that a client can tell whether they have changed
  * @param label the description of the step, if the job has several
  * @param sizing present if the core chooses the reduce tasks
  * @param isTentative whether one reduce task runs the whole job, and may ask for ordinary steps instead
@@ -27,6 +28,7 @@ public record PlanSummary(
         Blob shared,
         int inputFiles,
         long inputBytes,
+        long inputVersion,
         Optional<StepLabel> label,
         Optional<ReduceSizing> sizing,
         boolean isTentative,
@@ -49,6 +51,7 @@ public record PlanSummary(
                 shared,
                 inputFiles,
                 inputBytes,
+                0,
                 Optional.empty(),
                 Optional.empty(),
                 false,
@@ -65,6 +68,7 @@ public record PlanSummary(
                 shared,
                 inputFiles,
                 inputBytes,
+                inputVersion,
                 other,
                 sizing,
                 isTentative,
@@ -81,6 +85,7 @@ public record PlanSummary(
                 shared,
                 inputFiles,
                 inputBytes,
+                inputVersion,
                 label,
                 sizing,
                 isTentative,
@@ -97,6 +102,7 @@ public record PlanSummary(
                 Blob.EMPTY,
                 inputFiles,
                 inputBytes,
+                inputVersion,
                 label,
                 sizing,
                 isTentative,
@@ -113,6 +119,7 @@ public record PlanSummary(
                 shared,
                 inputFiles,
                 inputBytes,
+                inputVersion,
                 label,
                 other,
                 tentative,

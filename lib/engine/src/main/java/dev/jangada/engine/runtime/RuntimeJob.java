@@ -20,9 +20,16 @@ public interface RuntimeJob extends AutoCloseable {
      * @param reduces the number of reduce tasks, which may be 0
      * @param isDeterministic whether a map task that runs again gives the same output
      * @param inputBytes the size of the input, or 0 if it is unknown
+     * @param inputVersion a hash of the state of the input, which a client with the job's token gets back
      * @param operators the names of the job's functions, for the console
      */
-    record Plan(List<byte[]> splits, int reduces, boolean isDeterministic, long inputBytes, List<String> operators) {}
+    record Plan(
+            List<byte[]> splits,
+            int reduces,
+            boolean isDeterministic,
+            long inputBytes,
+            long inputVersion,
+            List<String> operators) {}
 
     /**
      * The result of a map or reduce attempt.

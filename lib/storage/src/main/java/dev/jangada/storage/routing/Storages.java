@@ -1,5 +1,6 @@
 package dev.jangada.storage.routing;
 
+import dev.jangada.storage.InputFile;
 import dev.jangada.storage.Storage;
 import dev.jangada.storage.StorageException;
 import dev.jangada.storage.StorageProvider;
@@ -9,6 +10,7 @@ import dev.jangada.storage.local.LocalStorage;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
+import java.util.OptionalLong;
 import java.util.ServiceLoader;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -80,6 +82,22 @@ public final class Storages {
     /** Returns whether a directory has the manifest of a published output. Blocks on the storage. */
     public static boolean isPublished(String path) throws StorageException {
         return byPath().ancestors(path).get(0).publisher().isPresent();
+    }
+
+    /**
+     * Returns the {@link InputFile#versionSum} of a file, directory or glob, or empty if it is missing or unreadable.
+     *
+     * @throws StorageException if the storage has a temporary failure
+     */
+    public static OptionalLong versionSum(String pattern) throws StorageException {
+        try {
+            return OptionalLong.of(InputFile.versionSum(byPath().list(pattern, pattern)));
+        } catch (StorageException e) {
+            if (e.retryable()) {
+                throw e;
+            }
+            return OptionalLong.empty();
+        }
     }
 
     /** Returns whether a path is on the host's own file system, and so may name a different file on another host. */

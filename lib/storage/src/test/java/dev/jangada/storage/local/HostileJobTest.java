@@ -39,7 +39,8 @@ class HostileJobTest {
         OutputArea area = LocalStorage.INSTANCE.output(root + "/out", BOB);
         area.prepare(false);
         try (PartTree tree = area.createTree("part-m-00000", 0)) {
-            Path own = write(Path.of(tree.location(), "part"), "data").getParent();
+            Path own = Path.of(tree.location());
+            write(own.resolve("part"), "data");
             Manifest manifest = new Manifest(BOB, "test", List.of(tree.commit(1).orElseThrow()));
             FileTrees.delete(own);
             Files.createSymbolicLink(own, victim.getParent());

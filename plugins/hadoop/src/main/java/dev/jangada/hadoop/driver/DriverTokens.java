@@ -5,14 +5,19 @@ import dev.jangada.hadoop.protocol.Field;
 import dev.jangada.hadoop.protocol.Message;
 import java.io.File;
 import java.io.IOException;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Collectors;
 import java.util.zip.ZipFile;
 import org.apache.hadoop.conf.Configuration;
+import org.apache.hadoop.fs.FileStatus;
+import org.apache.hadoop.fs.FileSystem;
 import org.apache.hadoop.fs.Path;
 import org.apache.hadoop.io.MD5Hash;
 import org.apache.hadoop.mapred.FileOutputFormat;
@@ -30,13 +35,21 @@ final class DriverTokens {
     private final String generated = UUID.randomUUID().toString();
     /** How many jobs this driver has had for each output or name. */
     private final Map<String, Integer> counts = new ConcurrentHashMap<>();
+    /** The input version of the latest job that this driver has had for each output. */
+    private final Map<String, Long> versions = new ConcurrentHashMap<>();
 
     /**
      * The identity of a job.
      *
      * @param existing the gateway's description of the job to attach to, if there is one
      */
-    record Claim(String token, String key, List<String> fingerprint, int retry, Optional<Message> existing) {
+    record Claim(
+            String token,
+            String key,
+            List<String> fingerprint,
+            int retry,
+            long inputVersion,
+            Optional<Message> existing) {
         Message addTo(Message request) {
             return request.add(Field.TOKEN, token)
                     .add(Field.TOKEN, key)
@@ -59,7 +72,7 @@ final class DriverTokens {
      * Decides whether a job attaches to an earlier one. A job that has succeeded runs again if its output is gone,
      * because many drivers delete their output before they submit.
      *
-     * @throws IOException if the token belongs to a different job
+     * @throws IOException if the token belongs to a different job, or to one that read other input files
      */
     Claim claim(JobConf job, File jar) throws IOException {
         Optional<String> given = given(job);
@@ -74,8 +87,8 @@ final class DriverTokens {
         String key = output == null ? place + " " + count : place;
         // The name is left out, because Hadoop names a streaming job after its temporary jar.
         List<String> fingerprint = List.of(String.valueOf(count), digest(jar), commandLine());
-        Claim first =
-                new Claim(given.orElse(generated), key, fingerprint, output == null ? 0 : count - 1, Optional.empty());
+        Claim first = new Claim(
+                given.orElse(generated), key, fingerprint, output == null ? 0 : count - 1, 0, Optional.empty());
         if (given.isEmpty()) {
             return first;
         }
@@ -93,12 +106,57 @@ final class DriverTokens {
             throw new IOException("this token was used to submit " + found.text(Field.JOB_ID) + ", which is a different"
                     + " job: use a new token, or run the same jar with the same arguments");
         }
+        long version = inputVersion(job, place);
+        versions.put(place, version);
+        if (!isNew
+                && found.text(Field.STATE).equals("SUCCEEDED")
+                && version != Long.parseLong(found.text(Field.INPUT_VERSION))
+                && !job.getBoolean(Settings.ACCEPT_STALE, Boolean.getBoolean(Settings.ACCEPT_STALE))) {
+            throw new IOException(found.text(Field.JOB_ID)
+                    + " has this token and has succeeded, but its inputs have changed" + " since: remove " + place
+                    + " to compute it again, or set " + Settings.ACCEPT_STALE + "=true to keep it");
+        }
         return new Claim(
                 first.token,
                 key,
                 fingerprint,
                 found.number(Field.RETRY),
+                version,
                 isNew ? Optional.empty() : Optional.of(found));
+    }
+
+    /**
+     * Hashes the names, lengths and modification times of a job's input files. The output of an earlier job of this driver
+     * stands for that job's inputs, because each run may write it again.
+     */
+    private long inputVersion(JobConf job, String output) throws IOException {
+        Set<Long> parts = new HashSet<>();
+        for (Path input : JobPacker.inputPaths(job)) {
+            FileSystem storage = input.getFileSystem(job);
+            for (FileStatus match : Objects.requireNonNullElse(storage.globStatus(input), new FileStatus[0])) {
+                addVersions(storage, match, output, parts);
+            }
+        }
+        return parts.stream().mapToLong(Long::longValue).sum();
+    }
+
+    private void addVersions(FileSystem storage, FileStatus file, String output, Set<Long> parts) throws IOException {
+        for (Path above = file.getPath(); above != null; above = above.getParent()) {
+            Long derived = versions.get(above.toString());
+            if (derived != null || above.toString().equals(output)) {
+                parts.add(derived == null ? 0 : derived);
+                return;
+            }
+        }
+        if (!file.isDirectory()) {
+            parts.add(MD5Hash.digest(file.getPath() + " " + file.getLen() + " " + file.getModificationTime())
+                    .halfDigest());
+            return;
+        }
+        for (FileStatus entry :
+                storage.listStatus(file.getPath(), path -> !path.getName().matches("(?s)[._].*"))) {
+            addVersions(storage, entry, output, parts);
+        }
     }
 
     /** The driver's arguments stand for its inputs and settings, which may contain names that differ in each run. */

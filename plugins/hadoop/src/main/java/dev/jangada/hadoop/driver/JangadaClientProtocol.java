@@ -96,7 +96,7 @@ final class JangadaClientProtocol implements ClientProtocol {
         }
         Message first = claim.existing().isPresent()
                 ? claim.existing().get()
-                : gateway.call(claim.addTo(new JobPacker(shipped, id, directory, output).pack()));
+                : gateway.call(claim.addTo(new JobPacker(shipped, id, directory, output).pack(claim.inputVersion())));
         // Hadoop's client reads the configuration again to find a job by its id.
         for (File other : FileUtil.listFiles(directory)) {
             if (!other.equals(file)) {

@@ -74,7 +74,7 @@ final class JobPacker {
         this.output = output;
     }
 
-    Message pack() throws IOException {
+    Message pack(long inputVersion) throws IOException {
         if (job.getNumReduceTasks() > 0) {
             job.setEnum(Settings.KEY_ENCODING, KeyEncoding.of(job));
         }
@@ -85,7 +85,7 @@ final class JobPacker {
         Map<String, File> files = cacheFiles();
         files.put(ShippedNames.SPLITS, new File(directory, ShippedNames.SPLITS));
         try (DataOutputStream out = new DataOutputStream(create(files, ShippedNames.DESCRIPTION))) {
-            describe().writeTo(out);
+            describe().add(Field.INPUT_VERSION, inputVersion).writeTo(out);
         }
         try (OutputStream out = create(files, ShippedNames.CONFIGURATION)) {
             job.writeXml(out);
@@ -210,14 +210,20 @@ final class JobPacker {
         return inputs;
     }
 
-    /** Returns the other paths that the job's settings name for reading. If there are too many, returns their directories. */
-    private Set<String> sideInputs(Collection<File> shipped) throws IOException {
+    /** Returns the files, directories and globs that the job's settings name as its input. */
+    static List<Path> inputPaths(JobConf job) {
         List<Path> named = new ArrayList<>(List.of(FileInputFormat.getInputPaths(job)));
         job.getStringCollection(MultipleInputs.DIR_FORMATS)
                 .forEach(pair -> named.add(new Path(pair.split(";", -1)[0])));
         JOINED.matcher(job.get(CompositeInputFormat.JOIN_EXPR, ""))
                 .results()
                 .forEach(path -> named.add(new Path(path.group(1))));
+        return named;
+    }
+
+    /** Returns the other paths that the job's settings name for reading. If there are too many, returns their directories. */
+    private Set<String> sideInputs(Collection<File> shipped) throws IOException {
+        List<Path> named = inputPaths(job);
         for (String setting : List.of(TotalOrderPartitioner.PARTITIONER_PATH, Settings.SIDE_INPUTS)) {
             job.getTrimmedStringCollection(setting).forEach(path -> named.add(new Path(path)));
         }

@@ -46,6 +46,7 @@ final class HadoopJob implements RuntimeJob {
                 description.number(Field.REDUCES),
                 description.is(Field.DETERMINISTIC),
                 Long.parseLong(description.text(Field.INPUT_BYTES)),
+                Long.parseLong(description.text(Field.INPUT_VERSION)),
                 description.all(Field.OPERATOR));
     }
 

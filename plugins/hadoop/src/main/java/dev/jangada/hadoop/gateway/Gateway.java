@@ -106,7 +106,11 @@ public final class Gateway implements AutoCloseable {
 
     private Message findByToken(Message request) {
         FindJobResponse found = masters.find(Submission.token(request));
-        return (found.getJob().isEmpty() ? new Message(Message.Kind.DONE) : describe(watch(found.getJob())))
+        Message job = found.getJob().isEmpty() ? new Message(Message.Kind.DONE) : describe(watch(found.getJob()));
+        // The job may have been planned after the first lookup.
+        return job.add(
+                        Field.INPUT_VERSION,
+                        masters.find(Submission.token(request)).getInputVersion())
                 .add(Field.RETRY, found.getNextRetry())
                 .add(Field.IS_SAME, found.getFingerprint() == Submission.fingerprint(request));
     }

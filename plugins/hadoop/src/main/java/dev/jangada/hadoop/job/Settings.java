@@ -8,6 +8,8 @@ public final class Settings {
     public static final String TOKEN = "jangada.token";
     /** Whether a failed job of the token runs again. */
     public static final String RETRY_FAILED = "jangada.retry-failed";
+    /** Whether a job of the token counts as successful even if its inputs have changed since. */
+    public static final String ACCEPT_STALE = "jangada.accept-stale";
     /** Whether map tasks always give the same output, so that a lost one restarts no reduce task. */
     public static final String DETERMINISTIC = "jangada.job.deterministic";
     /** Whether a JVM may run several attempts, one after the other. */

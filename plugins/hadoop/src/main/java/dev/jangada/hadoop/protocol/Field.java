@@ -14,6 +14,8 @@ public enum Field {
     REDUCES,
     /** The total length of the splits. */
     INPUT_BYTES,
+    /** A hash of the state of the files from which a job's input derives; 0 if its driver has no token. */
+    INPUT_VERSION,
     /** Whether a map task that runs again may be assumed to give the same output. */
     DETERMINISTIC,
     /** Whether the job has a committer of its own, which must be set up, committed and aborted. */

@@ -160,11 +160,12 @@ public final class ClientService extends ClientGrpc.ClientImplBase {
     }
 
     private static Optional<FindJobResponse> jobOf(ClusterState state, String storedToken) {
-        FindJobResponse.Builder found = FindJobResponse.newBuilder();
         return state.jobByToken(storedToken)
-                .map(job -> found.setJob(job.id().value()).setFingerprint(job.submittedHash()))
+                .map(JobView::found)
                 .or(() -> state.forgotten(storedToken)
-                        .map(job -> found.setJob(job.job().value()).setFingerprint(job.specHash())))
+                        .map(job -> FindJobResponse.newBuilder()
+                                .setJob(job.job().value())
+                                .setFingerprint(job.specHash())))
                 .map(FindJobResponse.Builder::build);
     }
 

@@ -54,6 +54,7 @@ final class StorageRelay {
         StorageQuery query = request.getQuery();
         if (query.getInputs().getPathsCount()
                                 + query.getOutputs().getPathsCount()
+                                + query.getVersions().getPathsCount()
                                 + query.getDirectories().getPathsCount()
                         > MAX_PATHS
                 || query.getSerializedSize() > MAX_QUERY_BYTES) {

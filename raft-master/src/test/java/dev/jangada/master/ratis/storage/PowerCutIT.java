@@ -21,6 +21,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Builds the directories that a power cut leaves between two steps of Ratis, and starts a master on them. */
+@SuppressWarnings("NullAway.Init") // Each test calls prepare with its own settings.
 class PowerCutIT {
     private static final int WORKERS = 40;
     private static final long SEGMENT_BYTES = 1 << 10;

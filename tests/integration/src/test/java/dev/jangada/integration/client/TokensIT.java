@@ -1,9 +1,12 @@
 package dev.jangada.integration.client;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.jangada.cli.TestTerminal;
 import dev.jangada.cli.terminal.ExitCode;
+import dev.jangada.client.Jangada;
+import dev.jangada.client.Job;
 import dev.jangada.integration.support.ExternalCommand;
 import dev.jangada.integration.support.SharedCluster;
 import dev.jangada.integration.support.UserShell;
@@ -16,10 +19,20 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Repeats each way to submit a job with its token, as a scheduler does. */
 @ExtendWith(SharedCluster.class)
 class TokensIT {
+    private static final String TWO_STEPS = """
+            public class TwoSteps implements dev.jangada.api.JobDefinition {
+                public void define(dev.jangada.api.JobBuilder job) {
+                    job.readText().count().values().count().writeText();
+                }
+            }
+            """;
+
     private final String token = UUID.randomUUID().toString();
 
     @TempDir
@@ -101,6 +114,108 @@ class TokensIT {
         assertThat(jangada(ExitCode.FAILED, run).err()).contains("has been removed");
         assertThat(jangada(ExitCode.FAILED, run + " --detach --retry-failed").err())
                 .contains("has been removed");
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "wordcount @inputs",
+                "wordcount @inputs --upload",
+                "wordcount @in @inputs/*",
+                "@TwoSteps.java @inputs"
+            })
+    void repeatedRunReportsNoResultOfOlderInputs(String job) throws IOException {
+        Files.writeString(directory.resolve("TwoSteps.java"), TWO_STEPS);
+        Path inputs = Files.createDirectory(directory.resolve("inputs"));
+        Files.writeString(inputs.resolve("first"), "a\n");
+        String run = "run " + job + " --split-size 64k --output @out --token TOKEN";
+        String id = jangada(0, run).job();
+        assertThat(jangada(0, run).job()).isEqualTo(id);
+
+        Files.writeString(inputs.resolve("late"), "b\n");
+        assertStale(run, id, "inputs have changed");
+        Files.delete(inputs.resolve("late"));
+        jangada(0, run);
+        Files.writeString(inputs.resolve("first"), "b\n");
+        assertStale(run, id, "inputs have changed");
+    }
+
+    private void assertStale(String command, String job, String reason) {
+        assertThat(jangada(ExitCode.FAILED, command).err()).contains(job, reason, "--accept-stale");
+        assertThat(jangada(0, command + " --accept-stale").job()).isEqualTo(job);
+    }
+
+    @Test
+    void inputThatWasEmptyCanChangeToo() throws IOException {
+        Path inputs = Files.createDirectory(directory.resolve("inputs"));
+        Files.writeString(inputs.resolve("first"), "");
+        String run = "run wordcount @inputs --output @out --token TOKEN";
+        String id = jangada(0, run).job();
+        Files.writeString(inputs.resolve("first"), "a\n");
+        assertStale(run, id, "inputs have changed");
+    }
+
+    @Test
+    void resumedJobIsComparedWithTheInputsThatItRead() throws IOException {
+        String run =
+                "run @in --mapper=grep\tgood --attempts 1 --hold-after 0s --output @out --token TOKEN --retry-failed";
+        String id = jangada(ExitCode.FAILED, run).job();
+        Files.writeString(directory.resolve("in"), "good\n");
+        assertThat(jangada(0, run).job()).isEqualTo(id);
+        assertThat(jangada(0, run).job()).isEqualTo(id);
+        Files.writeString(directory.resolve("in"), "very good\n");
+        assertStale(run, id, "inputs have changed");
+    }
+
+    @Test
+    void rerunReportsNoStaleResult() throws IOException {
+        String rerun =
+                "jobs rerun " + jangada(0, "run wordcount @in --output @out").job() + " --overwrite --token TOKEN";
+        String id = jangada(0, rerun).job();
+        Files.writeString(directory.resolve("in"), "other\n");
+        assertStale(rerun, id, "inputs have changed");
+        jangada(0, "output rm @out");
+        assertStale(rerun, id, "has been removed");
+    }
+
+    @Test
+    void dataSetsAreCheckedLikeFiles() throws IOException {
+        String put = "data put pairs @in --key 1 --token TOKEN";
+        String first = jangada(0, put).job();
+        Files.writeString(directory.resolve("Copy.java"), """
+                public class Copy implements dev.jangada.api.JobDefinition {
+                    public void define(dev.jangada.api.JobBuilder job) {
+                        job.load("pairs", String.class, String.class).writeText();
+                    }
+                }
+                """);
+        String run = "run @Copy.java --output @out --token TOKEN-read";
+        String id = jangada(0, run).job();
+        jangada(0, run);
+        jangada(0, "data put pairs @in --key 1 --overwrite");
+        assertStale(run, id, "inputs have changed");
+
+        jangada(0, "data rm pairs");
+        jangada(0, run);
+        assertStale(put, first, "has been removed");
+    }
+
+    @Test
+    void javaClientReportsNoStaleResult() throws IOException {
+        Job job = Job.builtIn("wordcount")
+                .input(directory + "/in")
+                .output(directory + "/out")
+                .token(token);
+        try (Jangada jangada = Jangada.connect(SharedCluster.masters())) {
+            String id = jangada.run(job).id();
+            Files.delete(directory.resolve("in"));
+            assertThat(jangada.run(job).id()).isEqualTo(id);
+            Files.writeString(directory.resolve("in"), "other\n");
+            assertThatThrownBy(() -> jangada.run(job)).hasMessageContaining("inputs have changed");
+            jangada.remove(directory + "/out");
+            assertThatThrownBy(() -> jangada.run(job)).hasMessageContaining("has been removed");
+            assertThat(jangada.run(job.acceptStale()).id()).isEqualTo(id);
+        }
     }
 
     @Test

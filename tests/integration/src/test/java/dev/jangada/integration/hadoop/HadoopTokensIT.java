@@ -51,6 +51,11 @@ class HadoopTokensIT {
         assertThat(second.get(0)).isNotEqualTo(first.get(0));
         assertThat(second.get(1)).isEqualTo(first.get(1));
         assertThat(shell.succeed("cat out/part-*")).isEqualTo("2\tbe\n");
+
+        assertThat(shell.fail("echo be > in/late; " + grep + "be")).contains("inputs have changed");
+        assertThat(jobsOf(hadoop + " --accept-stale jar $EXAMPLES_JAR grep in out be")
+                        .get(1))
+                .isEqualTo(first.get(1));
     }
 
     @Test

@@ -228,7 +228,7 @@ class IsolationIT {
     void codeCannotChangeOrReadTheOutputOfAnotherUserAndFindsNoKey() throws IOException {
         assumeSandbox();
         Path part = cluster.data().resolve("of-ana/part-r-00000");
-        run("ana", count().reducers(1).output(part.getParent()));
+        run("ana", count().reducers(1).output(cluster.data().resolve("of-ana")));
         String before = Files.readString(part);
         String script = """
                 env | grep -c key-of-the-worker

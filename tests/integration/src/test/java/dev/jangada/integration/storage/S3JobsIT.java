@@ -148,6 +148,23 @@ class S3JobsIT {
                     .isEqualTo(String.join("", Commands.parts(Path.of(sorted)).values()));
 
             commands.succeed(sort);
+            String[] count = ("run wordcount s3://bucket/sorted --output s3://bucket/words --token w --masters "
+                            + masters)
+                    .split(" ", -1);
+            commands.succeed(count);
+            commands.succeed(
+                    "run",
+                    "sort",
+                    "s3://bucket/in",
+                    "--output",
+                    "s3://bucket/sorted",
+                    "--overwrite",
+                    "--reducers",
+                    "2",
+                    "--masters",
+                    masters);
+            assertThat(commands.run(count)).isEqualTo(FAILED);
+            assertThat(commands.said()).contains("inputs have changed");
             commands.succeed("output", "rm", "s3://bucket/sorted", "--masters", masters);
             assertThat(commands.run(sort)).isEqualTo(FAILED);
             assertThat(commands.said()).contains("has been removed");

@@ -1,0 +1,155 @@
+package dev.jangada.client.internal.shipping;
+
+import dev.jangada.client.RefusedException;
+import dev.jangada.client.internal.rpc.MasterClient;
+import dev.jangada.data.Version;
+import dev.jangada.data.Warehouse;
+import dev.jangada.protocol.JobRequests;
+import dev.jangada.protocol.v1.DataSetRef;
+import dev.jangada.protocol.v1.FindJobResponse;
+import dev.jangada.protocol.v1.InputPath;
+import dev.jangada.protocol.v1.JobInfo;
+import dev.jangada.protocol.v1.OutputTarget;
+import dev.jangada.storage.StorageException;
+import dev.jangada.storage.upload.InputUpload;
+import dev.jangada.storage.upload.UploadedFiles;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Checks that the success of a job still answers a submission that repeats its token. The output must exist, and the
+ * inputs must be as the job has read them. Inputs that are gone do not count as changed: programs delete and archive
+ * what a job has consumed, and no newer result can be meant.
+ *
+ * @param job a job that has succeeded
+ * @param found what the masters know of that job's inputs
+ * @param uploadsInputs whether a new job would upload the files that this host has now
+ */
+record EarlierResult(MasterClient masters, JobInfo job, FindJobResponse found, boolean uploadsInputs) {
+
+    /**
+     * Returns the job.
+     *
+     * @throws RefusedException if its result is stale, or if nobody can tell
+     */
+    JobInfo requireCurrent() {
+        if (job.getProgram().hasRemoval()) {
+            return job;
+        }
+        try {
+            if (!hasOutput()) {
+                throw stale(
+                        "its output " + JobRequests.describe(job.getOutput()) + " has been removed or moved since",
+                        null);
+            } else if (haveSharedInputsChanged() || (uploadsInputs && haveUploadsChanged())) {
+                throw stale("its inputs have changed since it read them", null);
+            }
+            return job;
+        } catch (StorageException e) {
+            throw stale("its inputs and output cannot be checked now (" + e.getMessage() + ")", e);
+        }
+    }
+
+    private RefusedException stale(String problem, @Nullable Throwable cause) {
+        return new RefusedException(
+                RefusedException.Reason.TOKEN_CONFLICT,
+                job.getId() + " has this token and has succeeded, but " + problem
+                        + ". A token runs its job only once: use a new token to compute the output again. To accept the"
+                        + " earlier run, add --accept-stale, or call Job.acceptStale() in Java",
+                cause);
+    }
+
+    private boolean hasOutput() throws StorageException {
+        OutputTarget output = job.getOutput();
+        if (output.hasDataSet()) {
+            return latest(output.getDataSet().getTarget()).exists();
+        } else if (!output.hasFiles()) {
+            return true; // Returned records are missed when the client reads them.
+        }
+        HostViews<Boolean> views = survey().output(JobRequests.location(output));
+        return views.here() || answers(views).anyMatch(Boolean::booleanValue);
+    }
+
+    private boolean haveSharedInputsChanged() throws StorageException {
+        long ofFiles = found.getInputVersion();
+        String written = job.getOutput().getDataSet().getTarget().getName();
+        for (DataSetRef dataSet : job.getInputsList().stream()
+                .filter(input ->
+                        input.hasDataSet() && !input.getDataSet().getName().equals(written))
+                .map(InputPath::getDataSet)
+                .distinct()
+                .toList()) {
+            Version latest = latest(dataSet);
+            if (!latest.exists()) {
+                return false;
+            }
+            ofFiles -= latest.changed();
+        }
+        List<String> patterns = job.getInputsList().stream()
+                .filter(input -> input.hasPath() && !UploadedFiles.isUploaded(input.getPath()))
+                .map(InputPath::getPath)
+                .toList();
+        List<OptionalLong> here = patterns.stream().map(PathSurvey::versionHere).toList();
+        if (here.stream().allMatch(OptionalLong::isPresent) && sum(here.stream()) == ofFiles) {
+            return false;
+        }
+        return patterns.isEmpty() || differs(survey().versions(patterns), ofFiles);
+    }
+
+    /** Returns whether the files exist, and no worker sees them in the given version. */
+    private static boolean differs(List<HostViews<OptionalLong>> inputs, long version) throws StorageException {
+        for (HostViews<OptionalLong> views : inputs) {
+            if (answers(views).noneMatch(OptionalLong::isPresent)) {
+                return false;
+            }
+        }
+        return inputs.get(0).workers().keySet().stream()
+                .noneMatch(worker ->
+                        sum(inputs.stream().map(views -> views.workers().getOrDefault(worker, OptionalLong.empty())))
+                                == version);
+    }
+
+    private static long sum(Stream<OptionalLong> versions) {
+        return versions.mapToLong(version -> version.orElse(0)).sum();
+    }
+
+    /** Compares the contents, because the masters know the artifacts by their digests. */
+    private boolean haveUploadsChanged() throws StorageException {
+        InputUpload upload = new InputUpload();
+        for (InputPath input : job.getInputsList()) {
+            if (UploadedFiles.isUploaded(input.getPath())) {
+                String pattern = input.getPath().substring(InputUpload.PREFIX.length());
+                if (PathSurvey.versionHere(pattern).isEmpty()) {
+                    return false;
+                }
+                upload.add(pattern, input.getDisplayName());
+            }
+        }
+        return found.getUploadsCount() > 0
+                && !found.getUploadsList()
+                        .equals(upload.write().stream()
+                                .map(JobSubmission::digest)
+                                .toList());
+    }
+
+    private Version latest(DataSetRef dataSet) throws StorageException {
+        return WarehouseAccess.forReading(
+                        masters, Warehouse.at(dataSet.getWarehouse()), Optional.of(dataSet.getName()), true)
+                .versions(dataSet.getName())
+                .latest();
+    }
+
+    private PathSurvey survey() {
+        return PathSurvey.waitingForWorkers(PathSurvey.leaderOf(masters));
+    }
+
+    private static <V> Stream<V> answers(HostViews<V> views) throws StorageException {
+        if (views.workers().isEmpty()) {
+            throw StorageException.temporary("no worker can look at them; see jangada status", null);
+        }
+        return views.workers().values().stream();
+    }
+}
