@@ -188,16 +188,24 @@ class SharedPathsIT {
                     .until(() -> jangada.jobs(1).isEmpty());
             String input =
                     Files.write(late.data().resolve("in"), List.of("word")).toString();
+            late.host(TestBedCluster.CLIENT).shell("mkdir /tmp/reports");
             FutureTask<CommandResult> run =
+                    new FutureTask<>(() -> late.jangada("run", "wordcount", input, "--output", "reports/out"));
+            FutureTask<CommandResult> atRoot =
                     new FutureTask<>(() -> late.jangada("run", "wordcount", input, "--output", "out"));
             new Thread(run).start();
-            await().atMost(Timeouts.LONG).until(() -> !jangada.jobs(1).isEmpty());
+            new Thread(atRoot).start();
+            await().atMost(Timeouts.LONG).until(() -> jangada.jobs(2).size() == 2);
 
             late.launch("w1");
 
             assertThat(run.get().exitCode()).as(run.get().output()).isEqualTo(1);
-            assertThat(run.get().output()).contains("w1", "cannot use /tmp", "Mount");
-            assertThat(late.host("w1").file("/tmp/out")).doesNotExist();
+            assertThat(run.get().output()).contains("w1", "cannot use /tmp/reports", "Mount");
+            assertThat(late.host("w1").file("/tmp/reports")).doesNotExist();
+
+            // The roots of two file systems of one type have the same inode, so only the client notices the difference.
+            assertThat(atRoot.get().exitCode()).as(atRoot.get().output()).isEqualTo(1);
+            assertThat(atRoot.get().output()).contains("not on this host", "w1 on host w1 sees a directory /tmp/out");
         }
     }
 }

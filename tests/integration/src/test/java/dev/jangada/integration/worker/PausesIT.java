@@ -101,11 +101,13 @@ class PausesIT {
 
     private static List<String> pause(Victim victim, int seconds, Duration taskTime) {
         String name = victim + "-" + seconds + "s-" + taskTime.toMillis();
-        JobHandle job = start(name, taskTime);
         if (victim == Victim.CLIENT) {
+            // The client starts with the job, because the last steps may take less time than its JVM needs to start.
+            JobHandle job = cluster.submit(SlowSteps.to(cluster.data().resolve(name), STEPS, taskTime));
             pauseClient(job, seconds);
             return finish(name, job);
         }
+        JobHandle job = start(name, taskTime);
         List<String> nodes = switch (victim) {
             case WORKER -> List.of("w1");
             case LEADER -> List.of(cluster.leader());
