@@ -110,7 +110,11 @@ class ConnectivityIT {
         awaitSameOutput(job, "cut");
         String pair = "w1 cannot reach w2 at " + cluster.host("w2").address() + ":7200";
         awaitOutput("status", "DEGRADED", pair);
-        awaitOutput("events", pair);
+        // The event names the direction whose probe failed first.
+        await().atMost(Timeouts.LONG)
+                .untilAsserted(
+                        () -> assertThat(cluster.jangada("events").output().replaceAll("\\s+", " "))
+                                .containsPattern("(w1 cannot reach w2|w2 cannot reach w1) at"));
         awaitOutput("jobs explain " + job.id(), "is cut off from");
         assertThat(client.workers()).allMatch(worker -> worker.recentLosses() == 0, "was never suspected");
 

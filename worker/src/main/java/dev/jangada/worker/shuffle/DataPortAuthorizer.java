@@ -8,6 +8,7 @@ import dev.jangada.security.Security;
 import dev.jangada.security.Tls;
 import io.netty.channel.Channel;
 import io.netty.handler.ssl.SslHandler;
+import io.netty.handler.ssl.SslHandshakeTimeoutException;
 import io.netty.util.AttributeKey;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -59,7 +60,8 @@ public final class DataPortAuthorizer {
             engine.setEnabledCipherSuites(new String[] {Tls.BULK_CIPHER});
             SslHandler handler = new SslHandler(engine);
             handler.handshakeFuture().addListener(done -> {
-                if (done.cause() instanceof SSLException) {
+                // A timeout shows a broken link or a paused peer, and says nothing about who connected.
+                if (done.cause() instanceof SSLException && !(done.cause() instanceof SslHandshakeTimeoutException)) {
                     refusals.refused(
                             "unauthenticated",
                             from.getHostAddress()
