@@ -47,8 +47,6 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 @Tag("processes")
 class ClientFaultIT {
     private static final Duration SHORT = Duration.ofSeconds(3);
-    private static final Hook SUBMIT_ARRIVES =
-            Hook.pause("dev.jangada.master.leader.LeaderSession#submit", Position.ENTRY);
 
     @RegisterExtension
     static final JangadaCluster cluster = JangadaCluster.of(3, 1).slots(6).inProcess();
@@ -116,8 +114,10 @@ class ClientFaultIT {
     @Tag("nightly")
     @Tag("scenario:client-token-shared")
     void twoClientsThatUseOneTokenAtOnceGetOneJob() {
+        // Later, both submissions may run on one thread: the one that receives the answers of the other masters.
+        Hook arrives = Hook.pause("dev.jangada.master.grpc.service.ClientService#submit", Position.ENTRY);
         // The leader can change while a busy machine installs the hook.
-        cluster.masters().forEach(master -> cluster.hook(master, SUBMIT_ARRIVES));
+        cluster.masters().forEach(master -> cluster.hook(master, arrives));
         Job job = RUNS.job("shared").token("shared");
         CompletableFuture<JobHandle> first = CompletableFuture.supplyAsync(() -> cluster.submit(job), background);
         try (Jangada second = Jangada.connect(cluster.masterAddresses())) {
@@ -126,8 +126,8 @@ class ClientFaultIT {
             cluster.awaitThat(
                     "both submits have arrived",
                     () -> cluster.masters().stream()
-                            .anyMatch(master -> cluster.cluster().hooks(master).timesReached(SUBMIT_ARRIVES) >= 2));
-            cluster.masters().forEach(master -> cluster.release(master, SUBMIT_ARRIVES));
+                            .anyMatch(master -> cluster.cluster().hooks(master).timesReached(arrives) >= 2));
+            cluster.masters().forEach(master -> cluster.release(master, arrives));
             assertThat(again.join().id()).isEqualTo(first.join().id());
         }
         RUNS.awaitSame("shared", first.join());
