@@ -13,7 +13,7 @@ public final class RefusedException extends JangadaException {
         UNKNOWN_JOB,
         /** There is no such worker. */
         UNKNOWN_WORKER,
-        /** The idempotency token was already used for a different job. */
+        /** The idempotency token belongs to a different job, or to one whose inputs have changed or whose output is gone. */
         TOKEN_CONFLICT,
         /** Another active job is writing to the same output. */
         OUTPUT_IN_USE,
@@ -29,7 +29,7 @@ public final class RefusedException extends JangadaException {
         LIMIT,
         /** The masters have lost changes that they acknowledged to this client. */
         DATA_LOSS,
-        /** The master is temporarily at capacity. */
+        /** The master is temporarily at capacity, or no worker is available to answer. */
         OVERLOADED,
         /** The certificate is missing, untrusted, expired or revoked, or its role does not permit the request. */
         NOT_ALLOWED,

@@ -133,6 +133,8 @@ final class Workload implements AutoCloseable {
                     findings.violated(
                             refused(e), "the submission of " + job.token() + " was refused: " + e.getMessage());
                     return Optional.empty();
+                } else if (e instanceof RefusedException) {
+                    boolean unused = isStoppedWithin(Duration.ofSeconds(1));
                 }
             }
         }

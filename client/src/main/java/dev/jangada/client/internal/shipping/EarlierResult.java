@@ -33,7 +33,7 @@ record EarlierResult(MasterClient masters, JobInfo job, FindJobResponse found, b
     /**
      * Returns the job.
      *
-     * @throws RefusedException if its result is stale, or if nobody can tell
+     * @throws RefusedException if its result is stale; the exception is retryable if nobody can tell at the moment
      */
     JobInfo requireCurrent() {
         if (job.getProgram().hasRemoval()) {
@@ -49,7 +49,14 @@ record EarlierResult(MasterClient masters, JobInfo job, FindJobResponse found, b
             }
             return job;
         } catch (StorageException e) {
-            throw stale("its inputs and output cannot be checked now (" + e.getMessage() + ")", e);
+            if (!e.retryable()) {
+                throw stale("its inputs and output cannot be checked (" + e.getMessage() + ")", e);
+            }
+            throw new RefusedException(
+                    RefusedException.Reason.OVERLOADED,
+                    job.getId() + " has this token and has succeeded, but its inputs and output cannot be checked now ("
+                            + e.getMessage() + "). Submit it again later with the same token",
+                    e);
         }
     }
 

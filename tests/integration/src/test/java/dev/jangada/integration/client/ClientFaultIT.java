@@ -2,6 +2,7 @@ package dev.jangada.integration.client;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.jangada.chaos.hook.Hook;
 import dev.jangada.chaos.hook.Hook.Position;
@@ -107,6 +108,25 @@ class ClientFaultIT {
                 .matches(refused -> refused.reason() == RefusedException.Reason.TOKEN_CONFLICT);
         RUNS.awaitSame("first", job);
         assertThat(RUNS.output("second")).doesNotExist();
+    }
+
+    @Test
+    @Tag("nightly")
+    void successThatNoWorkerCanConfirmIsReportedAsTemporary() throws IOException {
+        Job job = RUNS.job("moved").named("moved").token("moved");
+        JobHandle first = cluster.submit(job);
+        RUNS.awaitSame("moved", first);
+        Path output = Path.of(job.outputPath().orElseThrow());
+        cluster.kill("w1");
+        assertThat(cluster.client().submit(job).id()).isEqualTo(first.id());
+
+        Path moved = Files.move(output, output.resolveSibling("elsewhere"));
+        assertThatThrownBy(() -> cluster.client().submit(job))
+                .hasMessageContaining("with the same token")
+                .isInstanceOfSatisfying(
+                        RefusedException.class, e -> assertThat(e.retryable()).isTrue());
+        Files.move(moved, output);
+        cluster.start("w1");
     }
 
     /** Both submissions reach the leader before it proposes either. */
