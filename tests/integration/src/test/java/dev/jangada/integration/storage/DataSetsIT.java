@@ -13,6 +13,7 @@ import dev.jangada.data.NamedDataSet;
 import dev.jangada.data.Warehouse;
 import dev.jangada.integration.jobs.DataJobs;
 import dev.jangada.integration.jobs.Gate;
+import dev.jangada.storage.fs.FileTrees;
 import dev.jangada.testing.LocalRun;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -175,6 +176,7 @@ class DataSetsIT {
         home().data("left", Long.class, Long.class).putAll(Map.of(4L, 500L));
 
         succeed("cluster kill w1 --dir ~cluster");
+        FileTrees.delete(directory.resolve("cluster/nodes/w1")); // With its disk, it would keep the finished steps.
         later.open();
         succeed("cluster start --dir ~cluster");
 
