@@ -46,7 +46,7 @@ record Attacks(JangadaCluster cluster, OperatorSession operator) {
 
     /** Runs attacks while a job runs, and finally tests that the job succeeds. The attacks receive the job's id. */
     Stream<DynamicTest> beside(String name, Function<String, Stream<List<DynamicTest>>> attacks) {
-        // This job occupies all slots, so the attacker's jobs stay queued.
+        // This job occupies all slots, so most of the attacker's jobs stay queued.
         JobHandle job = cluster.client().submit(IncidentJobs.holding(cluster, name, 4));
         OperatorSession.soon().until(() -> job.status().attempts().live() == 4);
         DynamicTest end = DynamicTest.dynamicTest("the job beside them succeeds", () -> {

@@ -321,13 +321,22 @@ class AttacksIT {
                                 .get();
                         cluster.client().submit(IncidentJobs.pause(cluster, "of-another", 1, 0));
                         callers.submit(() ->
-                                        List.copyOf(taken).parallelStream().forEach(job -> raw.cancel(job, "enough")))
+                                        List.copyOf(taken).parallelStream().forEach(job -> cancelUnlessRun(raw, job)))
                                 .get();
                     } finally {
                         callers.shutdown();
                     }
                     return said.element();
                 }));
+    }
+
+    /** An attacker gets a fair share of the slots, so some of the jobs have run and failed on their padding. */
+    private static void cancelUnlessRun(MasterClient attacker, String job) {
+        try {
+            attacker.cancel(job, "enough");
+        } catch (RefusedException e) {
+            assertThat(attacker.job(job).getReason()).as(e.getMessage()).contains("argument");
+        }
     }
 
     @Test
