@@ -21,8 +21,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Checks that the success of a job still answers a submission that repeats its token. The output must exist, and the
- * inputs must be as the job has read them. Inputs that are gone do not count as changed: programs delete and archive
- * what a job has consumed, and no newer result can be meant.
+ * inputs must be as the job has read them. It is no change if all of them are gone: programs delete and
+ * archive what a job has consumed, and no newer result can be meant. Uploaded and shared inputs are judged separately.
  *
  * @param job a job that has succeeded
  * @param found what the masters know of that job's inputs
@@ -82,6 +82,8 @@ record EarlierResult(MasterClient masters, JobInfo job, FindJobResponse found, b
 
     private boolean haveSharedInputsChanged() throws StorageException {
         long ofFiles = found.getInputVersion();
+        boolean hasDataSet = false;
+        boolean lacksDataSet = false;
         String written = job.getOutput().getDataSet().getTarget().getName();
         for (DataSetRef dataSet : job.getInputsList().stream()
                 .filter(input ->
@@ -90,9 +92,8 @@ record EarlierResult(MasterClient masters, JobInfo job, FindJobResponse found, b
                 .distinct()
                 .toList()) {
             Version latest = latest(dataSet);
-            if (!latest.exists()) {
-                return false;
-            }
+            hasDataSet |= latest.exists();
+            lacksDataSet |= !latest.exists();
             ofFiles -= latest.changed();
         }
         List<String> patterns = job.getInputsList().stream()
@@ -100,19 +101,21 @@ record EarlierResult(MasterClient masters, JobInfo job, FindJobResponse found, b
                 .map(InputPath::getPath)
                 .toList();
         List<OptionalLong> here = patterns.stream().map(PathSurvey::versionHere).toList();
-        if (here.stream().allMatch(OptionalLong::isPresent) && sum(here.stream()) == ofFiles) {
+        if (!lacksDataSet && here.stream().allMatch(OptionalLong::isPresent) && sum(here.stream()) == ofFiles) {
             return false;
+        } else if (patterns.isEmpty()) {
+            return hasDataSet;
         }
-        return patterns.isEmpty() || differs(survey().versions(patterns), ofFiles);
+        List<HostViews<OptionalLong>> inputs = survey().versions(patterns);
+        boolean hasFiles = false;
+        for (HostViews<OptionalLong> views : inputs) {
+            hasFiles |= answers(views).anyMatch(OptionalLong::isPresent);
+        }
+        return (hasDataSet || hasFiles) && (lacksDataSet || differs(inputs, ofFiles));
     }
 
-    /** Returns whether the files exist, and no worker sees them in the given version. */
-    private static boolean differs(List<HostViews<OptionalLong>> inputs, long version) throws StorageException {
-        for (HostViews<OptionalLong> views : inputs) {
-            if (answers(views).noneMatch(OptionalLong::isPresent)) {
-                return false;
-            }
-        }
+    /** Returns whether no worker sees the files in the given version. */
+    private static boolean differs(List<HostViews<OptionalLong>> inputs, long version) {
         return inputs.get(0).workers().keySet().stream()
                 .noneMatch(worker ->
                         sum(inputs.stream().map(views -> views.workers().getOrDefault(worker, OptionalLong.empty())))
@@ -126,16 +129,17 @@ record EarlierResult(MasterClient masters, JobInfo job, FindJobResponse found, b
     /** Compares the contents, because the masters know the artifacts by their digests. */
     private boolean haveUploadsChanged() throws StorageException {
         InputUpload upload = new InputUpload();
+        boolean hasFiles = false;
         for (InputPath input : job.getInputsList()) {
             if (UploadedFiles.isUploaded(input.getPath())) {
                 String pattern = input.getPath().substring(InputUpload.PREFIX.length());
-                if (PathSurvey.versionHere(pattern).isEmpty()) {
-                    return false;
+                if (PathSurvey.versionHere(pattern).isPresent()) {
+                    upload.add(pattern, input.getDisplayName());
+                    hasFiles = true;
                 }
-                upload.add(pattern, input.getDisplayName());
             }
         }
-        return found.getUploadsCount() > 0
+        return hasFiles
                 && !found.getUploadsList()
                         .equals(upload.write().stream()
                                 .map(JobSubmission::digest)

@@ -145,6 +145,19 @@ class TokensIT {
         assertThat(jangada(0, command + " --accept-stale").job()).isEqualTo(job);
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"", " --upload"})
+    void inputThatIsGoneHidesNoChangeOfAnother(String option) throws IOException {
+        Path second = Files.writeString(directory.resolve("second"), "a\n");
+        String run = "run wordcount @in @second --output @out --token TOKEN" + option;
+        String id = jangada(0, run).job();
+        Files.delete(directory.resolve("in"));
+        Files.writeString(second, "other\n");
+        assertStale(run, id, "inputs have changed");
+        Files.delete(second);
+        jangada(0, run);
+    }
+
     @Test
     void inputThatWasEmptyCanChangeToo() throws IOException {
         Path inputs = Files.createDirectory(directory.resolve("inputs"));
