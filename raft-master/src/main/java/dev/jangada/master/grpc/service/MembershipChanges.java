@@ -96,17 +96,20 @@ public final class MembershipChanges {
 
     /** Takes the next step for a new master. {@code memberId} is empty if it does not answer. */
     private CompletableFuture<Progress> admit(MasterAddress added, Optional<String> memberId, String replaces) {
-        List<MasterAddress> masters = core.leadership().masters();
-        // If a master replaces its namesake, only the member id tells whether the listed one is the old or the new one.
+        Leadership here = core.leadership();
+        List<MasterAddress> masters = here.masters();
+        // Only the member id tells a listed master from a successor that has the same id and addresses.
         if (masters.contains(added)
-                && memberId.map(group::hasMember).orElse(!added.id().equals(replaces))) {
+                && memberId.map(group::hasMember).orElse(added.id().equals(here.self()))) {
             return done("master " + added.id() + " is a member");
         }
         if (memberId.isEmpty()) {
             return CompletableFuture.completedFuture(new Progress(
                     false,
-                    "no master answers at " + added.apiAddress() + " yet: start " + added.id()
-                            + " there, with --join on an empty directory"));
+                    "no master answers at " + added.apiAddress() + " yet: start " + added.id() + " there"
+                            + (masters.contains(added) && replaces.isEmpty()
+                                    ? ""
+                                    : ", with --join on an empty directory")));
         }
         for (MasterAddress master : masters) {
             if (collide(master, added)) {

@@ -67,6 +67,15 @@ class MembershipChangesTest {
                 .hasMessageContaining("master m1 already uses an address of m4");
     }
 
+    /** The process at a member's address may be a successor with an empty disk, which is not a member. */
+    @Test
+    void listedMasterIsNoMemberUntilItAnswers() throws Exception {
+        core.join(GONE);
+        MembershipChanges.Progress progress = of(changes.add(GONE, ""));
+        assertThat(progress.done()).isFalse();
+        assertThat(progress.state()).contains("no master answers");
+    }
+
     @Test
     void predecessorIsNotRemovedBeforeItsSuccessorAnswers() throws Exception {
         core.join(GONE);
