@@ -30,8 +30,7 @@ final class TokenOptions {
 
     @Option(
             names = "--accept-stale",
-            description =
-                    "with --token: accept that job's success even if its inputs have changed or its output is gone")
+            description = "with --token: accept that job's success even if its inputs or its output have changed")
     private boolean acceptsStale;
 
     private @Nullable Token token;

@@ -177,6 +177,26 @@ public final class VersionLog {
         return at.writer().equals(writer) ? Optional.of(at) : Optional.empty();
     }
 
+    /**
+     * Returns the writer whose change has discarded the objects of another, or empty if the data set still has them.
+     * Appends and merges discard nothing.
+     *
+     * @param writer the tag of a writer that has committed a run
+     * @throws StorageException if the run is gone and the versions that tell why have expired, or the storage fails
+     */
+    public Optional<String> replacerOf(String writer) throws StorageException {
+        Version at = latest();
+        while (!at.hasRun(writer)) {
+            if (at.operation() == Version.Operation.SAVE || !at.exists() || at.number() == 1) {
+                return Optional.of(at.writer());
+            }
+            at = read(at.number() - 1)
+                    .orElseThrow(() -> StorageException.permanent("the data set '" + name
+                            + "' has been merged or replaced since, and its older versions are no longer kept"));
+        }
+        return Optional.empty();
+    }
+
     /** Stores a writer's intent, unless another of its processes already has. */
     void recordIntent(WriteIntent intent) throws StorageException {
         files.create(intentFile(intent.job().tag()), INTENT.encode(intent));

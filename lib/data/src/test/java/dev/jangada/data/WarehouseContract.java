@@ -203,6 +203,31 @@ public abstract class WarehouseContract extends OwnershipContract {
     }
 
     @Test
+    void objectsAreReplacedBySavesAndRemovalsButNotByMerges() throws IOException {
+        Warehouse warehouse = withOld();
+        VersionLog log = warehouse.versions("x");
+        String first = log.latest().writer();
+        texts(warehouse).putAll(NEW);
+        String second = log.latest().writer();
+        new Maintenance(log).compact(Maintenance.GRACE);
+        assertThat(log.replacerOf(first)).isEmpty();
+        assertThat(log.replacerOf(second)).isEmpty();
+
+        write(warehouse, Mode.REPLACE, 1, OTHER).publish(warehouse);
+        String saver = log.latest().writer();
+        texts(warehouse).putAll(NEW);
+        assertThat(log.replacerOf(second)).contains(saver);
+        assertThat(log.replacerOf(saver)).isEmpty();
+
+        new Maintenance(log).compact(Maintenance.GRACE);
+        new Maintenance(later(warehouse, 2).versions("x")).compact(Maintenance.GRACE);
+        assertThatThrownBy(() -> log.replacerOf(second)).hasMessageContaining("no longer kept");
+        new Maintenance(log).remove();
+        texts(warehouse).putAll(NEW);
+        assertThat(log.replacerOf(saver)).isPresent();
+    }
+
+    @Test
     void nextMergeCleansUpAfterAKilledOne() throws IOException {
         atEachStep((warehouse, step) -> {
             texts(warehouse).putAll(NEW);

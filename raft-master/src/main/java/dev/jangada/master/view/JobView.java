@@ -38,6 +38,7 @@ import dev.jangada.protocol.v1.SuspensionInfo;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 
 /** Converts jobs to their API messages. */
 public final class JobView {
@@ -159,7 +160,7 @@ public final class JobView {
     }
 
     /** Returns what a client compares before it attaches to a job. */
-    public static FindJobResponse.Builder found(Job job) {
+    public static FindJobResponse.Builder found(ClusterState state, Job job) {
         List<String> artifacts = job.spec().artifacts();
         int uploads = JobRequests.workerOptions(BlobCodec.encode(job.spec().workerOptions()))
                 .getUploadArtifacts();
@@ -167,9 +168,26 @@ public final class JobView {
                 .setJob(job.id().value())
                 .setFingerprint(job.submittedHash())
                 .setInputVersion(inputVersion(job))
+                .setIncarnation(job.incarnation())
+                .setLaterWriter(laterWriter(state, job))
                 .addAllUploads(artifacts.stream()
                         .skip(Math.max(0, (long) artifacts.size() - uploads))
                         .toList());
+    }
+
+    private static String laterWriter(ClusterState state, Job job) {
+        Optional<String> output = job.spec().output().map(JobSpec.Output::conflictKey);
+        return state.jobs().stream()
+                .filter(other -> other.id().number() > job.id().number()
+                        && other.state() == JobState.SUCCEEDED
+                        && output.isPresent()
+                        && other.spec()
+                                .output()
+                                .map(JobSpec.Output::conflictKey)
+                                .equals(output))
+                .map(other -> other.id().value())
+                .findFirst()
+                .orElse("");
     }
 
     /** A resume that accepts changed inputs replaces what the planners saw. */

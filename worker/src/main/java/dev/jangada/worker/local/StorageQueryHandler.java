@@ -61,7 +61,7 @@ public final class StorageQueryHandler {
                 }
                 case OUTPUTS -> {
                     for (String path : query.getOutputs().getPathsList()) {
-                        answer.addViews(ByteString.copyFrom(new byte[] {(byte) (Storages.isPublished(path) ? 1 : 0)}));
+                        answer.addViews(ByteString.copyFromUtf8(Storages.publisherTag(path)));
                     }
                 }
                 case VERSIONS -> {

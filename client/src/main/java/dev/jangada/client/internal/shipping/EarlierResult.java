@@ -3,6 +3,7 @@ package dev.jangada.client.internal.shipping;
 import dev.jangada.client.RefusedException;
 import dev.jangada.client.internal.rpc.MasterClient;
 import dev.jangada.data.Version;
+import dev.jangada.data.VersionLog;
 import dev.jangada.data.Warehouse;
 import dev.jangada.protocol.JobRequests;
 import dev.jangada.protocol.v1.DataSetRef;
@@ -10,6 +11,7 @@ import dev.jangada.protocol.v1.FindJobResponse;
 import dev.jangada.protocol.v1.InputPath;
 import dev.jangada.protocol.v1.JobInfo;
 import dev.jangada.protocol.v1.OutputTarget;
+import dev.jangada.storage.JobIdentity;
 import dev.jangada.storage.StorageException;
 import dev.jangada.storage.upload.InputUpload;
 import dev.jangada.storage.upload.UploadedFiles;
@@ -20,7 +22,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Checks that the success of a job still answers a submission that repeats its token. The output must exist, and the
+ * Checks that the success of a job still answers a submission that repeats its token. The output must still be the job's, and the
  * inputs must be as the job has read them. It is no change if all of them are gone: programs delete and
  * archive what a job has consumed, and no newer result can be meant. Uploaded and shared inputs are judged separately.
  *
@@ -29,6 +31,7 @@ import org.jspecify.annotations.Nullable;
  * @param uploadsInputs whether a new job would upload the files that this host has now
  */
 record EarlierResult(MasterClient masters, JobInfo job, FindJobResponse found, boolean uploadsInputs) {
+    private static final String REMOVED = "has been removed or moved since";
 
     /**
      * Returns the job.
@@ -40,10 +43,9 @@ record EarlierResult(MasterClient masters, JobInfo job, FindJobResponse found, b
             return job;
         }
         try {
-            if (!hasOutput()) {
-                throw stale(
-                        "its output " + JobRequests.describe(job.getOutput()) + " has been removed or moved since",
-                        null);
+            Optional<String> loss = lossOfOutput();
+            if (loss.isPresent()) {
+                throw stale("its output " + JobRequests.describe(job.getOutput()) + " " + loss.get(), null);
             } else if (haveSharedInputsChanged() || (uploadsInputs && haveUploadsChanged())) {
                 throw stale("its inputs have changed since it read them", null);
             }
@@ -69,15 +71,30 @@ record EarlierResult(MasterClient masters, JobInfo job, FindJobResponse found, b
                 cause);
     }
 
-    private boolean hasOutput() throws StorageException {
+    /** Returns what has happened to the output, or empty if it still holds the job's result. */
+    private Optional<String> lossOfOutput() throws StorageException {
         OutputTarget output = job.getOutput();
+        String own = new JobIdentity("", found.getIncarnation(), job.getId()).tag();
         if (output.hasDataSet()) {
-            return latest(output.getDataSet().getTarget()).exists();
+            VersionLog versions = versions(output.getDataSet().getTarget());
+            return versions.latest().exists() ? versions.replacerOf(own).map(this::replacedBy) : Optional.of(REMOVED);
         } else if (!output.hasFiles()) {
-            return true; // Returned records are missed when the client reads them.
+            return Optional.empty(); // Returned records are missed when the client reads them.
         }
-        HostViews<Boolean> views = survey().output(JobRequests.location(output));
-        return views.here() || answers(views).anyMatch(Boolean::booleanValue);
+        String path = JobRequests.location(output);
+        if (PathSurvey.publisherHere(path).equals(own)) {
+            return Optional.empty();
+        }
+        List<String> publishers =
+                answers(survey().publisher(path)).filter(tag -> !tag.isEmpty()).toList();
+        return publishers.contains(own)
+                ? Optional.empty()
+                : Optional.of(publishers.isEmpty() ? REMOVED : replacedBy(publishers.get(0)));
+    }
+
+    private String replacedBy(String writer) {
+        String prefix = found.getIncarnation() + "-";
+        return "has been replaced by " + (writer.startsWith(prefix) ? writer.substring(prefix.length()) : writer);
     }
 
     private boolean haveSharedInputsChanged() throws StorageException {
@@ -91,7 +108,7 @@ record EarlierResult(MasterClient masters, JobInfo job, FindJobResponse found, b
                 .map(InputPath::getDataSet)
                 .distinct()
                 .toList()) {
-            Version latest = latest(dataSet);
+            Version latest = versions(dataSet).latest();
             hasDataSet |= latest.exists();
             lacksDataSet |= !latest.exists();
             ofFiles -= latest.changed();
@@ -146,11 +163,10 @@ record EarlierResult(MasterClient masters, JobInfo job, FindJobResponse found, b
                                 .toList());
     }
 
-    private Version latest(DataSetRef dataSet) throws StorageException {
+    private VersionLog versions(DataSetRef dataSet) throws StorageException {
         return WarehouseAccess.forReading(
                         masters, Warehouse.at(dataSet.getWarehouse()), Optional.of(dataSet.getName()), true)
-                .versions(dataSet.getName())
-                .latest();
+                .versions(dataSet.getName());
     }
 
     private PathSurvey survey() {

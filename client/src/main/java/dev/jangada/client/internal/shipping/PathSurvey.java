@@ -15,6 +15,7 @@ import dev.jangada.storage.fingerprint.DirectoryFingerprint;
 import dev.jangada.storage.fingerprint.InputFingerprint;
 import dev.jangada.storage.routing.Storages;
 import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
@@ -56,11 +57,11 @@ final class PathSurvey {
             StorageQuery.Builder::setDirectories);
 
     /** The client need not have credentials for other storages, and looking for them can take long. */
-    private static final Kind<Boolean> OUTPUTS = new Kind<>(
-            path -> Storages.isLocal(path) && Storages.isPublished(path),
-            false,
-            view -> view[0] == 1,
-            Boolean::equals,
+    private static final Kind<String> OUTPUTS = new Kind<>(
+            path -> Storages.isLocal(path) ? Storages.publisherTag(path) : "",
+            "",
+            view -> new String(view, StandardCharsets.UTF_8),
+            String::equals,
             StorageQuery.Builder::setOutputs);
 
     private static final Kind<OptionalLong> VERSIONS = new Kind<>(
@@ -128,11 +129,14 @@ final class PathSurvey {
         return survey(DIRECTORIES, List.of(path)).get(0);
     }
 
-    /** Returns whether each host finds a published output at a path, in any storage. */
-    HostViews<Boolean> output(String path) {
-        return here(OUTPUTS, path)
-                ? new HostViews<>(true, Map.of(), OUTPUTS.isSame, false)
-                : sample(OUTPUTS, List.of(path)).get(0);
+    /** Returns the tag of the job that published an output on this host's file system, or an empty string. */
+    static String publisherHere(String path) {
+        return here(OUTPUTS, path);
+    }
+
+    /** Returns the tag of the job that published an output, in any storage. A view is empty if there is no output. */
+    HostViews<String> publisher(String path) {
+        return sample(OUTPUTS, List.of(path)).get(0);
     }
 
     /** Returns the version of an input on this host, or empty if it is not on a local file system. */

@@ -1,6 +1,7 @@
 package dev.jangada.storage.routing;
 
 import dev.jangada.storage.InputFile;
+import dev.jangada.storage.JobIdentity;
 import dev.jangada.storage.Storage;
 import dev.jangada.storage.StorageException;
 import dev.jangada.storage.StorageProvider;
@@ -79,9 +80,12 @@ public final class Storages {
                 + " class path of this program.");
     }
 
-    /** Returns whether a directory has the manifest of a published output. Blocks on the storage. */
-    public static boolean isPublished(String path) throws StorageException {
-        return byPath().ancestors(path).get(0).publisher().isPresent();
+    /**
+     * Returns the {@link JobIdentity#tag tag} of the job that published a directory, or an empty string if the directory
+     * is not an output. Blocks on the storage.
+     */
+    public static String publisherTag(String path) throws StorageException {
+        return byPath().ancestors(path).get(0).publisher().map(JobIdentity::tag).orElse("");
     }
 
     /**

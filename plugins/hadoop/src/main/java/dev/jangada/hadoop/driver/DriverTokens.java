@@ -72,7 +72,7 @@ final class DriverTokens {
      * Decides whether a job attaches to an earlier one. A job that has succeeded runs again if its output is gone,
      * because many drivers delete their output before they submit.
      *
-     * @throws IOException if the token belongs to a different job, or to one that read other input files
+     * @throws IOException if the token belongs to a different job, or to one whose inputs or output have changed
      */
     Claim claim(JobConf job, File jar) throws IOException {
         Optional<String> given = given(job);
@@ -110,11 +110,8 @@ final class DriverTokens {
         versions.put(place, version);
         if (!isNew
                 && found.text(Field.STATE).equals("SUCCEEDED")
-                && version != Long.parseLong(found.text(Field.INPUT_VERSION))
                 && !job.getBoolean(Settings.ACCEPT_STALE, Boolean.getBoolean(Settings.ACCEPT_STALE))) {
-            throw new IOException(found.text(Field.JOB_ID)
-                    + " has this token and has succeeded, but its inputs have changed" + " since: remove " + place
-                    + " to compute it again, or set " + Settings.ACCEPT_STALE + "=true to keep it");
+            requireCurrent(found, output != null, place, version);
         }
         return new Claim(
                 first.token,
@@ -123,6 +120,19 @@ final class DriverTokens {
                 found.number(Field.RETRY),
                 version,
                 isNew ? Optional.empty() : Optional.of(found));
+    }
+
+    /** A Hadoop job's output usually has no manifest, so only the masters can tell that another job has replaced it. */
+    private static void requireCurrent(Message found, boolean hasOutput, String place, long version)
+            throws IOException {
+        String writer = found.text(Field.LATER_WRITER);
+        boolean isReplaced = hasOutput && !writer.isEmpty();
+        if (isReplaced || version != Long.parseLong(found.text(Field.INPUT_VERSION))) {
+            throw new IOException(found.text(Field.JOB_ID) + " has this token and has succeeded, but "
+                    + (isReplaced ? writer + " has replaced its output" : "its inputs have changed") + " since: remove "
+                    + place
+                    + " to compute it again, or set " + Settings.ACCEPT_STALE + "=true to keep it");
+        }
     }
 
     /**

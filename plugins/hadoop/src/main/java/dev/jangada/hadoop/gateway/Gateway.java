@@ -108,9 +108,9 @@ public final class Gateway implements AutoCloseable {
         FindJobResponse found = masters.find(Submission.token(request));
         Message job = found.getJob().isEmpty() ? new Message(Message.Kind.DONE) : describe(watch(found.getJob()));
         // The job may have been planned after the first lookup.
-        return job.add(
-                        Field.INPUT_VERSION,
-                        masters.find(Submission.token(request)).getInputVersion())
+        FindJobResponse later = masters.find(Submission.token(request));
+        return job.add(Field.INPUT_VERSION, later.getInputVersion())
+                .add(Field.LATER_WRITER, later.getLaterWriter())
                 .add(Field.RETRY, found.getNextRetry())
                 .add(Field.IS_SAME, found.getFingerprint() == Submission.fingerprint(request));
     }

@@ -16,6 +16,8 @@ public enum Field {
     INPUT_BYTES,
     /** A hash of the state of the files from which a job's input derives; 0 if its driver has no token. */
     INPUT_VERSION,
+    /** A later job that has succeeded with the same output as a token's job; empty if there is none. */
+    LATER_WRITER,
     /** Whether a map task that runs again may be assumed to give the same output. */
     DETERMINISTIC,
     /** Whether the job has a committer of its own, which must be set up, committed and aborted. */

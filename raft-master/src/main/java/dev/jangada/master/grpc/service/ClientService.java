@@ -161,7 +161,7 @@ public final class ClientService extends ClientGrpc.ClientImplBase {
 
     private static Optional<FindJobResponse> jobOf(ClusterState state, String storedToken) {
         return state.jobByToken(storedToken)
-                .map(JobView::found)
+                .map(job -> JobView.found(state, job))
                 .or(() -> state.forgotten(storedToken)
                         .map(job -> FindJobResponse.newBuilder()
                                 .setJob(job.job().value())

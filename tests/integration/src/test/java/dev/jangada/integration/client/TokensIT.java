@@ -116,6 +116,27 @@ class TokensIT {
                 .contains("has been removed");
     }
 
+    @Test
+    void repeatedRunReportsNoOutputThatAnotherJobHasReplaced() {
+        String run = "run wordcount @in --output @out --overwrite --token TOKEN";
+        String id = jangada(0, run).job();
+        String later =
+                jangada(0, "run @in --mapper=cat --output @out --overwrite").job();
+        assertStale(run, id, "has been replaced by");
+        assertThat(jangada(ExitCode.FAILED, run).err()).contains(later);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {" --overwrite", ""})
+    void savedObjectsCountUntilTheDataSetIsReplaced(String mode) {
+        String put = "data put pairs @in --key 1" + mode + " --token TOKEN";
+        String id = jangada(0, put).job();
+        jangada(0, "data put pairs @in --key 1");
+        assertThat(jangada(0, put).job()).isEqualTo(id);
+        jangada(0, "data put pairs @in --key 1 --overwrite");
+        assertStale(put, id, "has been replaced by");
+    }
+
     @ParameterizedTest
     @ValueSource(
             strings = {

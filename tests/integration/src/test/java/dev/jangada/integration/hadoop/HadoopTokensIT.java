@@ -56,6 +56,9 @@ class HadoopTokensIT {
         assertThat(jobsOf(hadoop + " --accept-stale jar $EXAMPLES_JAR grep in out be")
                         .get(1))
                 .isEqualTo(first.get(1));
+
+        shell.succeed("rm -r out; " + hadoop + "-other jar $EXAMPLES_JAR grep in out not");
+        assertThat(shell.fail(grep + "be")).contains("has replaced its output");
     }
 
     @Test
@@ -68,5 +71,8 @@ class HadoopTokensIT {
         assertThat(shell.fail(hadoop + "-other" + streaming + "cat")).doesNotContain("runs as");
         assertThat(jobsOf("rm -r out; " + hadoop + streaming + "cat")).isNotEqualTo(first);
         assertThat(shell.succeed("cat out/part-*")).contains("to be or not");
+
+        shell.succeed("rm -r out; " + hadoop + "-other" + streaming + "rev");
+        assertThat(shell.fail(hadoop + streaming + "cat")).doesNotContain("runs as");
     }
 }
