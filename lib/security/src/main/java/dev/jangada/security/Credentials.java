@@ -198,8 +198,8 @@ public final class Credentials {
     }
 
     /**
-     * Records the current date of the cluster. Job certificates are then valid by that date as well as by this host's
-     * clock. Otherwise a worker whose clock is a day off could exchange no map output, and finished tasks would run again.
+     * Records the current date of the cluster. The certificates of peers are then valid by that date as well as by this
+     * host's clock. Otherwise a leader with a wrong clock would refuse every call, and a worker could exchange no map output.
      */
     public void setClusterDate(Instant date) {
         long nanos = System.nanoTime();

@@ -12,6 +12,7 @@ import java.security.cert.PKIXParameters;
 import java.security.cert.TrustAnchor;
 import java.security.cert.X509Certificate;
 import java.time.Instant;
+import java.util.Date;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
@@ -51,29 +52,26 @@ final class KeyRing {
         return verify(shown, Instant.now());
     }
 
-    /** Verifies a chain. A job certificate must be valid either now or at {@code clusterDate}. */
+    /** Verifies a chain. Each certificate must be valid either by this host's clock or at {@code clusterDate}. */
     Identity verify(List<X509Certificate> shown, Instant clusterDate) throws CertificateException {
         if (shown.isEmpty() || shown.size() > CHAIN_MAX) {
             throw new CertificateException("no certificate was presented: pass a profile as --masters; an operator "
                     + "creates one with 'jangada security issue user NAME'");
         }
         Identity claimed = Identity.claimedBy(shown.get(0));
-        boolean isCurrentJob = claimed.role() == Role.JOB
-                && !clusterDate.isBefore(shown.get(0).getNotBefore().toInstant())
-                && !clusterDate.isAfter(shown.get(0).getNotAfter().toInstant());
-        for (X509Certificate certificate : shown.subList(isCurrentJob ? 1 : 0, shown.size())) {
-            checkDates(certificate, claimed.toString());
+        for (X509Certificate certificate : shown) {
+            checkDates(certificate, claimed.toString(), clusterDate);
         }
         if (claimed.role() == Role.JOB) {
             // A worker is not a CA, and may sign only job certificates.
             X509Certificate jobCertificate = shown.get(0);
-            if (verify(shown.subList(1, shown.size())).role() != Role.WORKER
+            if (verify(shown.subList(1, shown.size()), clusterDate).role() != Role.WORKER
                     || !Certificates.isSigned(
                             shown.get(1), jobCertificate.getTBSCertificate(), jobCertificate.getSignature())) {
                 throw new CertificateException("the job certificate of " + claimed + " was not signed by a worker");
             }
         } else {
-            checkDates(authorityOf(shown, claimed), "the CA");
+            checkDates(authorityOf(shown, claimed, clusterDate), "the CA", clusterDate);
         }
         if (!claimed.domain().equals(identity.domain())) {
             throw new CertificateException(claimed + " belongs to " + claimed.domain() + ", not to " + identity.domain()
@@ -82,7 +80,8 @@ final class KeyRing {
         return claimed;
     }
 
-    X509Certificate authorityOf(List<X509Certificate> shown, Identity claimed) throws CertificateException {
+    private X509Certificate authorityOf(List<X509Certificate> shown, Identity claimed, Instant clusterDate)
+            throws CertificateException {
         X509Certificate known = signed.get(shown);
         if (known != null) {
             return known;
@@ -91,6 +90,9 @@ final class KeyRing {
             PKIXParameters trust = new PKIXParameters(
                     authorities.stream().map(ca -> new TrustAnchor(ca, null)).collect(Collectors.toSet()));
             trust.setRevocationEnabled(false); // revocations are in the replicated state
+            if (shown.stream().allMatch(certificate -> isValidAt(certificate, clusterDate))) {
+                trust.setDate(Date.from(clusterDate));
+            }
             var found = (PKIXCertPathValidatorResult) CertPathValidator.getInstance("PKIX")
                     .validate(CertificateFactory.getInstance("X.509").generateCertPath(shown), trust);
             if (signed.size() >= REMEMBERED_MAX) {
@@ -106,7 +108,16 @@ final class KeyRing {
         }
     }
 
-    static void checkDates(X509Certificate certificate, String whose) throws CertificateException {
+    private static boolean isValidAt(X509Certificate certificate, Instant date) {
+        return !date.isBefore(certificate.getNotBefore().toInstant())
+                && !date.isAfter(certificate.getNotAfter().toInstant());
+    }
+
+    private static void checkDates(X509Certificate certificate, String whose, Instant clusterDate)
+            throws CertificateException {
+        if (isValidAt(certificate, clusterDate)) {
+            return;
+        }
         Instant now = Instant.now();
         if (now.isAfter(certificate.getNotAfter().toInstant())) {
             throw new CertificateException("the certificate of " + whose + " expired at "

@@ -11,6 +11,7 @@ import java.util.Base64;
 import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /**
  * A bearer token that lets a browser act as a user for twelve hours. It has the form {@code END.CERTIFICATES.SIGNATURE}
@@ -58,12 +59,14 @@ public final class LoginToken {
             throw new CertificateException("the login token is incomplete" + REMEDY);
         }
         Instant end = Instant.ofEpochSecond(Long.parseLong(parts.group(2)));
-        if (end.isBefore(Instant.now())
-                || end.isAfter(Instant.now().plus(VALIDITY).plus(Certificates.BACKDATED))) {
+        Instant clusterDate = own.clusterDate();
+        if (Stream.of(Instant.now(), clusterDate)
+                .allMatch(now ->
+                        end.isBefore(now) || end.isAfter(now.plus(VALIDITY).plus(Certificates.BACKDATED)))) {
             throw new CertificateException("the login has expired" + REMEDY);
         }
         List<X509Certificate> chain = Certificates.parse(Base64.getUrlDecoder().decode(parts.group(3)));
-        Identity person = own.ring().verify(chain);
+        Identity person = own.ring().verify(chain, clusterDate);
         if (!person.isPerson()
                 || !Certificates.isSigned(
                         chain.get(0),

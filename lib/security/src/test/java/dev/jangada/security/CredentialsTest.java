@@ -82,6 +82,19 @@ class CredentialsTest {
     }
 
     @Test
+    void peerIsValidByTheClustersDateAlthoughThisClockIsWrong() throws Exception {
+        Credentials master = issue("master/m1");
+        var shown = issue("user/ana/view", Duration.ofMinutes(-1)).ring().chain;
+        Instant end = shown.get(0).getNotAfter().toInstant();
+
+        assertThat(master.ring().verify(shown, end.minusSeconds(1))).hasToString("user/ana");
+        assertThatThrownBy(() -> master.ring().verify(shown, end.plusSeconds(1)))
+                .hasMessageContaining("expired");
+        assertThatThrownBy(() -> master.ring().verify(shown, end.minus(Duration.ofDays(1))))
+                .hasMessageContaining("expired");
+    }
+
+    @Test
     void loginTokenIdentifiesOneUserAndExpires() throws Exception {
         Credentials master = issue("master/m1");
         Credentials ana = issue("user/ana/view");

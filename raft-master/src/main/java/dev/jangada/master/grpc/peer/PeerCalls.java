@@ -26,6 +26,7 @@ import io.grpc.Status;
 import io.grpc.netty.NettyChannelBuilder;
 import io.grpc.stub.StreamObserver;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -189,6 +190,10 @@ public final class PeerCalls implements AutoCloseable {
             }
             if (result == Reachability.REACHED) {
                 core.clocks().heard("master/" + master.id(), answer.getClockMillis());
+                core.clocks()
+                        .agreedDateMillis(core.leadership().masters())
+                        .ifPresent(date -> security.credentials()
+                                .ifPresent(own -> own.setClusterDate(Instant.ofEpochMilli(date))));
             }
             return result == Reachability.REACHED ? answer : unreachable(master);
         });

@@ -65,6 +65,11 @@ class WrongClockIT {
 
             clock.set(ERROR.negated());
             awaitProblem(masters, "The clock of master " + wrong, "behind the clocks of 3 of the 4 nodes.");
+            try (MasterClient fresh =
+                    new MasterClient(MasterAddresses.parse(cluster.masterAddresses()), Timeouts.MEDIUM)) {
+                // In a secure cluster, the leader's clock is now before the start of every certificate.
+                assertThat(clockProblems(fresh)).hasSize(1);
+            }
             clock.set(ERROR);
             RUNS.openGate("running");
             JobStatus end = running.await(Timeouts.LONG);
