@@ -288,4 +288,12 @@ class StepsViewTest {
                         .contains("silent for 5000 ms")
                         .endsWith("1 finished step had to run again."));
     }
+
+    @Test
+    void lossOfAWorkerNamesTheFinishedStepsThatWentWithIt() {
+        plan(SECOND, false);
+        after(new Command.AssignAttempt(map(SECOND), TWO, "test"), new Command.FenceWorker(TWO, "silent for 5000 ms"));
+        assertThat(explained().getFindingsList())
+                .anyMatch(finding -> finding.contains("the results of finished steps and 1 running attempt"));
+    }
 }
