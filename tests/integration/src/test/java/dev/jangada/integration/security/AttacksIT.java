@@ -335,7 +335,12 @@ class AttacksIT {
         try {
             attacker.cancel(job, "enough");
         } catch (RefusedException e) {
-            assertThat(attacker.job(job).getReason()).as(e.getMessage()).contains("argument");
+            try {
+                assertThat(attacker.job(job).getReason()).as(e.getMessage()).contains("argument");
+            } catch (RefusedException dropped) {
+                // The job has run, and the rest of the flood has displaced its summary.
+                assertThat(dropped).hasMessageContaining("it has ended");
+            }
         }
     }
 
