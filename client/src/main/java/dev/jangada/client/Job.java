@@ -527,7 +527,7 @@ public final class Job implements Cloneable {
     /**
      * Sets an idempotency token. Submitting the same job again with the same token returns the existing job, even from
      * another process or after it has ended. A different job is refused. Without a token, each submission is a new job.
-     * If the job has succeeded, but its inputs or its output have changed, the submission is refused too.
+     * If the job has succeeded, but its inputs have changed or its output is gone or replaced, the submission is refused too.
      *
      * @param unique 1 to 200 characters that identify this submission among the user's own
      * @return the modified copy

@@ -13,7 +13,7 @@ public final class RefusedException extends JangadaException {
         UNKNOWN_JOB,
         /** There is no such worker. */
         UNKNOWN_WORKER,
-        /** The idempotency token belongs to a different job, or to one whose inputs or output have changed. */
+        /** The idempotency token belongs to a different job, or to one whose result is stale. */
         TOKEN_CONFLICT,
         /** Another active job is writing to the same output. */
         OUTPUT_IN_USE,

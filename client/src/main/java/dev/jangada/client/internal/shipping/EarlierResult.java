@@ -22,9 +22,9 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Checks that the success of a job still answers a submission that repeats its token. The output must still be the job's, and the
- * inputs must be as the job has read them. It is no change if all of them are gone: programs delete and
- * archive what a job has consumed, and no newer result can be meant. Uploaded and shared inputs are judged separately.
+ * Checks that the success of a job still answers a submission that repeats its token. The output must still be the
+ * job's, and the inputs must be as the job has read them. It is no change if all inputs are gone: programs delete and
+ * archive what a job has consumed. Uploaded and shared inputs are judged separately.
  *
  * @param job a job that has succeeded
  * @param found what the masters know of that job's inputs

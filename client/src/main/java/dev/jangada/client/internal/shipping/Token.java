@@ -26,7 +26,7 @@ import java.util.function.Supplier;
  * @param text the user's token, or a random one
  * @param isGiven whether the user chose the token, so that it may have been used before and may be used again
  * @param retriesFailed whether a failed job of the token is run again, and a held one is resumed
- * @param acceptsStale whether a job's success counts even if its inputs or its output have changed
+ * @param acceptsStale whether a job's success counts even if its inputs have changed or its output is gone or replaced
  */
 public record Token(String text, boolean isGiven, boolean retriesFailed, boolean acceptsStale) {
 

@@ -72,7 +72,7 @@ final class DriverTokens {
      * Decides whether a job attaches to an earlier one. A job that has succeeded runs again if its output is gone,
      * because many drivers delete their output before they submit.
      *
-     * @throws IOException if the token belongs to a different job, or to one whose inputs or output have changed
+     * @throws IOException if the token belongs to a different job, or to one whose result is stale
      */
     Claim claim(JobConf job, File jar) throws IOException {
         Optional<String> given = given(job);
