@@ -7,6 +7,7 @@ import decimal
 import functools
 import hashlib
 import os
+import re
 import sys
 import types
 from typing import Any, Callable, Generic, Iterable, Iterator, Mapping, Sequence, TypeVar, overload
@@ -39,6 +40,8 @@ _SCHEMAS = {
     datetime.date: "date",
     datetime.datetime: "date_time",
 }
+#: A decimal in the text of a schema, and its optional precision and scale.
+_DECIMAL = re.compile(r"(?<=[(:,])decimal(?:\((\d+), ?(\d+)\))?(?=[,)])")
 #: What a column accepts besides its own type. The strings are those that reading a table gives.
 _OTHER_FORMS: dict[type, tuple] = {
     float: (int, str),
@@ -520,7 +523,7 @@ class DataSet(_Elements, Generic[T]):
         Args:
             columns: The type of each column, such as ``{"word": str, "count": int}``. A type is str, int, float, bool,
                 bytes, Decimal, date, datetime, a list of one type, a dict of types, or the text of a Jangada schema. Any
-                column may be None.
+                column may be None. Parquet and Avro need the size of a decimal, as in ``"decimal(18,2)"``.
             partition_by: Columns whose values become directories such as ``country=BR``.
         """
         self._write_table("parquet", columns, output, partition_by)
@@ -535,9 +538,17 @@ class DataSet(_Elements, Generic[T]):
         if not isinstance(columns, Mapping) or not columns:
             raise DefinitionError(f'write_{kind} needs the type of each column, such as {{"word": str, "count": int}}')
         schema = _record_schema(columns, "optional({})")
-        self._write(
-            kind, lambda record: _typed(record, columns), output, schema=schema, partition_by=_names(partition_by), **options
-        )
+        decimals = []
+        for name, column in columns.items():
+            sizes = set(_DECIMAL.findall(f"({_schema(column)})"))
+            if len(sizes) > 1 or (("", "") in sizes and kind != "csv" and name not in _names(partition_by)):
+                raise DefinitionError(
+                    f'the decimals in the column {name!r} need one size: give their type as "decimal(18,2)",'
+                    " which has 18 digits, of which 2 follow the point"
+                )
+            decimals += [[name, int(precision), int(scale)] for precision, scale in sizes if precision]
+        options.update(schema=_DECIMAL.sub("decimal", schema), partition_by=_names(partition_by), decimals=decimals)
+        self._write(kind, lambda record: _typed(record, columns), output, **options)
 
 
 class KeyedDataSet(_Elements, Generic[K, V]):

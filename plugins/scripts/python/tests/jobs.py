@@ -79,7 +79,7 @@ def reused(number):
         yield row
 
 
-COLUMNS = {"id": int, "name": str, "price": decimal.Decimal, "day": datetime.date}
+COLUMNS = {"id": int, "name": str, "price": "decimal(19,2)", "day": datetime.date}
 
 
 def write_tables(job):
@@ -109,11 +109,15 @@ def uses_settings(job):
 
 
 def write_price(job):
-    job.of(["12345678901234567.89"]).map(lambda text: (decimal.Decimal(text),)).write_parquet({"price": decimal.Decimal})
+    job.of(["12345678901234567.80"]).map(lambda text: (decimal.Decimal(text),)).write_parquet({"price": "decimal(19,2)"})
+
+
+def write_price_without_size(job):
+    job.of(["1.50"]).map(lambda text: ([decimal.Decimal(text)],)).write_parquet({"prices": [decimal.Decimal]})
 
 
 def read_price(job):
-    job.read_parquet().map(lambda row: decimal.Decimal(row["price"]).normalize()).write_text()
+    job.read_parquet().map(lambda row: decimal.Decimal(row["price"])).write_text()
 
 
 def copy_text(job):

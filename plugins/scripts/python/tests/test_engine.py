@@ -7,7 +7,7 @@ import tempfile
 import unittest
 
 import jobs
-from jangada import JobFailed, submit
+from jangada import DefinitionError, JobFailed, submit
 from jangada.testing import run_local
 
 TEXT = "to be or\r\nnot to be\n"
@@ -76,7 +76,11 @@ class FilesTest(EngineTest):
     def test_decimal_keeps_digits_that_a_float_would_lose(self):
         submit(jobs.write_price, output=self.root / "table")
         submit(jobs.read_price, self.root / "table", output=self.root / "out")
-        self.assertEqual(self.read("out"), ["12345678901234567.89"])
+        self.assertEqual(self.read("out"), ["12345678901234567.80"])
+
+    def test_decimal_without_a_size_is_refused(self):
+        with self.assertRaisesRegex(DefinitionError, r"'prices'.*decimal\(18,2\)"):
+            submit(jobs.write_price_without_size, output=self.root / "table")
 
     def test_bytes_that_are_not_utf_8_are_kept(self):
         self.input.write_bytes(b"caf\xe9\n\x01\r\x1f\xf0\x9f\x98\x80\n")

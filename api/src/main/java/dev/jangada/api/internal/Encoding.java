@@ -5,6 +5,7 @@ import dev.jangada.api.internal.text.PrintableText;
 import dev.jangada.api.text.ByteSink;
 import dev.jangada.api.text.Utf8;
 import dev.jangada.api.type.Type;
+import java.util.Arrays;
 import java.util.function.Function;
 
 /** Encodes, decodes and quotes single values, such as the keys and values of a named data set. */
@@ -19,6 +20,19 @@ public final class Encoding {
         ByteSink bytes = new ByteSink(32);
         type.encode(value, bytes);
         return Utf8.wrap(bytes.bytes(), 0, bytes.length());
+    }
+
+    /** Refuses a value whose encoding as a key drops zeros. The two encodings differ only in the scales of decimals. */
+    public static <T> void requireKeyForm(Type<T> type, T value, String reason) {
+        Utf8 exact = encode(type, value);
+        Utf8 key = encode(type.asKey(), value);
+        for (int i = 0; i < Math.min(exact.length(), key.length()); i++) {
+            if (Byte.compareUnsigned(exact.byteAt(i), key.byteAt(i)) > 0) {
+                throw new JobDefinitionException(PrintableText.quoted(
+                                value instanceof Object[] fields ? Arrays.deepToString(fields) : value.toString())
+                        + " would lose its trailing zeros, because " + reason + ", or call stripTrailingZeros()");
+            }
+        }
     }
 
     /** Renders and quotes an encoded value for an error message. */

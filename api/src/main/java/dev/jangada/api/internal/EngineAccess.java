@@ -33,7 +33,7 @@ public final class EngineAccess {
     private static final MethodHandle SEARCH = find(TextSearch.class, "search");
     private static final MethodHandle RECORD_CODEC = find(RecordType.class, "codec");
     private static final MethodHandle COLUMNS = find(RecordType.class, "columns");
-    private static final MethodHandle SCHEMA_CODEC = find(RecordType.class, "codecOf", Schema.class);
+    private static final MethodHandle SCHEMA_CODEC = find(RecordType.class, "codecOf", Schema.class, boolean.class);
 
     private static final MethodHandle CLASS_CODEC = find(RecordType.class, "codecOf", Class.class, boolean.class);
 
@@ -136,9 +136,9 @@ public final class EngineAccess {
         }
     }
 
-    static FieldCodec codecOf(Schema schema) {
+    static FieldCodec codecOf(Schema schema, boolean isKey) {
         try {
-            return (FieldCodec) SCHEMA_CODEC.invokeExact(schema);
+            return (FieldCodec) SCHEMA_CODEC.invokeExact(schema, isKey);
         } catch (Throwable e) {
             throw unchecked(e);
         }

@@ -13,6 +13,8 @@ import dev.jangada.api.internal.text.ByteScan;
 import dev.jangada.api.text.ByteSink;
 import dev.jangada.api.text.Utf8;
 import dev.jangada.api.type.Schema;
+import dev.jangada.api.type.Type;
+import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
@@ -46,6 +48,10 @@ final class ErasedCodec implements FieldCodec {
 
     private final List<ClassLoader> loaders;
     private final boolean isKey;
+
+    /** Whether the job sees a key again after it was encoded. */
+    private final boolean isShown;
+
     private final String origin;
 
     /** The codecs by their first byte. Those of primitives are created on first use, and are immutable. */
@@ -56,12 +62,14 @@ final class ErasedCodec implements FieldCodec {
 
     private final Map<Utf8, FieldCodec> byName = new ConcurrentHashMap<>();
 
-    /** The bytes before the values of a class, and their codec. */
-    private record Tagged(Utf8 tag, FieldCodec codec) {}
+    /** The bytes before the values of a class, their codec, and their type if they must be checked for trailing zeros. */
+    private record Tagged(
+            Utf8 tag, FieldCodec codec, @Nullable Type<Object> checked) {}
 
     private record Entry(Object key, Object value) {}
 
-    ErasedCodec(List<ClassLoader> loaders, boolean isKey, String origin) {
+    ErasedCodec(List<ClassLoader> loaders, boolean isKey, boolean isShown, String origin) {
+        this.isShown = isShown;
         this.loaders = loaders;
         this.isKey = isKey;
         this.origin = origin;
@@ -82,6 +90,12 @@ final class ErasedCodec implements FieldCodec {
         if (tagged == null) {
             tagged = tagged(value);
             byClass.put(value.getClass(), tagged);
+        }
+        if (tagged.checked() != null) {
+            Encoding.requireKeyForm(
+                    tagged.checked(),
+                    value,
+                    "the key from " + origin + " has no declared class: make it a record that is not generic");
         }
         Utf8 tag = tagged.tag();
         out.write(tag.bytes(), tag.offset(), tag.length());
@@ -111,12 +125,21 @@ final class ErasedCodec implements FieldCodec {
         ByteSink tag = new ByteSink(32);
         tag.write((byte) first);
         if (first != NAMED) {
-            return new Tagged(Utf8.wrap(tag.bytes(), 0, 1), codec(first));
+            return new Tagged(
+                    Utf8.wrap(tag.bytes(), 0, 1),
+                    codec(first),
+                    value instanceof BigDecimal ? checked(BigDecimal.class) : null);
         }
         FieldCodec codec = codecOf(type);
         byName.put(Utf8.of(type.getName()), codec);
         tag.writeUtf8(type.getName() + ";");
-        return new Tagged(Utf8.wrap(tag.bytes(), 0, tag.length()), codec);
+        return new Tagged(Utf8.wrap(tag.bytes(), 0, tag.length()), codec, checked(type));
+    }
+
+    @SuppressWarnings("unchecked") // It only encodes values of that class.
+    private @Nullable Type<Object> checked(Class<?> values) {
+        Type<?> type = isShown && values.getTypeParameters().length == 0 ? Type.of(values) : Type.LONG;
+        return type.asKey() == type ? null : (Type<Object>) type;
     }
 
     /** A sorted collection is not accepted, because its decoded copy would lack the comparator. */

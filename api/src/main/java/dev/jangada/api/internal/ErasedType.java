@@ -17,6 +17,7 @@ public final class ErasedType implements Type<Object> {
     private final String origin;
     private final ErasedCodec codec;
     private final ErasedType keyType;
+    private final List<ClassLoader> loaders;
 
     /**
      * Creates the type.
@@ -26,14 +27,26 @@ public final class ErasedType implements Type<Object> {
      * @param origin the source line that creates the values, for messages
      */
     public ErasedType(java.lang.reflect.Type declared, List<ClassLoader> loaders, String origin) {
-        this(declared, loaders, origin, false);
+        this(declared, loaders, origin, false, false);
     }
 
-    private ErasedType(java.lang.reflect.Type declared, List<ClassLoader> loaders, String origin, boolean isKey) {
+    private ErasedType(
+            java.lang.reflect.Type declared, List<ClassLoader> loaders, String origin, boolean isKey, boolean isShown) {
+        this.loaders = loaders;
         this.declared = declared;
         this.origin = origin;
-        this.codec = new ErasedCodec(loaders, isKey, origin);
-        this.keyType = isKey ? this : new ErasedType(declared, loaders, origin, true);
+        this.codec = new ErasedCodec(loaders, isKey, isShown, origin);
+        this.keyType = isKey ? this : new ErasedType(declared, loaders, origin, true, false);
+    }
+
+    /**
+     * Returns the type of keys that the job sees again. Keeping the form of a key slows a grouping down, so that is done only
+     * if the declaration shows a decimal. Otherwise, the type refuses a decimal that would change.
+     */
+    public Type<Object> asStoredKey() {
+        return keyType == this || declared.getTypeName().contains("java.math.BigDecimal")
+                ? this
+                : new ErasedType(declared, loaders, origin, true, true);
     }
 
     /** Returns what is known about the class of the values. */

@@ -31,7 +31,7 @@ public final class SchemaCodec {
     private SchemaCodec(Schema schema) {
         this.schema = schema;
         this.text = schema.toString();
-        this.codec = EngineAccess.codecOf(schema);
+        this.codec = EngineAccess.codecOf(schema, true);
     }
 
     /**

@@ -9,15 +9,26 @@ import dev.jangada.api.type.Type;
 
 /**
  * The type of values that have a {@link Schema} but no Java class. A record is an array of its components, and an enum
- * constant is its name. Decimals are encoded as keys, without trailing zeros. Thread-safe.
+ * constant is its name. Thread-safe.
  */
 public final class SchemaType implements Type<Object> {
     private final Schema schema;
     private final FieldCodec codec;
+    private final SchemaType keyType;
 
     public SchemaType(Schema schema) {
+        this(schema, !schema.toString().contains("decimal"));
+    }
+
+    private SchemaType(Schema schema, boolean isKey) {
         this.schema = schema;
-        this.codec = EngineAccess.codecOf(schema);
+        this.codec = EngineAccess.codecOf(schema, isKey);
+        this.keyType = isKey ? this : new SchemaType(schema, true);
+    }
+
+    @Override
+    public SchemaType asKey() {
+        return keyType;
     }
 
     public Schema schema() {

@@ -195,8 +195,8 @@ public final class RecordType<R extends Record> implements Type<R> {
     }
 
     /** Called through {@code EngineAccess}. */
-    static FieldCodec codecOf(Schema schema) {
-        return TypeDerivation.codecOf(schema);
+    static FieldCodec codecOf(Schema schema, boolean isKey) {
+        return TypeDerivation.codecOf(schema, isKey);
     }
 
     /** Called through {@code EngineAccess}. */

@@ -99,7 +99,7 @@ final class TypeDerivation {
         } else if (schema instanceof Schema.ListOf list) {
             return hasDecimals(list.element());
         } else if (schema instanceof Schema.MapOf map) {
-            return hasDecimals(map.value());
+            return hasDecimals(map.key()) || hasDecimals(map.value());
         } else if (schema instanceof Schema.OptionalOf optional) {
             return hasDecimals(optional.element());
         }
@@ -107,11 +107,10 @@ final class TypeDerivation {
     }
 
     /**
-     * Returns a codec that needs no user classes: it represents records as arrays, and enum constants as their names. It
-     * encodes values as keys, because only keys are entered as text.
+     * Returns a codec that needs no user classes: it represents records as arrays, and enum constants as their names.
      */
-    static FieldCodec codecOf(Schema schema) {
-        return codecOf(schema, true);
+    static FieldCodec codecOf(Schema schema, boolean isKey) {
+        return codecOf(schema, isKey, true);
     }
 
     /** Returns the codec of a class that {@link #typeOf} supports. Its encodings can be followed by other data. */
@@ -125,30 +124,37 @@ final class TypeDerivation {
         return recordCodec(values, false, isKey, List.of());
     }
 
-    private static FieldCodec codecOf(Schema schema, boolean isLast) {
+    private static FieldCodec codecOf(Schema schema, boolean isKey, boolean isLast) {
         if (schema instanceof Schema.Primitive primitive) {
-            return ScalarCodec.of(primitive.toString(), ((ScalarType<?>) primitive.type()).asKey(), isLast);
+            return ScalarCodec.of(
+                    primitive.toString(),
+                    (ScalarType<?>) (isKey ? primitive.type().asKey() : primitive.type()),
+                    isLast);
         } else if (schema instanceof Schema.Enumeration enumeration) {
             return ScalarCodec.of("enum", EnumType.ofNames(enumeration.constants()), isLast);
         } else if (schema instanceof Schema.ListOf list) {
-            return new ListCodec(list.toString(), codecOf(list.element(), false));
+            return new ListCodec(list.toString(), codecOf(list.element(), isKey, false));
         } else if (schema instanceof Schema.MapOf map) {
-            return mapCodec(map.toString(), codecOf(map.key(), false), codecOf(map.value(), false));
+            return mapCodec(
+                    map.toString(),
+                    codecOf(map.key(), true, false),
+                    codecOf(map.key(), isKey, false),
+                    codecOf(map.value(), isKey, false));
         } else if (schema instanceof Schema.OptionalOf optional) {
-            return new OptionalCodec(codecOf(optional.element(), isLast));
+            return new OptionalCodec(codecOf(optional.element(), isKey, isLast));
         }
         List<Schema.Field> fields = ((Schema.Struct) schema).fields();
         List<FieldCodec> codecs = new ArrayList<>();
         for (int i = 0; i < fields.size(); i++) {
-            codecs.add(codecOf(fields.get(i).schema(), isLast && i == fields.size() - 1));
+            codecs.add(codecOf(fields.get(i).schema(), isKey, isLast && i == fields.size() - 1));
         }
         return RecordCodec.ofArrays(fields.stream().map(Schema.Field::name).toList(), codecs);
     }
 
-    private static MapCodec mapCodec(String owner, FieldCodec key, FieldCodec value) {
+    private static MapCodec mapCodec(String owner, FieldCodec key, FieldCodec stored, FieldCodec value) {
         boolean equalsMatchesEncoding = key instanceof ScalarCodec scalar
                 && !Set.of("DOUBLE", "FLOAT", "DECIMAL").contains(scalar.type().name());
-        return new MapCodec(owner, key, value, equalsMatchesEncoding);
+        return new MapCodec(owner, key, stored, value, equalsMatchesEncoding);
     }
 
     /**
@@ -201,6 +207,7 @@ final class TypeDerivation {
                 return mapCodec(
                         toString(),
                         new Component(name, true, records).codec(arguments[0], false),
+                        codec(arguments[0], false),
                         codec(arguments[1], false));
             }
             return ofClass(type, isLast);

@@ -91,13 +91,9 @@ public final class JobReport {
         notes(job, to);
         counters(job, to);
         if (job.output().isPresent()) {
-            to.println("  wrote   "
-                    + Format.count(
-                            job.summarized()
-                                    .map(JobStatus.OutputTotals::parts)
-                                    .orElse(job.parts().size()),
-                            "part")
-                    + ", " + Format.bytes(job.outputBytes()) + ", " + Format.count(job.outputRecords(), "record"));
+            // The masters do not know the number of files: a task may write many, or one that is not published.
+            to.println("  wrote   " + Format.bytes(job.outputBytes()) + ", "
+                    + Format.count(job.outputRecords(), "record"));
             to.println("  output  " + job.output().get());
         }
         to.flush();

@@ -117,7 +117,7 @@ class ProgressTest {
                                 + " 33 attempts (2 lost with their worker, 1 failover)",
                         "  read    3 files, 12 MB, 1,234 records",
                         "  note    skipped 2 records on which the job's code failed twice",
-                        "  wrote   2 parts, 700 bytes, 42 records",
+                        "  wrote   700 bytes, 42 records",
                         "  output  /tmp/out");
     }
 

@@ -16,6 +16,7 @@ import java.nio.file.Path;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import org.junit.jupiter.api.BeforeEach;
@@ -302,5 +303,67 @@ class OrdinaryCodeTest {
                         .values()
                         .writeText(),
                 "3");
+    }
+
+    @Test
+    void joinOfPairsKeepsTheScaleOfItsKeys() throws Exception {
+        Function<JobBuilder, KeyedDataSet<BigDecimal, Long>> left =
+                job -> prices(job).keyBy(Price::price).mapValues(Price::id);
+        Function<JobBuilder, KeyedDataSet<BigDecimal, Long>> right = job ->
+                job.of(List.of(new BigDecimal("19.9"), new BigDecimal("5.0"))).countByValue();
+
+        both.assertOutput(
+                job -> left.apply(job).join(right.apply(job)).map(Long::sum).writeText(), "19.90\t2", "19.900\t2");
+        both.assertOutput(job -> left.apply(job).antiJoin(right.apply(job)).writeText(), "100.00\t2");
+        both.assertOutput(
+                job -> left.apply(job)
+                        .fullJoin(right.apply(job))
+                        .map((a, b) -> a.orElse(0L))
+                        .writeText(),
+                "5.0\t0",
+                "19.90\t1",
+                "19.900\t1",
+                "100.00\t2");
+        both.assertOutput(
+                job -> left.apply(job)
+                        .cogroup(right.apply(job))
+                        .map((a, b) -> b.size())
+                        .writeText(),
+                "5.0\t1",
+                "19.90\t1",
+                "100.00\t0");
+    }
+
+    @Test
+    void decimalInsideAKeyKeepsItsScaleOrIsRefused() throws Exception {
+        record Offer(Optional<BigDecimal> price) {}
+        record Stock(Map<BigDecimal, Long> byPrice) {}
+
+        both.assertOutput(
+                job -> prices(job)
+                        .map(each -> new Offer(Optional.of(each.price())))
+                        .keyBy(Offer::price)
+                        .count()
+                        .writeText(),
+                "19.90\t2",
+                "100.00\t1");
+        both.assertOutput(
+                job -> prices(job)
+                        .map(each -> new Stock(Map.of(each.price(), 1L)))
+                        .distinct()
+                        .map(each -> each.byPrice() + " " + each.byPrice().get(new BigDecimal("19.9")))
+                        .writeText(),
+                "{19.90=1} 1",
+                "{100.00=1} null");
+        both.assertOutput(
+                job -> prices(job)
+                        .keyBy(each -> List.of(each.price().stripTrailingZeros()))
+                        .count()
+                        .writeText(),
+                "19.9\t2",
+                "100\t1");
+        both.assertFails(
+                job -> prices(job).keyBy(each -> List.of(each.price())).count().writeText(), "trailing zeros");
+        both.assertFails(job -> prices(job).keyBy(each -> List.of(each)).count().writeText(), "trailing zeros");
     }
 }

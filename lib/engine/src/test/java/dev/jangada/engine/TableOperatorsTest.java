@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.jangada.api.Aggregates;
 import dev.jangada.api.DataSet;
+import dev.jangada.api.JobDefinition;
 import dev.jangada.api.Text;
 import dev.jangada.api.Tsv;
 import dev.jangada.api.function.MapFunction;
@@ -212,5 +213,14 @@ class TableOperatorsTest {
     void joinKeysMustHaveOneClass() {
         assertThatThrownBy(() -> numbers(all -> all.semiJoin(all, n -> n, Long::intValue), 1))
                 .hasMessageContaining("same class");
+    }
+
+    @Test
+    void keyThatADataSetWouldShortenIsRefused() {
+        JobDefinition save =
+                job -> job.readText().map(BigDecimal::new).countByValue().save("prices");
+
+        LocalRun.of(save).input("19.9\n100\n1E+3\n").run();
+        assertThatThrownBy(LocalRun.of(save).input("19.90\n")::run).hasMessageContainingAll("19.90", "trailing zeros");
     }
 }

@@ -37,7 +37,6 @@ import dev.jangada.planner.check.FirstCallCheck;
 import dev.jangada.planner.graph.BroadcastValue;
 import dev.jangada.planner.graph.CallSite;
 import dev.jangada.planner.graph.GroupingOptions;
-import dev.jangada.planner.graph.KeyForms;
 import dev.jangada.planner.graph.Node;
 import dev.jangada.planner.graph.OutputSpec;
 import dev.jangada.planner.graph.SaveTarget;
@@ -581,6 +580,23 @@ final class PairDataSet<K, V> implements KeyedDataSet<K, V> {
     <R> KeyedDataSet<K, R> joined(PairDataSet<K, ?> other, LazyType result, Join.GroupMatcher matcher, CallSite call) {
         options.requireDefault();
         other.options.requireDefault();
+        if (!hasKeyForms() && (matcher instanceof ValueJoin || !other.hasKeyForms())) {
+            return joinedByEncoding(other, result, matcher, call);
+        }
+        LazyType keys = hasKeyForms() ? keyType : other.keyType;
+        Transform addKey = new Transform.Map(pair -> new Pair(((Pair) pair).key(), keyValue(pair)));
+        Node joined = thenPairs(addKey, KeyForms.withKey(keys, valueType))
+                .joinedByEncoding(
+                        other.thenPairs(addKey, KeyForms.withKey(keys, other.valueType)),
+                        KeyForms.withKey(keys, result),
+                        KeyForms.joining(matcher),
+                        call)
+                .use();
+        return job.register(new PairDataSet<>(job, new Node.Transformed(joined, KeyForms.RESTORE_KEY), keys, result));
+    }
+
+    private <R> PairDataSet<K, R> joinedByEncoding(
+            PairDataSet<K, ?> other, LazyType result, Join.GroupMatcher matcher, CallSite call) {
         // Both sides must store equal keys as equal bytes, because a merge join compares those.
         boolean isMixed = keyType.isErased() != other.keyType.isErased();
         PairDataSet<K, ?> probe = withKeys(
@@ -738,7 +754,12 @@ final class PairDataSet<K, V> implements KeyedDataSet<K, V> {
     }
 
     private void save(SaveTarget target) {
-        PairDataSet<K, V> pairs = withKeys(keyType.type().asKey());
+        Type<Object> keys = keyType.type();
+        Transform check = new Transform.Filter(pair -> {
+            Encoding.requireKeyForm(keys, ((Pair) pair).key(), "it is a key of a data set: keep it in the value");
+            return true;
+        });
+        PairDataSet<K, V> pairs = (hasKeyForms() ? this.<V>thenPairs(check, valueType) : this).withKeys(keys.asKey());
         job.save(pairs.use(), pairs.types(), target);
     }
 }

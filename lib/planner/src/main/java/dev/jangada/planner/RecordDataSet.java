@@ -221,7 +221,9 @@ final class RecordDataSet<T> implements DataSet<T> {
         // An erased record may contain decimals, which only a value keeps as they are.
         return unchanged(
                 type.isErased()
-                        ? this.<T, T>keyed(record -> record, type).first().values()
+                        ? this.<T, T>keyed(record -> record, type.asKey())
+                                .first()
+                                .values()
                         : countByValue().keys());
     }
 

@@ -45,7 +45,7 @@ final class RecordJoin {
             keyType = LazyType.resultOf(key).asKey();
             return;
         }
-        keyType = LazyType.declared(Object.class, key);
+        keyType = LazyType.declared(Object.class, key).asKey();
         leftKey = unwrapped(leftKey);
         rightKey = unwrapped(rightKey);
         Class<?> one = Signatures.raw(Signatures.content(first));

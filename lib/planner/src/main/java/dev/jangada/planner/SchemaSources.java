@@ -17,6 +17,6 @@ public final class SchemaSources {
      */
     public static KeyedDataSet<Object, Object> load(
             JobBuilder job, String name, SchemaType keyType, SchemaType valueType, Optional<List<Object>> keys) {
-        return ((GraphBuilder) job).stored(name, keyType, valueType, keys);
+        return ((GraphBuilder) job).stored(name, keyType.asKey(), valueType, keys);
     }
 }

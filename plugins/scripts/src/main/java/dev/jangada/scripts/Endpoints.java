@@ -167,6 +167,11 @@ final class Endpoints {
                 case "avro" -> Avro.output();
                 default -> throw new IllegalArgumentException("unknown output format '" + format + "'");
             };
+            for (JsonValue each : node.find("decimals").map(JsonValue::elements).orElse(List.of())) {
+                List<JsonValue> size = each.elements();
+                table = table.decimal(size.get(0).string(), (int) size.get(1).integer(), (int)
+                        size.get(2).integer());
+            }
             SchemaJson rows = new SchemaJson(node.get("schema").string());
             if (!(rows.type().schema() instanceof Schema.Struct)) {
                 throw new IllegalArgumentException("the schema of a table must be a record");

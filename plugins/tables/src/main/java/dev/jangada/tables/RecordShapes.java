@@ -173,22 +173,22 @@ final class RecordShapes {
             return scalar(type)
                     .withForm(
                             switch (kind) {
-                                case LONG -> Times.DURATION + 1;
+                                case LONG -> Times.NANOSECONDS;
                                 case TIME, DATE_TIME, INSTANT -> "nanos";
                                 default -> "";
                             });
-        } else if (size == null || kind != Primitive.DECIMAL) {
-            return scalar(type);
-        } else if (size.precision() < 1
-                || size.precision() > MAX_PRECISION
-                || size.scale() < 0
-                || size.scale() > size.precision()) {
-            throw invalid(
-                    component,
-                    "has an invalid @Decimal: the precision must be from 1 to " + MAX_PRECISION
-                            + ", and the scale from 0 to the precision");
         }
-        return new Shape.Scalar(kind, Map.of(), size.precision(), size.scale());
+        return size == null || kind != Primitive.DECIMAL
+                ? scalar(type)
+                : decimal("the @Decimal of " + component.getName(), size.precision(), size.scale());
+    }
+
+    static Shape.Scalar decimal(String owner, int precision, int scale) {
+        if (precision < 1 || precision > MAX_PRECISION || scale < 0 || scale > precision) {
+            throw new JobDefinitionException(owner + " has an invalid size: the precision must be from 1 to "
+                    + MAX_PRECISION + ", and the scale from 0 to the precision");
+        }
+        return new Shape.Scalar(Primitive.DECIMAL, Map.of(), precision, scale);
     }
 
     private static JobDefinitionException invalid(RecordComponent component, String problem) {

@@ -14,6 +14,7 @@ import dev.jangada.api.type.Schema.Primitive;
 import dev.jangada.api.type.Type;
 import dev.jangada.tables.model.Shape;
 import dev.jangada.tables.model.TextValues;
+import dev.jangada.tables.model.Times;
 import java.math.BigDecimal;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
@@ -131,7 +132,7 @@ record RowSurvey(TableOutput format, boolean isText) implements DynamicType.Surv
         Map<String, Found> columns = new TreeMap<>();
         for (Shape.Field field : row.columns.shape.fields()) {
             Shape type = field.shape().content();
-            if (type instanceof Shape.Scalar scalar) {
+            if (type instanceof Shape.Scalar scalar && !scalar.form().startsWith(Times.DURATION)) {
                 type = isText
                         ? Shape.Scalar.of(Primitive.STRING)
                         : isMember(scalar) ? typeOf((JsonValue) row.present(columns.size())) : scalar;
@@ -255,22 +256,6 @@ record RowSurvey(TableOutput format, boolean isText) implements DynamicType.Surv
             }
             return all;
         });
-    }
-
-    /** Refuses a duration whose unit only the Arrow schema of its file states. A plain long counts nanoseconds. */
-    static void refuseDurations(String column, Shape shape) {
-        if (shape instanceof Shape.Struct struct) {
-            struct.fields()
-                    .forEach(field -> refuseDurations(column, field.shape().content()));
-        } else if (shape instanceof Shape.ListOf list) {
-            refuseDurations(column, list.element().content());
-        } else if (shape instanceof Shape.MapOf map) {
-            refuseDurations(column, map.key());
-            refuseDurations(column, map.value().content());
-        } else if (((Shape.Scalar) shape).form().matches("duration 10+")) {
-            throw new JobDefinitionException("column " + PrintableText.quoted(column) + " has a duration, whose unit"
-                    + " this output would lose: declare it with types(...) as a long with @Nanoseconds, or drop it");
-        }
     }
 
     /** Returns the value of a row for a column of the output. */

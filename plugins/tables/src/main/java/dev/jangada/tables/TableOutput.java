@@ -22,6 +22,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.StringJoiner;
+import java.util.TreeMap;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -40,12 +41,14 @@ import org.jspecify.annotations.Nullable;
  */
 public final class TableOutput implements WriteFormat<Object> {
 
-    static final TableOutput JSON_LINES = new TableOutput(Kind.JSON_LINES, ',', Optional.empty(), List.of(), null);
+    static final TableOutput JSON_LINES =
+            new TableOutput(Kind.JSON_LINES, ',', Optional.empty(), List.of(), Map.of(), null);
 
     private final Kind kind;
     private final char separator;
     private final Optional<Codec> codec;
     private final List<String> partitions;
+    private final Map<String, Shape.Scalar> decimals;
 
     /** The columns of all {@link Row}s of the output, which the planner provides. */
     private final @Nullable Supplier<RowSurvey.Summary> columns;
@@ -62,16 +65,18 @@ public final class TableOutput implements WriteFormat<Object> {
             char separator,
             Optional<Codec> codec,
             List<String> partitions,
+            Map<String, Shape.Scalar> decimals,
             @Nullable Supplier<RowSurvey.Summary> columns) {
         this.columns = columns;
         this.kind = kind;
         this.separator = separator;
         this.codec = codec;
         this.partitions = partitions;
+        this.decimals = decimals;
     }
 
     static TableOutput of(Kind kind, char separator) {
-        return new TableOutput(kind, separator, Optional.empty(), List.of(), null);
+        return new TableOutput(kind, separator, Optional.empty(), List.of(), Map.of(), null);
     }
 
     /**
@@ -82,13 +87,28 @@ public final class TableOutput implements WriteFormat<Object> {
      * @return the changed output
      */
     public TableOutput partitionedBy(String... components) {
-        return new TableOutput(kind, separator, codec, List.of(components), columns);
+        return new TableOutput(kind, separator, codec, List.of(components), decimals, columns);
+    }
+
+    /**
+     * Declares the size of the decimals in a column of Parquet or Avro, as {@link Decimal} does. Use it for pairs, single values and rows.
+     *
+     * @param column the name of the column in the files
+     * @param precision the total number of digits, from 1 to 500
+     * @param scale the number of digits after the point, from 0 to the precision
+     * @return the changed output
+     */
+    public TableOutput decimal(String column, int precision, int scale) {
+        Map<String, Shape.Scalar> all = new TreeMap<>(decimals);
+        all.put(column, RecordShapes.decimal("column " + column, precision, scale));
+        return new TableOutput(kind, separator, codec, partitions, all, columns);
     }
 
     @Override
     public String id() {
         return kind.name().toLowerCase(Locale.ROOT).replace('_', '-')
-                + (partitions.isEmpty() ? "" : " by " + partitions);
+                + (partitions.isEmpty() ? "" : " by " + partitions)
+                + (decimals.isEmpty() ? "" : " " + decimals);
     }
 
     @Override
@@ -104,7 +124,7 @@ public final class TableOutput implements WriteFormat<Object> {
     @Override
     public void check(Type<Object> type) {
         if (!(type instanceof DynamicType)) {
-            check(fileShape(RecordShapes.ofRows(type)));
+            stored(fileShape(RecordShapes.ofRows(type)), Map.of());
         }
     }
 
@@ -115,15 +135,19 @@ public final class TableOutput implements WriteFormat<Object> {
     }
 
     TableOutput withColumns(Supplier<RowSurvey.Summary> found) {
-        return new TableOutput(kind, separator, codec, partitions, found);
+        return new TableOutput(kind, separator, codec, partitions, decimals, found);
     }
 
-    private void check(Shape.Struct shape) {
+    /** Returns the shape to write, or throws {@link JobDefinitionException} if the files cannot hold it. */
+    private Shape.Struct stored(Shape.Struct given, Map<String, String> metadata) {
+        boolean hasArrowSchema = kind == Kind.PARQUET && metadata.containsKey("ARROW:schema");
+        Shape.Struct shape = (Shape.Struct) new OutputColumns(kind, decimals, hasArrowSchema).stored("", given);
         if (kind == Kind.CSV) {
             CsvRowWriter.check(shape);
         } else if (kind == Kind.AVRO) {
             AvroRowWriter.schema(shape);
         }
+        return shape;
     }
 
     private int[] partitionFields(Shape.Struct shape) {
@@ -186,7 +210,7 @@ public final class TableOutput implements WriteFormat<Object> {
     @Override
     public Optional<WriteFormat<Object>> withCodec(Codec wanted) {
         return kind == Kind.PARQUET || kind == Kind.AVRO
-                ? Optional.of(new TableOutput(kind, separator, Optional.of(wanted), partitions, columns))
+                ? Optional.of(new TableOutput(kind, separator, Optional.of(wanted), partitions, decimals, columns))
                 : Optional.empty();
     }
 
@@ -197,12 +221,19 @@ public final class TableOutput implements WriteFormat<Object> {
         } else if (kind == Kind.JSON_LINES) {
             JsonRowWriter out = new JsonRowWriter(part, Shape.Struct.ofArrays(List.of()));
             return new Writer<>() {
+                private @Nullable RowColumns previous;
+                private Shape.Struct shape = Shape.Struct.ofArrays(List.of());
+
                 @Override
                 public void write(Object record) throws IOException {
                     Row row = partitions.isEmpty()
                             ? (Row) record
                             : ((Row) record).drop(partitions.toArray(String[]::new));
-                    out.write(row.columns.shape, row.values);
+                    if (row.columns != previous) {
+                        previous = row.columns;
+                        shape = stored(row.columns.shape, Map.of());
+                    }
+                    out.write(shape, row.values);
                 }
 
                 @Override
@@ -216,17 +247,12 @@ public final class TableOutput implements WriteFormat<Object> {
         List<Shape.Field> fields = found.fields();
         Shape.Struct all = new Shape.Struct(
                 "Row", fields, Object[]::clone, (row, index) -> RowSurvey.value((Row) row, fields.get(index)));
-        Shape.Struct shape = fields.isEmpty() ? all : fileShape(all);
-        check(shape);
-        if (kind == Kind.PARQUET && !(partitions.isEmpty() && found.metadata().containsKey("ARROW:schema"))) {
-            fields.forEach(field ->
-                    RowSurvey.refuseDurations(field.column(), field.shape().content()));
-        }
-        return open(part, shape, partitions.isEmpty() ? found.metadata() : Map.of());
+        return open(part, fields.isEmpty() ? all : fileShape(all), partitions.isEmpty() ? found.metadata() : Map.of());
     }
 
-    private Writer<Object> open(OutputStream part, Shape.Struct shape, Map<String, String> metadata)
+    private Writer<Object> open(OutputStream part, Shape.Struct given, Map<String, String> metadata)
             throws IOException {
+        Shape.Struct shape = stored(given, metadata);
         boolean isGzip = codec.equals(Optional.of(Codec.GZIP));
         return switch (kind) {
             case CSV -> new CsvRowWriter(part, shape, separator);

@@ -7,6 +7,7 @@ import dev.jangada.api.format.ReadFormat;
 import dev.jangada.testing.LocalRun;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 /** A component never gets the value of another column, however the rows are divided into files and ranges. */
@@ -102,5 +103,32 @@ class ColumnMatchingTest {
     @Test
     void twoSimilarDirectoriesAreRefused() {
         assertThatThrownBy(() -> read(Csv.of(Id.class), "_id=1/ID=2/a n 1")).hasMessageContainingAll("'_id'", "'ID'");
+    }
+
+    /** Returns 20 files. The survey does not read the second and the fourth, which have their own content. */
+    private static String[] many(String usual, String second, String fourth) {
+        return IntStream.range(0, 20)
+                .mapToObj(i -> "f" + (10 + i) + " " + (i == 1 ? second : i == 3 ? fourth : usual))
+                .toArray(String[]::new);
+    }
+
+    @Test
+    void fileBeyondTheSurveyThatShowsAnotherColumnIsRefused() {
+        record Named(@Column("id") Optional<String> id) {}
+
+        for (String[] files : List.of(
+                many("id A", "_id k", "id A"),
+                many("_id k", "id A", "_id k"),
+                many("ID k", "ID,id k,A", "ID k"),
+                many("id A", "ID k", "ID,id k,A"),
+                many("ID A", "_id k", "id A"))) {
+            assertThatThrownBy(() -> read(Csv.of(Id.class), files)).hasMessageContainingAll("'id'", "@Column");
+        }
+        assertThat(read(Csv.of(Named.class), many("id A", "id A", "ID,id k,A"))).containsOnly("{'id':'A'}");
+        assertThat(read(Csv.of(Id.class), many("id A", "ID A", "Id A"))).containsOnly("{'id':'A'}");
+        assertThat(read(Csv.of(Id.class), many("_id A", "_id A", "_id A"))).containsOnly("{'id':'A'}");
+        assertThat(read(Csv.of(Id.class), many("_id,id k,A", "id A", "id,_id A,k")))
+                .containsOnly("{'id':'A'}");
+        assertThat(read(Csv.rows(), many("_id A", "id A", "id,_id A,k"))).hasSize(20);
     }
 }

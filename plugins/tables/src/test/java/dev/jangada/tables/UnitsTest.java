@@ -3,7 +3,15 @@ package dev.jangada.tables;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.jangada.api.DataSet;
+import dev.jangada.api.JobBuilder;
+import dev.jangada.api.type.Schema.Primitive;
+import dev.jangada.tables.model.BlockCodec;
+import dev.jangada.tables.model.RowWriter;
+import dev.jangada.tables.model.Shape;
+import dev.jangada.tables.parquet.ParquetRowWriter;
 import dev.jangada.testing.LocalRun;
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.math.BigDecimal;
 import java.nio.file.Files;
@@ -14,8 +22,14 @@ import java.time.LocalDateTime;
 import java.time.LocalTime;
 import java.time.ZoneId;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
-import java.util.stream.Stream;
+import java.util.function.BiConsumer;
+import java.util.function.UnaryOperator;
+import org.apache.avro.SchemaBuilder;
+import org.apache.avro.file.DataFileWriter;
+import org.apache.avro.generic.GenericDatumWriter;
+import org.apache.avro.generic.GenericRecordBuilder;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -110,12 +124,128 @@ class UnitsTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"parquet", "avro"})
-    void decimalWithoutASizeIsReadBackWithoutPadding(String format) throws IOException {
-        record Prices(List<BigDecimal> all) {}
-        Prices prices = new Prices(Stream.of("19.9", "100", "0", "-0.000000000000000001")
-                .map(BigDecimal::new)
-                .toList());
+    void decimalNeedsASizeAndKeepsIt(String format) throws IOException {
+        record Prices(List<Optional<BigDecimal>> all) {}
+        record Wide(@Decimal(precision = 38, scale = 18) BigDecimal price) {}
+        Wide wide = new Wide(new BigDecimal("19.9").setScale(18));
 
-        assertThat(copy(format, prices, AnyTable.of(Prices.class))).containsExactly(prices);
+        assertThat(copy(format, wide, AnyTable.of(Wide.class))).containsExactly(wide);
+        assertThatThrownBy(LocalRun.of(job -> job.read(Json.of(Prices.class)).write(Samples.output(format)))
+                        .input("")::run)
+                .hasMessageContainingAll("'all'", "@Decimal(precision = ", "decimal(\"all\", ");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"parquet", "avro"})
+    void outputGivesASizeToDecimalsOfPairsAndRows(String format) throws IOException {
+        record Sale(String shop, BigDecimal price) {}
+        record Total(BigDecimal value) {}
+        BigDecimal price = new BigDecimal("19.90");
+        List<BiConsumer<JobBuilder, TableOutput>> jobs = List.of(
+                (job, output) -> job.read(Csv.of(Sale.class))
+                        .keyBy(Sale::shop)
+                        .mapValues(Sale::price)
+                        .sum()
+                        .write(output),
+                (job, output) -> job.read(Csv.of(Sale.class)).map(Sale::price).write(output),
+                (job, output) -> job.read(Csv.rows())
+                        .map(row -> row.with("value", price))
+                        .write(output));
+        TableOutput plain = Samples.output(format);
+
+        for (BiConsumer<JobBuilder, TableOutput> each : jobs) {
+            assertThatThrownBy(LocalRun.of(job -> each.accept(job, plain)).input("shop,price\na,19.90\n")::run)
+                    .hasMessageContaining("decimal(\"value\", ");
+            byte[] file = LocalRun.of(job -> each.accept(job, plain.decimal("value", 9, 2)))
+                    .input("shop,price\na,19.90\n")
+                    .run()
+                    .bytes();
+            assertThat(TableFiles.read(AnyTable.of(Total.class), "t." + format, file))
+                    .containsExactly(new Total(price));
+        }
+    }
+
+    private static LocalRun rows(String name, UnaryOperator<DataSet<Row>> change, TableOutput output)
+            throws IOException {
+        return LocalRun.of(job -> change.apply(job.read(Parquet.rows())).write(output))
+                .input(file(name));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"csv", "json", "avro", "parquet"})
+    void durationOfARowBecomesANumberOnlyIfThatIsDeclared(String format) throws IOException {
+        record Declared(@Nanoseconds long d) {}
+        TableOutput output = format.equals("json") ? Json.output() : Samples.output(format);
+
+        assertThatThrownBy(rows("pyarrow-ns", all -> all.map(row -> row.drop("all")), output)::run)
+                .hasMessageContainingAll("'d'", "duration", "@Nanoseconds");
+        byte[] copy = LocalRun.of(job -> job.read(Parquet.rows().types(Declared.class))
+                        .map(row -> row.drop("all"))
+                        .write(output))
+                .input(file("polars-us"))
+                .run()
+                .bytes();
+        assertThat(TableFiles.read(AnyTable.of(Declared.class), "t." + format, copy))
+                .containsExactly(new Declared(1_000_000_000));
+    }
+
+    /** The file has the columns {@code zoned}, {@code utc}, {@code ordered} and {@code category}. */
+    @Test
+    void timeZoneAndOrderOfCategoriesAreKeptOrRefused() throws IOException {
+        record Declared(@Nanoseconds Instant zoned, String ordered) {}
+
+        rows("zones", all -> all, Parquet.output()).run();
+        rows("zones", all -> all.map(row -> row.drop("zoned", "ordered")), Parquet.output())
+                .run();
+        LocalRun.of(job -> job.read(Parquet.rows().types(Declared.class)).write(Parquet.output()))
+                .input(file("zones"))
+                .run();
+        assertThatThrownBy(rows("zones", all -> all.map(row -> row.drop("ordered")), Parquet.output())::run)
+                .hasMessageContainingAll("'zoned'", "time zone", "types(");
+        assertThatThrownBy(rows("zones", all -> all.map(row -> row.drop("zoned")), Parquet.output())::run)
+                .hasMessageContainingAll("'ordered'", "types(");
+    }
+
+    @Test
+    void copyOfRowsKeepsAParquetEnum() throws IOException {
+        Shape.Field column =
+                Shape.Field.of("suit", Shape.Scalar.of(Primitive.STRING).withForm("enum"));
+        ByteArrayOutputStream file = new ByteArrayOutputStream();
+        try (RowWriter out =
+                new ParquetRowWriter(file, Shape.Struct.ofArrays(List.of(column)), BlockCodec.ZSTD, Map.of())) {
+            out.write(new Object[] {"CLUBS"});
+        }
+        byte[] copy = LocalRun.of(job -> job.read(Parquet.rows()).distinct().write(Parquet.output()))
+                .input(file.toByteArray())
+                .run()
+                .bytes();
+
+        Row row = TableFiles.read(Parquet.rows(), "t", copy).get(0);
+        assertThat(row.getString("suit")).isEqualTo("CLUBS");
+        assertThat(row.columns.field(0)).isEqualTo(column);
+    }
+
+    @Test
+    void copyOfAnAvroUnionToAvroIsRefused() throws IOException {
+        org.apache.avro.Schema schema = SchemaBuilder.record("R")
+                .fields()
+                .name("u")
+                .type()
+                .unionOf()
+                .longType()
+                .and()
+                .stringType()
+                .endUnion()
+                .noDefault()
+                .endRecord();
+        ByteArrayOutputStream file = new ByteArrayOutputStream();
+        try (DataFileWriter<Object> out = new DataFileWriter<>(new GenericDatumWriter<>())) {
+            out.create(schema, file)
+                    .append(new GenericRecordBuilder(schema).set("u", 5L).build());
+        }
+
+        assertThatThrownBy(LocalRun.of(job -> job.read(Avro.rows()).write(Avro.output()))
+                        .input(file.toByteArray())::run)
+                .hasMessageContainingAll("'u'", "union");
     }
 }

@@ -17,11 +17,13 @@ public final class MapCodec extends ListCodec {
 
     private record Entry(Object key, Object value) {}
 
-    public MapCodec(String component, FieldCodec key, FieldCodec value, boolean equalsFollowsEncoding) {
+    /** Creates a codec that compares and sorts keys by their encodings with {@code key}, and stores them with {@code stored}. */
+    public MapCodec(
+            String component, FieldCodec key, FieldCodec stored, FieldCodec value, boolean equalsFollowsEncoding) {
         super(
                 "Map<" + key.typeName() + ", " + value.typeName() + ">",
                 component,
-                RecordCodec.of(Entry.class, List.of(key, value)));
+                RecordCodec.of(Entry.class, List.of(stored, value)));
         this.key = key;
         this.equalsFollowsEncoding = equalsFollowsEncoding;
     }

@@ -106,9 +106,9 @@ public final class LazyType {
         return new LazyType(() -> type().asKey());
     }
 
-    /** Returns the type in which keys are stored and written. A decimal keeps its scale there, unless its class is erased. */
+    /** Returns the type in which keys are stored and written. A decimal keeps its scale there, or is refused. */
     public LazyType asStoredKey() {
-        return new LazyType(() -> isErased() ? type().asKey() : type());
+        return new LazyType(() -> type() instanceof ErasedType erased ? erased.asStoredKey() : type());
     }
 
     /**

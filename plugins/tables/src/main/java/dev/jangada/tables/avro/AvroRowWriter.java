@@ -91,7 +91,7 @@ public final class AvroRowWriter implements RowWriter {
             }
             return form.get(0).equals("fixed") && recordNames.add(name)
                     ? Schema.createFixed(name, null, null, Integer.parseInt(form.get(1)))
-                    : scalarSchema(scalar.sized());
+                    : scalarSchema(scalar);
         } else if (shape instanceof Shape.Maybe maybe) {
             return Schema.createUnion(Schema.create(Schema.Type.NULL), schema(maybe.content(), recordNames));
         } else if (shape instanceof Shape.ListOf list) {
@@ -213,7 +213,7 @@ public final class AvroRowWriter implements RowWriter {
             case DATE -> out.writeInt(Times.days((LocalDate) value));
             case TIME, DATE_TIME, INSTANT -> out.writeLong(Times.count(value, perSecond(scalar)));
             case DECIMAL ->
-                out.writeBytes(Conversions.toDeclaredScale((BigDecimal) value, scalar.sized())
+                out.writeBytes(Conversions.toDeclaredScale((BigDecimal) value, scalar)
                         .unscaledValue()
                         .toByteArray());
         }

@@ -96,7 +96,7 @@ final class AvroTypes {
                 && scale <= MAX_SCALE) {
             return new Meaning(
                     new Shape.Scalar(Primitive.DECIMAL, Map.of(), precision, scale),
-                    value -> Conversions.storedDecimal((byte[]) value, precision, scale));
+                    value -> Conversions.storedDecimal((byte[]) value, scale));
         }
         return logical.equals("uuid") && type.getType() == Schema.Type.FIXED
                 ? new Meaning(Shape.Scalar.of(Primitive.UUID), value -> Conversions.uuid((byte[]) value))

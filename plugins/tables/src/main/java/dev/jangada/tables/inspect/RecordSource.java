@@ -124,11 +124,10 @@ final class RecordSource {
         } else if (shape.content() instanceof Shape.MapOf map) {
             return annotation(map.value());
         } else if (shape.content() instanceof Shape.Scalar scalar && scalar.kind() == Primitive.DECIMAL) {
-            // Only an unsigned long has no declared size.
-            return "@" + use("dev.jangada.tables.Decimal") + "(precision = "
-                    + (scalar.precision() > 0 ? scalar.precision() : 20) + ", scale = " + scalar.scale() + ") ";
+            return "@" + use("dev.jangada.tables.Decimal") + "(precision = " + scalar.precision() + ", scale = "
+                    + scalar.scale() + ") ";
         } else if (shape.content() instanceof Shape.Scalar scalar
-                && scalar.form().matches("(utc )?nanos|duration .*")) {
+                && scalar.form().matches(".*nanos|duration .*")) {
             return "@" + use("dev.jangada.tables.Nanoseconds") + " ";
         }
         return "";

@@ -130,10 +130,18 @@ public final class ColumnSurvey extends Spellings implements ReadFormat.Survey {
                         .filter(other -> !other.equals(field.column()) && seen.contains(field.column()))
                         .filter(other -> other.startsWith("_") || columns.containsAll(List.of(other, field.column())))
                         .forEach(other -> notes.add(OTHER + ColumnNames.child(path, other)));
+                if (seen.contains(field.column())) {
+                    notes.remove(PREFIXED + ColumnNames.child(path, field.column()));
+                } else if (name.startsWith("_")) {
+                    notes.add(PREFIXED + ColumnNames.child(path, field.column()));
+                }
             }
         }
         return matches;
     }
+
+    @Override
+    void check(Scan scan, String path, Shape.Field field, List<Shape.Field> fields, List<String> columns) {}
 
     @Override
     public void expect(String path, Shape.Field field, boolean isInDirectory) {

@@ -170,16 +170,13 @@ public final class Conversions {
                 "is beyond the range of the type " + Shape.Scalar.of(wanted).typeName());
     }
 
-    /** Converts the two's complement of a stored decimal. It removes the zeros with which the default size pads a value. */
-    public static BigDecimal storedDecimal(byte[] unscaled, int precision, int scale) {
+    /** Converts the two's complement of a stored decimal. */
+    public static BigDecimal storedDecimal(byte[] unscaled, int scale) {
         if (unscaled.length == 0
                 || unscaled.length > 400) { // 400 bytes stay below the 1,000 digits of a record's decimal.
             throw new IllegalArgumentException("is not a decimal number of a supported size");
         }
-        BigDecimal value = new BigDecimal(new BigInteger(unscaled), scale);
-        return precision == Shape.Scalar.DEFAULT_PRECISION && scale == Shape.Scalar.DEFAULT_SCALE
-                ? value.setScale(Math.max(0, value.stripTrailingZeros().scale()), RoundingMode.UNNECESSARY)
-                : value;
+        return new BigDecimal(new BigInteger(unscaled), scale);
     }
 
     /** Returns a decimal with the scale that its shape declares, if it declares one. */

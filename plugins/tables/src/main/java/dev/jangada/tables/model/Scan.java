@@ -57,6 +57,7 @@ public record Scan(InputRange range, Shape.Struct shape, Map<Integer, Object> co
         for (int i = 0; i < found.length; i++) {
             Field field = struct.fields().get(i);
             List<Integer> matches = options.spellings().columns(path, field, struct.fields(), columns);
+            options.spellings().check(this, path, field, struct.fields(), columns);
             String name = PrintableText.quoted(ColumnNames.child(path, field.column()));
             if (matches.size() > 1) {
                 throw failure("has several columns that match " + name + " ("

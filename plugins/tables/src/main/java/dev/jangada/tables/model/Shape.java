@@ -65,10 +65,8 @@ public sealed interface Shape {
     record Scalar(Primitive kind, Map<String, Object> constants, int precision, int scale, String form)
             implements Shape {
 
-        /** The size of a decimal that declares none, in formats that need one. Spark has the same default. */
-        static final int DEFAULT_PRECISION = 38;
-
-        static final int DEFAULT_SCALE = 18;
+        /** The prefix of a form if the file's Arrow schema adds a time zone or an order of categories. */
+        public static final String ARROW = "Arrow ";
 
         public Scalar(Primitive kind, Map<String, Object> constants, int precision, int scale) {
             this(kind, constants, precision, scale, "");
@@ -80,16 +78,6 @@ public sealed interface Shape {
 
         public static Scalar of(Primitive kind) {
             return new Scalar(kind, Map.of(), 0, 0);
-        }
-
-        /** Returns this shape with the default precision and scale if it is a decimal that declares none. */
-        public Scalar sized() {
-            if (form.equals("uint_64")) {
-                return new Scalar(kind, constants, 20, 0, form);
-            }
-            return kind == Primitive.DECIMAL && precision == 0
-                    ? new Scalar(kind, constants, DEFAULT_PRECISION, DEFAULT_SCALE)
-                    : this;
         }
 
         /** Returns whether an empty text is a value of this shape. */

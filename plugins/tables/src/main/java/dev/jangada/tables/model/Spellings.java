@@ -26,6 +26,9 @@ public sealed class Spellings permits ColumnSurvey {
     /** The mark of a field whose member the survey has not found. */
     static final String UNSEEN = "?";
 
+    /** The mark of a field that reads a column such as {@code _id}, because the survey has not found its exact name. */
+    static final String PREFIXED = "_";
+
     private final Set<String> notes;
 
     /** Takes the result of a survey. Without notes, members match only by their exact names. */
@@ -41,6 +44,22 @@ public sealed class Spellings permits ColumnSurvey {
                 .filter(i -> columns.get(i).equals(field.column())
                         || !notes.contains(OTHER + ColumnNames.child(path, columns.get(i))))
                 .toList();
+    }
+
+    /** Throws if the survey would have found two different columns for a field, had it seen this header. */
+    void check(Scan scan, String path, Shape.Field field, List<Shape.Field> fields, List<String> columns)
+            throws FormatException {
+        String column = ColumnNames.child(path, field.column());
+        boolean hasExact = columns.contains(field.column());
+        boolean isPrefixed = notes.contains(PREFIXED + column);
+        List<String> others =
+                columns.stream().filter(name -> !name.equals(field.column())).toList();
+        if ((hasExact && isPrefixed)
+                || columns(path, field, fields, others).stream()
+                        .anyMatch(i -> hasExact || (others.get(i).startsWith("_") && !isPrefixed))) {
+            throw scan.failure("shows that the input has different columns that match " + PrintableText.quoted(column)
+                    + "; its columns are " + ColumnNames.list(columns) + ": name the column to read with @Column");
+        }
     }
 
     /** Announces a field that the members of rows set, unless a directory provides it. */

@@ -20,6 +20,9 @@ public final class Times {
     /** The start of the form of a {@code long} that counts nanoseconds. The nanoseconds in a stored unit follow. */
     public static final String DURATION = "duration ";
 
+    /** The form of a {@code long} that the user has declared to count nanoseconds. */
+    public static final String NANOSECONDS = "nanoseconds";
+
     /** The keys with which Spark marks files that use the Julian calendar for old dates (SPARK-31404). */
     private static final List<String> SPARK_LEGACY_KEYS =
             List.of("org.apache.spark.legacyDateTime", "org.apache.spark.legacyINT96");

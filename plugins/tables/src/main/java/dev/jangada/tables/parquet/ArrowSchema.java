@@ -25,9 +25,9 @@ final class ArrowSchema {
     /** Fields can refer to each other, so a few bytes could describe any number of them. */
     private static final int MAX_FIELDS = 1 << 20;
 
-    /** The meaning of an integer. A duration has the kind {@code LONG}. */
-    record Unit(Primitive kind, long perSecond) {
-        static final Unit NONE = new Unit(Primitive.LONG, 0);
+    /** The meaning of an integer. A duration has the kind {@code LONG}. A leaf with a time zone or ordered categories {@code hasMore}. */
+    record Unit(Primitive kind, long perSecond, boolean hasMore) {
+        static final Unit NONE = new Unit(Primitive.LONG, 0, false);
     }
 
     private final ByteBuffer bytes;
@@ -43,9 +43,7 @@ final class ArrowSchema {
         int message = in.follow(in.bytes.getInt(0) == -1 ? 2 * Integer.BYTES : Integer.BYTES);
         Map<String, List<Unit>> columns = new HashMap<>();
         for (int field : in.tables(in.follow(in.slot(message, 2)), 1)) {
-            int name = in.follow(in.slot(field, 0));
-            String text = new String(in.bytes.array(), name + Integer.BYTES, in.bytes.getInt(name), UTF_8);
-            in.addLeaves(field, columns.computeIfAbsent(text, key -> new ArrayList<>()));
+            in.addLeaves(field, columns.computeIfAbsent(in.text(in.slot(field, 0)), key -> new ArrayList<>()));
         }
         return columns;
     }
@@ -63,10 +61,17 @@ final class ArrowSchema {
                 default -> type == TIMESTAMP && slot(details, 1) != 0 ? Primitive.INSTANT : Primitive.DATE_TIME;
             };
             long perSecond = List.of(1, 1_000, 1_000_000, 1_000_000_000).get(unit);
-            leaves.add(type == DATE && unit == 0 ? Unit.NONE : new Unit(kind, perSecond));
+            boolean hasZone =
+                    kind == Primitive.INSTANT && !text(slot(details, 1)).matches("(Etc/)?UTC|\\+00:00|");
+            leaves.add(type == DATE && unit == 0 ? Unit.NONE : new Unit(kind, perSecond, hasZone));
         } else if (children.isEmpty()) {
-            leaves.add(Unit.NONE);
+            int isOrdered = slot(field, 4) == 0 ? 0 : slot(follow(slot(field, 4)), 2);
+            leaves.add(new Unit(Primitive.LONG, 0, isOrdered != 0 && bytes.get(isOrdered) != 0));
         }
+    }
+
+    private String text(int slot) {
+        return new String(bytes.array(), follow(slot) + Integer.BYTES, bytes.getInt(follow(slot)), UTF_8);
     }
 
     /** Returns the positions of the tables in a vector. */

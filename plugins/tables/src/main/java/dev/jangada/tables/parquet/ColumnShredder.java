@@ -71,7 +71,7 @@ final class ColumnShredder {
     ColumnShredder(String name, Shape shape, int parentRepetition, int firstColumn) {
         this.name = name;
         this.shape = shape;
-        this.content = shape.content() instanceof Shape.Scalar scalar ? scalar.sized() : shape.content();
+        this.content = shape.content();
         this.repetition = parentRepetition + (content instanceof Shape.Struct ? 0 : 1);
         this.firstColumn = firstColumn;
         List<Shape.Field> fields = List.of();

@@ -107,7 +107,8 @@ final class FieldAssembler {
             String form = column.shape().form();
             if (form.startsWith(Times.DURATION)
                     && !form.equals(Times.DURATION + 1)
-                    && !scalar.form().startsWith(Times.DURATION)) {
+                    && !scalar.form().startsWith(Times.DURATION)
+                    && !scalar.form().equals(Times.NANOSECONDS)) {
                 throw scan.failure("has a duration in column " + TextValues.quote(name) + ", whose unit depends on the"
                         + " program that wrote it: read it as a long with @Nanoseconds");
             }

@@ -92,6 +92,9 @@ record StoredColumn(
                     : time(unit.kind(), unit.perSecond(), false);
             shape = meaning.shape().withForm(unit.kind() == Primitive.LONG ? Times.DURATION + nanos : "");
         }
+        if (unit.hasMore() && !shape.form().startsWith(Times.DURATION)) {
+            shape = shape.withForm(Shape.Scalar.ARROW + shape.form());
+        }
         return new StoredColumn(index, element, descriptor, shape, meaning.decoder());
     }
 
@@ -116,7 +119,7 @@ record StoredColumn(
                 new Shape.Scalar(Primitive.DECIMAL, Map.of(), precision, scale),
                 value -> isWhole
                         ? BigDecimal.valueOf(((Number) value).longValue(), scale)
-                        : Conversions.storedDecimal((byte[]) value, precision, scale));
+                        : Conversions.storedDecimal((byte[]) value, scale));
     }
 
     private static Meaning whole(SchemaElement element, LogicalType logical, boolean isLegacyCalendar) {
@@ -143,7 +146,9 @@ record StoredColumn(
                     : Meaning.of(Primitive.INT);
         }
         return isUnsigned
-                ? Meaning.of(Primitive.DECIMAL, value -> new BigDecimal(Long.toUnsignedString((Long) value)))
+                ? new Meaning(
+                        new Shape.Scalar(Primitive.DECIMAL, Map.of(), 20, 0),
+                        value -> new BigDecimal(Long.toUnsignedString((Long) value)))
                 : Meaning.of(Primitive.LONG);
     }
 

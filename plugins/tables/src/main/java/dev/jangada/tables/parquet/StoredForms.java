@@ -10,6 +10,7 @@ import java.time.Instant;
 import java.util.Locale;
 import java.util.UUID;
 import org.apache.parquet.format.ConvertedType;
+import org.apache.parquet.format.EnumType;
 import org.apache.parquet.format.IntType;
 import org.apache.parquet.format.LogicalType;
 import org.apache.parquet.format.MicroSeconds;
@@ -53,8 +54,8 @@ final class StoredForms {
         }
         if (old.matches("U?INT_(8|16)|UINT_(32|64)") || old.endsWith("_MILLIS")) {
             return old.toLowerCase(Locale.ROOT).replaceFirst("time.*_", "");
-        } else if (logical.isSetUUID()) {
-            return "uuid";
+        } else if (logical.isSetUUID() || logical.isSetENUM() || old.equals("ENUM")) {
+            return logical.isSetUUID() ? "uuid" : "enum";
         } else if (logical.isSetFLOAT16()
                 || (kind == Primitive.BYTES && (element.isSetLogicalType() || !old.isEmpty()))) {
             return UNKNOWN;
@@ -82,6 +83,10 @@ final class StoredForms {
             case "null" -> element.setType(Type.INT32).setLogicalType(LogicalType.UNKNOWN(new NullType()));
             case "int96" -> element.setType(Type.INT96);
             case "uuid" -> element.setLogicalType(LogicalType.UUID(new UUIDType()));
+            case "enum" ->
+                element.setType(Type.BYTE_ARRAY)
+                        .setConverted_type(ConvertedType.ENUM)
+                        .setLogicalType(LogicalType.ENUM(new EnumType()));
             default -> {}
         }
         return element.isSetType();

@@ -1,21 +1,31 @@
-package dev.jangada.planner.graph;
+package dev.jangada.planner;
 
+import dev.jangada.api.KeyValue;
 import dev.jangada.api.function.Collector;
 import dev.jangada.api.function.CombineFunction;
 import dev.jangada.api.function.ReduceFunction;
 import dev.jangada.api.function.TaskContext;
 import dev.jangada.api.function.Values;
 import dev.jangada.api.internal.Encoding;
+import dev.jangada.api.internal.KeyValueType;
 import dev.jangada.api.text.Utf8;
 import dev.jangada.api.type.Type;
+import dev.jangada.planner.graph.GroupingOptions;
+import dev.jangada.planner.graph.Node;
+import dev.jangada.planner.graph.NodeTable;
+import dev.jangada.planner.join.Join;
 import dev.jangada.planner.shuffle.Reduction;
 import dev.jangada.planner.shuffle.ShuffleSpec;
+import dev.jangada.planner.transform.FunctionResults;
 import dev.jangada.planner.transform.LazyType;
 import dev.jangada.planner.transform.Pair;
 import dev.jangada.planner.transform.TaggedValue;
 import dev.jangada.planner.transform.Transform;
 import java.util.Iterator;
+import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -25,9 +35,41 @@ import org.jspecify.annotations.Nullable;
  * @param keyType the type that keeps the form of a key
  * @param values the type of the values without the tag
  */
-public record KeyForms(LazyType keyType, Type<Object> values) {
+record KeyForms(LazyType keyType, Type<Object> values) {
+    /** Takes the key and the value of a pair from a result of {@link #joining}. */
+    static final Transform RESTORE_KEY = new Transform.Map(pair -> {
+        KeyValue<?, ?> result = (KeyValue<?, ?>) ((Pair) pair).value();
+        return new Pair(result.key(), result.value());
+    });
+
+    /** Returns the type of values that carry their key. */
+    static LazyType withKey(LazyType keys, LazyType values) {
+        return LazyType.from(() -> new KeyValueType(keys.type(), values.type()));
+    }
+
+    /** Adapts a join to values and results that carry their key. A result has the key of the last left value that was read. */
+    static Join.GroupMatcher joining(Join.GroupMatcher matcher) {
+        return (probe, build, out) -> {
+            Iterator<Object> all = probe.iterator();
+            Object first = all.hasNext() ? all.next() : null;
+            KeyValue<?, ?>[] last = {(KeyValue<?, ?>) (first == null ? build.get(0) : first)};
+            Group left = new Group(first, all, each -> {
+                last[0] = (KeyValue<?, ?>) each;
+                return last[0].value();
+            });
+            List<Object> right = build.stream()
+                    .<Object>map(each -> ((KeyValue<?, ?>) each).value())
+                    .toList();
+            matcher.match(
+                    left,
+                    right,
+                    result ->
+                            out.accept(new KeyValue<>(last[0].key(), FunctionResults.requireNonNull("join", result))));
+        };
+    }
+
     /** Adds the nodes of a grouping, and returns the last, which the caller must add to the table. */
-    public Node group(NodeTable nodes, GroupingOptions options, Node pairs, Reduction reduction) {
+    Node group(NodeTable nodes, GroupingOptions options, Node pairs, Reduction reduction) {
         Type<Object> keys = keyType.type();
         Type<Object> tagged = new TaggedValue.ValueType(values);
         Node input = new Node.Transformed(pairs, new Transform.Map(element -> {
@@ -51,8 +93,8 @@ public record KeyForms(LazyType keyType, Type<Object> values) {
                     out.emit(decode(((TaggedValue) value).tag().toByteArray()), ((TaggedValue) value).value());
                 }
             } else {
-                Group group = new Group(all.iterator());
-                inner.function().reduce(decode(group.form), group, out);
+                Group group = Group.ofTagged(all.iterator());
+                inner.function().reduce(decode(group.form()), group, out);
             }
         };
         // The results are not stored in the encoding by which they were partitioned, so they do not preserve the keys.
@@ -73,11 +115,12 @@ public record KeyForms(LazyType keyType, Type<Object> values) {
 
     private static CombineFunction<Object, Object> combiner(CombineFunction<Object, Object> inner) {
         CombineFunction<Object, Object> combiner = (key, all, out) -> {
-            Group group = new Group(all.iterator());
+            Group group = Group.ofTagged(all.iterator());
+            byte[] form = group.form();
             inner.combine(key, group, new Collector<>() {
                 @Override
                 public void emit(Object value) {
-                    out.emit(new TaggedValue(Utf8.wrap(group.form), value));
+                    out.emit(new TaggedValue(Utf8.wrap(form), value));
                 }
 
                 @Override
@@ -92,15 +135,23 @@ public record KeyForms(LazyType keyType, Type<Object> values) {
     /** The values of one key without their tags. */
     private static final class Group implements Values<Object> {
         private final Iterator<Object> rest;
-        private final byte[] form;
+        private final UnaryOperator<Object> untag;
         private @Nullable Object first;
         private boolean isIterated;
 
-        Group(Iterator<Object> all) {
-            TaggedValue head = (TaggedValue) all.next();
-            this.rest = all;
-            this.form = head.tag().toByteArray();
-            this.first = head.value();
+        Group(@Nullable Object first, Iterator<Object> rest, UnaryOperator<Object> untag) {
+            this.first = first;
+            this.rest = rest;
+            this.untag = untag;
+        }
+
+        static Group ofTagged(Iterator<Object> all) {
+            return new Group(all.next(), all, each -> ((TaggedValue) each).value());
+        }
+
+        /** Returns the tag of the first value, which must not have been read. */
+        byte[] form() {
+            return ((TaggedValue) Objects.requireNonNull(first)).tag().toByteArray();
         }
 
         @Override
@@ -118,7 +169,7 @@ public record KeyForms(LazyType keyType, Type<Object> values) {
 
                 @Override
                 public Object next() {
-                    Object value = first == null ? ((TaggedValue) rest.next()).value() : first;
+                    Object value = untag.apply(first == null ? rest.next() : first);
                     first = null;
                     return value;
                 }
