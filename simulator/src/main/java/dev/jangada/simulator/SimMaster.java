@@ -5,9 +5,9 @@ import com.google.protobuf.InvalidProtocolBufferException;
 import dev.jangada.core.LogFormat;
 import dev.jangada.core.command.Command;
 import dev.jangada.core.state.ClusterState;
+import dev.jangada.master.codec.Codecs;
 import dev.jangada.master.codec.LogEntryCodec;
 import dev.jangada.master.codec.MalformedMessageException;
-import dev.jangada.master.codec.StateCodec;
 import dev.jangada.master.leader.CommandResult;
 import dev.jangada.master.leader.JobObserver;
 import dev.jangada.master.leader.LeaderContext;
@@ -219,7 +219,7 @@ final class SimMaster extends SimProcess {
     /** Restores the state from the snapshot on disk, using the real codec. */
     void restore() {
         try {
-            ClusterState state = ClusterState.of(StateCodec.decode(SavedState.parseFrom(disk.snapshot())));
+            ClusterState state = ClusterState.of(Codecs.STATE.decode(SavedState.parseFrom(disk.snapshot())));
             core.restore(state, new AppliedCore.LogPosition(disk.baseTerm(), disk.base()));
         } catch (InvalidProtocolBufferException | MalformedMessageException e) {
             throw new Violation(SimCheck.SNAPSHOT_EQUALS_REPLAY, id + " cannot read its snapshot", e);
@@ -229,7 +229,7 @@ final class SimMaster extends SimProcess {
 
     private void snapshot() {
         AppliedCore.StateCopy frozen = core.freeze();
-        disk.compact(frozen.index(), StateCodec.encode(frozen.image()).toByteString());
+        disk.compact(frozen.index(), Codecs.STATE.encode(frozen.image()).toByteString());
     }
 
     /** Applies one committed entry. */

@@ -35,9 +35,9 @@ import dev.jangada.core.state.Step;
 import dev.jangada.core.state.StepResult;
 import dev.jangada.core.state.Task;
 import dev.jangada.core.state.Worker;
+import dev.jangada.master.codec.Codecs;
 import dev.jangada.master.codec.LogEntryCodec;
 import dev.jangada.master.codec.MalformedMessageException;
-import dev.jangada.master.codec.StateCodec;
 import dev.jangada.master.replication.AppliedCore;
 import dev.jangada.protocol.v1.SavedState;
 import dev.jangada.simulator.check.SimCheck;
@@ -212,9 +212,9 @@ final class CommandFuzzer {
 
     private void restore(long hash) {
         try {
-            ByteString saved = StateCodec.encode(core.state().image()).toByteString();
+            ByteString saved = Codecs.STATE.encode(core.state().image()).toByteString();
             replica.restore(
-                    ClusterState.of(StateCodec.decode(SavedState.parseFrom(saved))),
+                    ClusterState.of(Codecs.STATE.decode(SavedState.parseFrom(saved))),
                     new AppliedCore.LogPosition(term, index));
         } catch (InvalidProtocolBufferException | MalformedMessageException e) {
             throw new Violation(SimCheck.SNAPSHOT_EQUALS_REPLAY, "a snapshot cannot be read", e);

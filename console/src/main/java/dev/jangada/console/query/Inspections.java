@@ -12,9 +12,9 @@ import dev.jangada.core.lifecycle.JobState;
 import dev.jangada.core.state.Attempt;
 import dev.jangada.core.state.Job;
 import dev.jangada.core.state.Step;
+import dev.jangada.master.codec.Codecs;
 import dev.jangada.master.codec.IdCodec;
 import dev.jangada.master.codec.MalformedMessageException;
-import dev.jangada.master.codec.SpecCodec;
 import dev.jangada.master.codec.SummaryCodec;
 import dev.jangada.master.grpc.Authorization;
 import dev.jangada.master.grpc.RequestGuard;
@@ -213,7 +213,7 @@ final class Inspections {
                                     ? " has no output"
                                     : " has no output, because it has not succeeded"));
         }
-        return SpecCodec.encode(job.spec().output().get());
+        return Codecs.OUTPUT.encode(job.spec().output().get());
     }
 
     private static List<String> outputTypes(Step lastStep) {

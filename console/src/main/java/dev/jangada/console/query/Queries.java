@@ -13,9 +13,9 @@ import dev.jangada.console.view.explain.JobExplanation;
 import dev.jangada.core.JobId;
 import dev.jangada.core.Limits;
 import dev.jangada.core.command.EventKind;
+import dev.jangada.master.codec.Codecs;
 import dev.jangada.master.codec.IdCodec;
 import dev.jangada.master.codec.MalformedMessageException;
-import dev.jangada.master.codec.SummaryCodec;
 import dev.jangada.master.grpc.Authorization;
 import dev.jangada.master.grpc.RequestGuard;
 import dev.jangada.master.grpc.peer.PeerCalls;
@@ -137,8 +137,8 @@ final class Queries {
             StepResponse.Builder step = StepResponse.newBuilder().setHeader(at.header());
             steps(at, id)
                     .details(request.getStep())
-                    .ifPresent(details ->
-                            step.setDetails(SummaryCodec.encode(details)).addAllFindings(Skew.findings(id, details)));
+                    .ifPresent(details -> step.setDetails(Codecs.STEP_DETAILS.encode(details))
+                            .addAllFindings(Skew.findings(id, details)));
             return step.build();
         });
     }

@@ -5,7 +5,7 @@ import dev.jangada.core.command.JobSpec;
 import dev.jangada.core.lifecycle.JobState;
 import dev.jangada.core.state.Job;
 import dev.jangada.core.summary.StepSummary;
-import dev.jangada.master.codec.SpecCodec;
+import dev.jangada.master.codec.Codecs;
 import dev.jangada.master.leader.SoftState;
 import dev.jangada.master.view.JobView;
 import dev.jangada.master.view.StepGraph;
@@ -68,7 +68,7 @@ public final class GraphView {
     public static JobGraphResponse.Builder of(Job job, SoftState soft, long nowMillis) {
         GraphView view = new GraphView(
                 StepGraph.of(job),
-                job.spec().inputs().stream().map(SpecCodec::encode).toList());
+                job.spec().inputs().stream().map(Codecs.INPUT::encode).toList());
         view.current = StepViews.currentSummary(job, nowMillis);
         view.addSteps(
                 JobView.stepProgress(job, soft),

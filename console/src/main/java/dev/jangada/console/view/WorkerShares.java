@@ -5,7 +5,7 @@ import dev.jangada.core.command.TaskUsage;
 import dev.jangada.core.lifecycle.AttemptState;
 import dev.jangada.core.summary.AttemptSpan;
 import dev.jangada.core.summary.StepDetails;
-import dev.jangada.master.codec.AccountingCodec;
+import dev.jangada.master.codec.Codecs;
 import dev.jangada.protocol.v1.WorkerShare;
 import java.util.Comparator;
 import java.util.List;
@@ -122,7 +122,9 @@ final class WorkerShares {
                             .setUnsuccessful(share.unsuccessful)
                             .setRunMillis(share.runMillis)
                             .setSlow(share.isSlow());
-                    AccountingCodec.encode(share.usage).ifPresent(row::setUsage);
+                    if (!share.usage.equals(TaskUsage.NONE)) {
+                        row.setUsage(Codecs.USAGE.encode(share.usage));
+                    }
                     return (share.expectedMillis > 0 ? row.setSlowdown(share.slowdown()) : row).build();
                 })
                 .toList();

@@ -50,8 +50,10 @@ public final class IdCodec {
     }
 
     public static AttemptId decode(AttemptRef ref) throws MalformedMessageException {
-        TaskId task = task(ref.getJob(), ref.getStage(), ref.getIndex());
-        return MalformedMessageException.checked("attempt id", () -> task.attempt(ref.getNumber()));
+        StepId step = step(ref.getJob());
+        TaskKind kind = decode(ref.getStage());
+        return MalformedMessageException.checked(
+                "attempt id", () -> new TaskId(step, kind, ref.getIndex()).attempt(ref.getNumber()));
     }
 
     public static List<AttemptId> decode(List<AttemptRef> refs) throws MalformedMessageException {
@@ -86,12 +88,5 @@ public final class IdCodec {
     /** Parses a worker id. */
     public static WorkerId worker(String value) throws MalformedMessageException {
         return MalformedMessageException.checked("worker id", () -> new WorkerId(value));
-    }
-
-    /** Builds a task id from its three fields. */
-    public static TaskId task(String step, TaskStage stage, int index) throws MalformedMessageException {
-        StepId id = step(step);
-        TaskKind kind = decode(stage);
-        return MalformedMessageException.checked("task id", () -> new TaskId(id, kind, index));
     }
 }

@@ -29,7 +29,7 @@ public final class LogEntryCodec {
                 .setProposer(origin.proposer())
                 .setBatch(origin.batch());
         for (Command command : commands) {
-            entry.addCommands(CommandCodec.encode(command));
+            entry.addCommands(Codecs.COMMAND.encode(command));
             if (command instanceof Command.RaiseFormat raise) {
                 format = Math.max(format, raise.format());
             }

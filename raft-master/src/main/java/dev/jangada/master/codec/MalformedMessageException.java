@@ -8,15 +8,17 @@ public final class MalformedMessageException extends Exception {
         super(message);
     }
 
+    /** Reports that the constructor of a record has refused the values of {@code what}. */
+    MalformedMessageException(String what, IllegalArgumentException refusal) {
+        super(what + " is malformed: " + refusal.getMessage(), refusal);
+    }
+
     /** Runs a decoder, and converts a validation error from a record's constructor to this exception. */
     static <T> T checked(String what, Decoder<T> decoder) throws MalformedMessageException {
         try {
             return decoder.decode();
         } catch (IllegalArgumentException e) {
-            MalformedMessageException malformed =
-                    new MalformedMessageException(what + " is malformed: " + e.getMessage());
-            malformed.initCause(e);
-            throw malformed;
+            throw new MalformedMessageException(what, e);
         }
     }
 

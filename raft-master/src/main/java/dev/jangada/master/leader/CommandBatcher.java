@@ -4,6 +4,7 @@ import dev.jangada.core.command.Command;
 import dev.jangada.core.command.Refusal;
 import dev.jangada.core.command.Reply;
 import dev.jangada.core.decide.Decision;
+import dev.jangada.master.codec.Codecs;
 import dev.jangada.master.replication.AppliedBatch;
 import dev.jangada.master.replication.NotLeadingException;
 import dev.jangada.master.replication.ReplicatedCore;
@@ -41,8 +42,8 @@ final class CommandBatcher {
         default void unknown(NotLeadingException why) {}
     }
 
-    /** A command and the callback for its result. */
-    record Proposal(Command command, Callback answer) {}
+    /** A command, its size in the log, and the callback for its result. */
+    record Proposal(Command command, int bytes, Callback answer) {}
 
     /** The proposals of one log entry, and their result once it is known. */
     static final class Batch {
@@ -72,14 +73,15 @@ final class CommandBatcher {
      * Queues a command for the next {@link #flush}. A command that is too large for a log entry is refused immediately.
      */
     void add(Command command, Callback answer) {
-        if (CommandSize.of(command) > COMMAND_BYTES_MAX) {
+        int bytes = Codecs.COMMAND.encode(command).getSerializedSize();
+        if (bytes > COMMAND_BYTES_MAX) {
             Reply refusal = new Reply.Refused(
                     Refusal.LIMIT,
                     "the request exceeds " + COMMAND_BYTES_MAX + " bytes once encoded for the log: make it smaller");
             answer.decided(new Decision(List.of(), refusal), new AppliedBatch(term, 0, List.of()));
             return;
         }
-        waiting.add(new Proposal(command, answer));
+        waiting.add(new Proposal(command, bytes, answer));
         pendingCommands.add(command);
     }
 
@@ -144,7 +146,7 @@ final class CommandBatcher {
         List<Command> commands = new ArrayList<>();
         int bytes = 0;
         while (!waiting.isEmpty() && proposals.size() < BATCH_COMMANDS) {
-            int size = CommandSize.of(waiting.getFirst().command);
+            int size = waiting.getFirst().bytes;
             if (bytes > 0 && bytes + size > BATCH_BYTES) {
                 break;
             }

@@ -13,7 +13,7 @@ import dev.jangada.core.policy.link.LinkSpeeds;
 import dev.jangada.core.policy.link.LinkTable;
 import dev.jangada.core.state.ClusterState;
 import dev.jangada.core.state.Worker;
-import dev.jangada.master.codec.SpecCodec;
+import dev.jangada.master.codec.Codecs;
 import dev.jangada.master.replication.ReplicatedCore;
 import dev.jangada.protocol.ResourceUse;
 import dev.jangada.protocol.v1.LeaderMessage;
@@ -229,7 +229,7 @@ final class WorkerHealth {
                     .setAddress(to.address())
                     .setWorker(to.worker().map(WorkerId::value).orElse("")));
         }
-        round.directories().forEach(directory -> request.addDirectories(SpecCodec.encode(directory)));
+        round.directories().forEach(directory -> request.addDirectories(Codecs.DIRECTORY.encode(directory)));
         return LeaderMessage.newBuilder().setTerm(term).setProbeRequest(request).build();
     }
 

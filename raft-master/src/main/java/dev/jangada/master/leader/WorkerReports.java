@@ -13,8 +13,8 @@ import dev.jangada.core.command.Reply;
 import dev.jangada.core.command.UploadResult;
 import dev.jangada.core.decide.Decision;
 import dev.jangada.core.value.StoredSplit;
-import dev.jangada.master.codec.AccountingCodec;
 import dev.jangada.master.codec.AttemptCodec;
+import dev.jangada.master.codec.Codecs;
 import dev.jangada.master.codec.IdCodec;
 import dev.jangada.master.codec.MalformedMessageException;
 import dev.jangada.protocol.v1.AttemptProgress;
@@ -216,9 +216,12 @@ final class WorkerReports {
                         attempt,
                         worker,
                         AttemptCodec.decode(outcome.getCommitted()),
-                        AccountingCodec.statistics(
-                                outcome.getRunMillis(), outcome.getCommitted().getHotKey(), outcome.getUsage()));
-            case FAILED -> new Command.FailAttempt(attempt, worker, AttemptCodec.decode(outcome.getFailed()));
+                        new AttemptCodec.Statistics(
+                                        outcome.getRunMillis(),
+                                        outcome.getCommitted().getHotKey(),
+                                        outcome.getUsage())
+                                .decode());
+            case FAILED -> new Command.FailAttempt(attempt, worker, Codecs.FAILURE.decode(outcome.getFailed()));
             case RELEASED ->
                 new Command.ReleaseAttempt(attempt, worker, outcome.getReleased(), outcome.getExecutorKilled());
             case OUTCOME_NOT_SET -> throw new MalformedMessageException(attempt + " ended without an outcome");

@@ -9,7 +9,7 @@ import dev.jangada.core.decide.Coordinator;
 import dev.jangada.core.decide.Decision;
 import dev.jangada.core.state.ClusterImage;
 import dev.jangada.core.state.ClusterState;
-import dev.jangada.master.codec.CommandCodec;
+import dev.jangada.master.codec.Codecs;
 import dev.jangada.master.codec.LogEntryCodec;
 import dev.jangada.master.codec.MalformedMessageException;
 import dev.jangada.protocol.v1.LogEntry;
@@ -142,7 +142,7 @@ public final class AppliedCore {
     private Decision apply(LogPosition place, LogEntry entry, LoggedCommand logged) {
         Command command;
         try {
-            command = CommandCodec.decode(logged);
+            command = Codecs.COMMAND.decode(logged);
         } catch (MalformedMessageException e) {
             String message = String.valueOf(e.getMessage());
             return new Decision(List.of(), new Reply.Refused(Refusal.INVALID, message));

@@ -18,10 +18,9 @@ import dev.jangada.core.state.Task;
 import dev.jangada.core.value.FailureCause;
 import dev.jangada.core.value.JobCounts;
 import dev.jangada.core.value.ResumeState;
-import dev.jangada.master.codec.AttemptCodec;
 import dev.jangada.master.codec.BlobCodec;
+import dev.jangada.master.codec.Codecs;
 import dev.jangada.master.codec.IdCodec;
-import dev.jangada.master.codec.ResumeCodec;
 import dev.jangada.master.codec.SpecCodec;
 import dev.jangada.master.leader.SoftState;
 import dev.jangada.protocol.JobRequests;
@@ -138,7 +137,7 @@ public final class JobView {
                 .filter(step -> step.spec().from().size() == 0) // A resume may have listed the inputs again.
                 .flatMap(step -> step.plan().stream())
                 .forEach(plan -> info.setInputFiles(plan.inputFiles()).setInputBytes(plan.inputBytes()));
-        job.resume().outcome().map(ResumeCodec::encode).ifPresent(info::setLastResume);
+        job.resume().outcome().map(Codecs.RESUME_OUTCOME::encode).ifPresent(info::setLastResume);
         job.resume()
                 .suspension()
                 .ifPresent(suspension -> info.setSuspension(SuspensionInfo.newBuilder()
@@ -228,9 +227,9 @@ public final class JobView {
                 .setSubmitter(spec.origin().submitter())
                 .setPriority(JobRequests.encode(spec.origin().priority()))
                 .putAllLabels(spec.origin().labels());
-        spec.output().map(SpecCodec::encode).ifPresent(info::setOutput);
+        spec.output().map(Codecs.OUTPUT::encode).ifPresent(info::setOutput);
         for (JobSpec.Input input : spec.inputs()) {
-            info.addInputs(SpecCodec.encode(input));
+            info.addInputs(Codecs.INPUT.encode(input));
         }
         for (JobSpec.Argument argument : spec.arguments()) {
             info.addArguments(Argument.newBuilder().setKey(argument.key()).setValue(argument.value()));
@@ -249,7 +248,7 @@ public final class JobView {
             stage.task(i)
                     .flatMap(Task::committed)
                     .flatMap(winner -> winner.part())
-                    .ifPresent(part -> info.addParts(AttemptCodec.encode(part)));
+                    .ifPresent(part -> info.addParts(Codecs.PART.encode(part)));
         }
     }
 

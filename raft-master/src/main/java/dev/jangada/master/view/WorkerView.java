@@ -5,7 +5,7 @@ import dev.jangada.core.lifecycle.WorkerState;
 import dev.jangada.core.policy.Exclusion;
 import dev.jangada.core.state.ClusterState;
 import dev.jangada.core.state.Worker;
-import dev.jangada.master.codec.WorkerCodec;
+import dev.jangada.master.codec.Codecs;
 import dev.jangada.master.leader.SoftState;
 import dev.jangada.protocol.v1.WorkerInfo;
 import dev.jangada.protocol.v1.WorkerMetrics;
@@ -42,7 +42,7 @@ public final class WorkerView {
                 .setId(worker.id().value())
                 .setEpoch(worker.ref().epoch())
                 .setState(worker.state().name())
-                .setDetails(WorkerCodec.encode(worker.profile()))
+                .setDetails(Codecs.WORKER.encode(worker.profile()))
                 .setLiveAttempts(worker.live().size())
                 .setOutputs(worker.neededOutputs())
                 .setReason(worker.reason().isEmpty() ? String.join("; ", exclusion.reasons(worker)) : worker.reason());

@@ -32,14 +32,14 @@ class CommandCodecTest {
     @ParameterizedTest
     @MethodSource("dev.jangada.master.codec.SampleCommands#all")
     void commandSurvivesTheLog(Command command) throws Exception {
-        byte[] bytes = CommandCodec.encode(command).toByteArray();
-        assertThat(CommandCodec.decode(LoggedCommand.parseFrom(bytes))).isEqualTo(command);
+        byte[] bytes = Codecs.COMMAND.encode(command).toByteArray();
+        assertThat(Codecs.COMMAND.decode(LoggedCommand.parseFrom(bytes))).isEqualTo(command);
     }
 
     @ParameterizedTest
     @MethodSource("dev.jangada.master.codec.SampleCommands#all")
     void everyFieldOfTheLoggedCommandIsWritten(Command command) {
-        LoggedCommand logged = CommandCodec.encode(command);
+        LoggedCommand logged = Codecs.COMMAND.encode(command);
         Message body = (Message)
                 logged.getField(logged.getAllFields().keySet().iterator().next());
         assertThat(body.getAllFields().keySet())
@@ -51,7 +51,7 @@ class CommandCodecTest {
         assertThat(SampleCommands.all().map(Object::getClass).collect(Collectors.toSet()))
                 .containsExactlyInAnyOrder(Command.class.getPermittedSubclasses());
         Set<String> encoded = SampleCommands.all()
-                .map(command -> CommandCodec.encode(command).getCommandCase().name())
+                .map(command -> Codecs.COMMAND.encode(command).getCommandCase().name())
                 .collect(Collectors.toSet());
         assertThat(encoded)
                 .containsExactlyInAnyOrderElementsOf(LoggedCommand.getDescriptor().getFields().stream()
@@ -101,7 +101,7 @@ class CommandCodecTest {
     @ParameterizedTest
     @MethodSource("malformed")
     void malformedCommandIsRefusedWithAMessage(LoggedCommand command) {
-        assertThatThrownBy(() -> CommandCodec.decode(command))
+        assertThatThrownBy(() -> Codecs.COMMAND.decode(command))
                 .isInstanceOf(MalformedMessageException.class)
                 .hasMessageMatching("[a-z'].{10,}");
     }
@@ -130,7 +130,7 @@ class CommandCodecTest {
                         entry.getBatch()))
                 .isEqualTo(origin);
         for (int i = 0; i < batch.size(); i++) {
-            assertThat(CommandCodec.decode(entry.getCommands(i))).isEqualTo(batch.get(i));
+            assertThat(Codecs.COMMAND.decode(entry.getCommands(i))).isEqualTo(batch.get(i));
         }
     }
 

@@ -43,7 +43,7 @@ class GoldenCommandsTest {
         assertThat("v" + entry.getFormat()).isEqualTo(version.getFileName().toString());
         List<String> lines = new ArrayList<>();
         for (LoggedCommand logged : entry.getCommandsList()) {
-            Command command = CommandCodec.decode(logged);
+            Command command = Codecs.COMMAND.decode(logged);
             lines.add(command.toString());
         }
         GoldenFiles.check(version.resolve("entry.txt"), String.join("\n\n", lines));

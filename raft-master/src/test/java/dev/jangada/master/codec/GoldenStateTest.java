@@ -22,7 +22,7 @@ class GoldenStateTest {
         ClusterImage image = (ClusterImage) new RecordFiller().fill(ClusterImage.class);
         GoldenFiles.createIfAsked(
                 GoldenFiles.version(KIND, NEWEST).resolve("state.bin"),
-                StateCodec.encode(image).toByteArray());
+                Codecs.STATE.encode(image).toByteArray());
     }
 
     static Stream<Path> versions() throws Exception {
@@ -33,10 +33,10 @@ class GoldenStateTest {
     @MethodSource("versions")
     void goldenSnapshotDecodesToExpectedState(Path version) throws Exception {
         SavedState saved = SavedState.parseFrom(Files.readAllBytes(version.resolve("state.bin")));
-        ClusterImage image = StateCodec.decode(saved);
+        ClusterImage image = Codecs.STATE.decode(saved);
         GoldenFiles.check(version.resolve("state.txt"), image.toString());
-        assertThat(StateCodec.decode(
-                        SavedState.parseFrom(StateCodec.encode(image).toByteArray())))
+        assertThat(Codecs.STATE.decode(
+                        SavedState.parseFrom(Codecs.STATE.encode(image).toByteArray())))
                 .isEqualTo(image);
     }
 }

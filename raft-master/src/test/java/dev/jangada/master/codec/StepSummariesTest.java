@@ -29,6 +29,7 @@ import dev.jangada.core.summary.Quantiles;
 import dev.jangada.core.summary.StageSummary;
 import dev.jangada.core.summary.StepDetails;
 import dev.jangada.core.summary.StepSummaries;
+import dev.jangada.protocol.v1.SavedSummaries;
 import java.util.List;
 import java.util.LongSummaryStatistics;
 import java.util.Map;
@@ -39,6 +40,8 @@ import org.junit.jupiter.api.Test;
 
 /** Runs loops through the core, and checks what their summaries keep and how large they get. */
 class StepSummariesTest {
+    private static final Codec<StepSummaries, SavedSummaries> CODEC =
+            Codecs.of(StepSummaries.class, SavedSummaries.getDefaultInstance());
 
     private static final WorkerRef WORKER = new WorkerRef(SampleCommands.WORKER, 1);
 
@@ -115,7 +118,7 @@ class StepSummariesTest {
                 .isEqualTo(new Quantiles(10, 500, 1_000, 1_500, 1_900, 2_000, 201_000));
         assertThat(reduces.slowest()).extracting(AttemptSpan::task).containsExactly(199, 198, 197);
         assertThat(details.timeline()).extracting(AttemptSpan::count).containsExactly(1, 200);
-        assertThat(SummaryCodec.decode(SummaryCodec.encode(summaries))).isEqualTo(summaries);
+        assertThat(CODEC.decode(CODEC.encode(summaries))).isEqualTo(summaries);
     }
 
     @Test
@@ -136,7 +139,7 @@ class StepSummariesTest {
                 .hasSizeLessThan(iterations)
                 .extracting(StepDetails::number)
                 .contains(77);
-        assertThat((long) SummaryCodec.encode(summaries).getSerializedSize()).isLessThanOrEqualTo(summaries.bytes());
+        assertThat((long) CODEC.encode(summaries).getSerializedSize()).isLessThanOrEqualTo(summaries.bytes());
         assertThat(summaries.within(1_000).bytes()).isLessThanOrEqualTo(1_000);
     }
 

@@ -84,20 +84,20 @@ class StoredBytesFuzzTest {
         }
         AppliedCore.StateCopy frozen = core.freeze();
         SavedState saved =
-                SavedState.parseFrom(StateCodec.encode(frozen.image()).toByteArray());
-        assertThat(ClusterState.of(StateCodec.decode(saved)).hash())
+                SavedState.parseFrom(Codecs.STATE.encode(frozen.image()).toByteArray());
+        assertThat(ClusterState.of(Codecs.STATE.decode(saved)).hash())
                 .isEqualTo(frozen.image().hash());
     }
 
     static Stream<byte[]> states() throws IOException {
         AppliedCore core = new AppliedCore(CLUSTER);
         core.apply(new AppliedCore.LogPosition(1, 1), entry(before()));
-        byte[] ofOneStep = StateCodec.encode(core.freeze().image()).toByteArray();
+        byte[] ofOneStep = Codecs.STATE.encode(core.freeze().image()).toByteArray();
         core.apply(new AppliedCore.LogPosition(1, 2), entry(SampleSteps.inSecondStep(new JobId("job-2"))));
         return Stream.of(
                 new byte[0],
                 ofOneStep,
-                StateCodec.encode(core.freeze().image()).toByteArray(),
+                Codecs.STATE.encode(core.freeze().image()).toByteArray(),
                 Files.readAllBytes(GOLDEN.resolve("state/v1/state.bin")));
     }
 
@@ -107,7 +107,7 @@ class StoredBytesFuzzTest {
     void snapshot(byte[] bytes) {
         ClusterState state;
         try {
-            state = ClusterState.of(StateCodec.decode(SavedState.parseFrom(bytes)));
+            state = ClusterState.of(Codecs.STATE.decode(SavedState.parseFrom(bytes)));
         } catch (InvalidProtocolBufferException | MalformedMessageException | RuntimeException e) {
             return; // The snapshot reader treats all of these as corruption.
         }

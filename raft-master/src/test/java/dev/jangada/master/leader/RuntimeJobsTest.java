@@ -9,7 +9,7 @@ import dev.jangada.core.command.Reply;
 import dev.jangada.core.state.ClusterState;
 import dev.jangada.master.FakeReplicatedCore;
 import dev.jangada.master.FakeWorker;
-import dev.jangada.master.codec.StateCodec;
+import dev.jangada.master.codec.Codecs;
 import dev.jangada.protocol.v1.AttemptRef;
 import dev.jangada.protocol.v1.Report;
 import dev.jangada.testsupport.Timeouts;
@@ -101,7 +101,8 @@ class RuntimeJobsTest {
         AttemptRef map = runMap(leader, worker, new JobSpec.Program.Plugin("test"));
         leader.reportReceived(worker, request(map));
         await().until(() -> !worker.granted().isEmpty());
-        ClusterState restored = ClusterState.of(StateCodec.decode(StateCodec.encode(core.read(ClusterState::image))));
+        ClusterState restored =
+                ClusterState.of(Codecs.STATE.decode(Codecs.STATE.encode(core.read(ClusterState::image))));
         assertThat(restored.workers().iterator().next().live())
                 .singleElement()
                 .matches(held -> held.holdsCommitRight());

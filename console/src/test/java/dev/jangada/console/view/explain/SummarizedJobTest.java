@@ -12,8 +12,8 @@ import dev.jangada.core.command.Failure;
 import dev.jangada.core.state.ClusterState;
 import dev.jangada.core.state.Invariants;
 import dev.jangada.core.state.Job;
+import dev.jangada.master.codec.Codecs;
 import dev.jangada.master.codec.MalformedMessageException;
-import dev.jangada.master.codec.StateCodec;
 import dev.jangada.master.leader.SampleCluster;
 import dev.jangada.master.view.JobView;
 import dev.jangada.master.view.ResponseDates;
@@ -40,8 +40,8 @@ class SummarizedJobTest {
         JobInfo before = JobView.details(job, cluster.state(), cluster.soft());
         cluster.apply(new Command.SummarizeJob(job.id()));
         Invariants.check(cluster.state());
-        assertThat(ClusterState.of(StateCodec.decode(
-                                StateCodec.encode(cluster.state().image())))
+        assertThat(ClusterState.of(Codecs.STATE.decode(
+                                Codecs.STATE.encode(cluster.state().image())))
                         .hash())
                 .isEqualTo(cluster.state().hash());
 

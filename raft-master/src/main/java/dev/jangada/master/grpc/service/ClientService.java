@@ -13,9 +13,9 @@ import dev.jangada.core.command.ResumeRequest;
 import dev.jangada.core.lifecycle.WorkerState;
 import dev.jangada.core.state.ClusterState;
 import dev.jangada.core.state.Job;
+import dev.jangada.master.codec.Codecs;
 import dev.jangada.master.codec.IdCodec;
 import dev.jangada.master.codec.MalformedMessageException;
-import dev.jangada.master.codec.ResumeCodec;
 import dev.jangada.master.codec.SpecCodec;
 import dev.jangada.master.grpc.Authorization;
 import dev.jangada.master.grpc.RequestGuard;
@@ -183,7 +183,7 @@ public final class ClientService extends ClientGrpc.ClientImplBase {
     private CompletableFuture<SubmitJobResponse> submit(LeaderSession leader, String token, JobRequest job)
             throws MalformedMessageException {
         WorkerOptionLimits.check(job);
-        JobSpec spec = SpecCodec.decode(job);
+        JobSpec spec = Codecs.SPEC.decode(job);
         checkPriority(spec.origin().priority());
         // A known token creates no job, so it does not matter that the artifacts of its job may have been deleted.
         boolean isKnown =
@@ -212,7 +212,7 @@ public final class ClientService extends ClientGrpc.ClientImplBase {
             LeaderSession leader = guard.leader(request.getHeader());
             JobId id = ownedJob(leader, request.getJob());
             JobRequest.Builder job = queries.readApplied(
-                    leader, at -> SpecCodec.encode(at.job(id).spec()).toBuilder());
+                    leader, at -> Codecs.SPEC.encode(at.job(id).spec()).toBuilder());
             checkRerun(id, job.build(), request.getOverwrite());
             if (request.getPriority() != JobPriority.JOB_PRIORITY_UNSPECIFIED) {
                 job.setPriorityValue(request.getPriorityValue());
@@ -419,7 +419,7 @@ public final class ClientService extends ClientGrpc.ClientImplBase {
         Responses.answer(guard, call, () -> {
             LeaderSession leader = guard.leader(request.getHeader());
             JobId id = ownedJob(leader, request.getJob());
-            ResumeRequest changes = ResumeCodec.decode(request.getChanges());
+            ResumeRequest changes = Codecs.RESUME_REQUEST.decode(request.getChanges());
             String submitter =
                     queries.readApplied(leader, at -> at.job(id).spec().origin().submitter());
             return requireArtifacts(changes.artifacts(), submitter)

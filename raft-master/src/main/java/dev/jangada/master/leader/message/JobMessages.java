@@ -17,11 +17,9 @@ import dev.jangada.core.state.Worker;
 import dev.jangada.core.value.ResumeState;
 import dev.jangada.core.value.RetryRestrictions;
 import dev.jangada.core.value.StoredSplit;
-import dev.jangada.master.codec.AttemptCodec;
 import dev.jangada.master.codec.BlobCodec;
+import dev.jangada.master.codec.Codecs;
 import dev.jangada.master.codec.IdCodec;
-import dev.jangada.master.codec.SizingCodec;
-import dev.jangada.master.codec.SpecCodec;
 import dev.jangada.protocol.v1.Assignment;
 import dev.jangada.protocol.v1.FinishedWork;
 import dev.jangada.protocol.v1.JobDescription;
@@ -44,12 +42,12 @@ public final class JobMessages {
                 .orElse(job.spec());
         JobDescription.Builder description = JobDescription.newBuilder()
                 .setJob(step.id().value())
-                .setRequest(SpecCodec.encode(spec))
+                .setRequest(Codecs.SPEC.encode(spec))
                 .setVersion(resume.version())
                 .setClusterId(clusterId)
                 .setClusterIncarnation(job.incarnation());
         step.plan()
-                .ifPresent(plan -> description.setPlan(AttemptCodec.encode(
+                .ifPresent(plan -> description.setPlan(Codecs.PLAN.encode(
                         plan.withOutline(new PlanOutline(plan.outline().entry(), List.of(), Blob.EMPTY, Blob.EMPTY)))));
         if (!step.id().isFirst()) {
             description.setStep(StepMessages.describe(step, state));
@@ -69,7 +67,7 @@ public final class JobMessages {
                 step.shuffle()
                         .layout()
                         .map(layout ->
-                                SizingCodec.encode(layout.slice(attempt.task().index())))
+                                Codecs.SLICE.encode(layout.slice(attempt.task().index())))
                         .ifPresent(assignment::setSlice);
             }
             case PUBLISH -> addWinners(step.job().currentStep(), assignment);
@@ -132,7 +130,7 @@ public final class JobMessages {
                         .flatMap(Task::committed)
                         .ifPresent(winner -> winner.part()
                                 .ifPresent(part -> assignment.addWinners(WinningPart.newBuilder()
-                                        .setPart(AttemptCodec.encode(part))
+                                        .setPart(Codecs.PART.encode(part))
                                         .setAttemptNumber(winner.number())
                                         .setStep(step))));
             }

@@ -12,7 +12,7 @@ import dev.jangada.core.value.Checkpoint;
 import dev.jangada.core.value.Checkpoints;
 import dev.jangada.core.value.StepSpec;
 import dev.jangada.master.codec.BlobCodec;
-import dev.jangada.master.codec.CheckpointCodec;
+import dev.jangada.master.codec.Codecs;
 import dev.jangada.master.codec.IdCodec;
 import dev.jangada.protocol.HeldOutputsCodec;
 import dev.jangada.protocol.v1.MapOutputs;
@@ -56,7 +56,10 @@ final class StepMessages {
 
     private static void addCheckpoint(
             StepSpec step, ClusterState state, Checkpoints checkpoints, StepDescription.Builder description) {
-        checkpoints.resultsOf(step.stored()).forEach(result -> description.addStored(CheckpointCodec.encode(result)));
+        checkpoints
+                .resultsOf(step.stored())
+                .forEach(result -> description.addStored(
+                        Codecs.STORED_RESULT.encode(result).toBuilder().clearSize()));
         if (step.reads().isEmpty()) { // the job has just rolled back
             checkpoints
                     .latest()

@@ -5,8 +5,8 @@ import com.google.protobuf.CodedOutputStream;
 import com.google.protobuf.InvalidProtocolBufferException;
 import dev.jangada.core.LogFormat;
 import dev.jangada.core.state.ClusterState;
+import dev.jangada.master.codec.Codecs;
 import dev.jangada.master.codec.MalformedMessageException;
-import dev.jangada.master.codec.StateCodec;
 import dev.jangada.master.replication.AppliedCore;
 import dev.jangada.master.replication.MasterStartException;
 import dev.jangada.protocol.v1.SavedState;
@@ -174,7 +174,7 @@ public final class Snapshots {
         }
         check(file, info.getTermIndex(), snapshot);
         try {
-            ClusterState state = ClusterState.of(StateCodec.decode(SavedState.parseFrom(snapshot.getBody())));
+            ClusterState state = ClusterState.of(Codecs.STATE.decode(SavedState.parseFrom(snapshot.getBody())));
             if (state.format() > knownLogFormat) {
                 throw tooNew(file, "log format", state.format(), knownLogFormat, remedy(state.format(), NEWER_VERSION));
             }
@@ -349,7 +349,7 @@ public final class Snapshots {
     }
 
     private ByteBuffer content(TermIndex place, AppliedCore.StateCopy frozen) throws IOException {
-        ByteString body = StateCodec.encode(frozen.image()).toByteString();
+        ByteString body = Codecs.STATE.encode(frozen.image()).toByteString();
         SnapshotFile snapshot = SnapshotFile.newBuilder()
                 .setFormat(FORMAT)
                 .setClusterId(clusterId)

@@ -11,9 +11,7 @@ import dev.jangada.core.command.Refusal;
 import dev.jangada.core.command.Reply;
 import dev.jangada.core.decide.Coordinator;
 import dev.jangada.core.state.ClusterState;
-import dev.jangada.master.codec.CommandCodec;
-import dev.jangada.master.codec.SpecCodec;
-import dev.jangada.master.codec.StateCodec;
+import dev.jangada.master.codec.Codecs;
 import dev.jangada.protocol.JobRequests;
 import dev.jangada.protocol.v1.JobDescription;
 import dev.jangada.protocol.v1.JobRequest;
@@ -42,9 +40,10 @@ class WorkerOptionsTest {
     }
 
     private Reply submit(String token, JobRequest.Builder request) throws Exception {
-        byte[] logged = CommandCodec.encode(new Command.SubmitJob(token, SpecCodec.decode(request.build())))
+        byte[] logged = Codecs.COMMAND
+                .encode(new Command.SubmitJob(token, Codecs.SPEC.decode(request.build())))
                 .toByteArray();
-        return core.apply(new EntryPosition(1, ++index, 1_000), CommandCodec.decode(LoggedCommand.parseFrom(logged)))
+        return core.apply(new EntryPosition(1, ++index, 1_000), Codecs.COMMAND.decode(LoggedCommand.parseFrom(logged)))
                 .reply();
     }
 
@@ -63,8 +62,8 @@ class WorkerOptionsTest {
     void unknownOptionSurvivesTheLogASnapshotAndTheAssignment() throws Exception {
         Reply.JobAccepted accepted = (Reply.JobAccepted) submit("t", request());
 
-        byte[] snapshot = StateCodec.encode(core.state().image()).toByteArray();
-        ClusterState restored = ClusterState.of(StateCodec.decode(SavedState.parseFrom(snapshot)));
+        byte[] snapshot = Codecs.STATE.encode(core.state().image()).toByteArray();
+        ClusterState restored = ClusterState.of(Codecs.STATE.decode(SavedState.parseFrom(snapshot)));
         byte[] sent = JobMessages.describe(
                         restored.job(accepted.job()).orElseThrow().firstStep(), restored, "c1")
                 .toByteArray();

@@ -8,10 +8,10 @@ import dev.jangada.core.LogFormat;
 import dev.jangada.core.command.Command;
 import dev.jangada.core.state.ClusterImage;
 import dev.jangada.core.state.ClusterState;
+import dev.jangada.master.codec.Codecs;
 import dev.jangada.master.codec.GoldenFiles;
 import dev.jangada.master.codec.LogEntryCodec;
 import dev.jangada.master.codec.SampleSteps;
-import dev.jangada.master.codec.StateCodec;
 import dev.jangada.master.replication.AppliedCore;
 import dev.jangada.protocol.v1.SavedState;
 import dev.jangada.protocol.v1.SnapshotFile;
@@ -93,7 +93,7 @@ class RecordedLogTest {
         AppliedCore core = new AppliedCore(clusterOf(version));
         replay(version, core);
         AppliedCore.StateCopy frozen = core.freeze();
-        ByteString body = StateCodec.encode(frozen.image()).toByteString();
+        ByteString body = Codecs.STATE.encode(frozen.image()).toByteString();
         SnapshotFile snapshot = SnapshotFile.newBuilder()
                 .setFormat(Snapshots.FORMAT)
                 .setClusterId(clusterOf(version))
@@ -154,7 +154,7 @@ class RecordedLogTest {
     @MethodSource("logs")
     void recordedSnapshotDecodesToExpectedState(Path log) throws Exception {
         SnapshotFile snapshot = SnapshotFile.parseFrom(Files.readAllBytes(log.resolve("snapshot.bin")));
-        ClusterImage image = StateCodec.decode(SavedState.parseFrom(snapshot.getBody()));
+        ClusterImage image = Codecs.STATE.decode(SavedState.parseFrom(snapshot.getBody()));
         assertThat(snapshot.getFormat()).isLessThanOrEqualTo(Snapshots.FORMAT);
         assertThat(ClusterState.of(image).hash()).isEqualTo(snapshot.getStateHash());
         GoldenFiles.check(log.resolve("snapshot.txt"), image.toString());
