@@ -7,47 +7,14 @@ import java.nio.charset.StandardCharsets;
 import java.util.Iterator;
 import java.util.NoSuchElementException;
 
-/** The tokenizers and hash functions behind {@link Utf8}. */
+/** The tokenizers behind {@link Utf8}. */
 final class Tokenizers {
 
     private static final VarHandle LONG = MethodHandles.byteArrayViewVarHandle(long[].class, ByteOrder.LITTLE_ENDIAN);
     private static final long EACH = 0x0101010101010101L;
     private static final long HIGH = 0x8080808080808080L;
 
-    private static final long MIX = 0x9E3779B97F4A7C15L; // 2^64 divided by the golden ratio
-
     private Tokenizers() {}
-
-    /** Hashes a range, eight bytes at a time. */
-    static int hash(byte[] bytes, int offset, int length) {
-        long hash = length;
-        int at = offset;
-        int end = offset + length;
-        for (; at + Long.BYTES <= end; at += Long.BYTES) {
-            hash = ((hash ^ (long) LONG.get(bytes, at)) * MIX);
-            hash ^= hash >>> Integer.SIZE;
-        }
-        long rest = word(bytes, at, end - at);
-        hash = (hash ^ rest) * MIX;
-        return (int) (hash ^ (hash >>> Integer.SIZE));
-    }
-
-    /**
-     * Returns the first 0 to 8 bytes of a range as a little-endian word, padded with zeros. A negative length counts as
-     * 0.
-     */
-    static long word(byte[] bytes, int offset, int length) {
-        int count = Math.max(0, Math.min(length, Long.BYTES));
-        if (offset + Long.BYTES <= bytes.length) {
-            // Shift twice, because Java treats a shift by 64 as a shift by 0.
-            return (long) LONG.get(bytes, offset) & ~((-1L << (4 * count)) << (4 * count));
-        }
-        long word = 0;
-        for (int i = offset + count - 1; i >= offset; i--) {
-            word = (word << Byte.SIZE) | (bytes[i] & 0xff);
-        }
-        return word;
-    }
 
     /**
      * Iterates over the runs of bytes between whitespace. It classifies a block of 64 bytes, eight at a time (SWAR; see

@@ -452,9 +452,21 @@ public final class Utf8 implements Comparable<Utf8> {
         return false;
     }
 
+    /**
+     * Returns the hash code of {@link #toString()}. A lookup in a hash table that has the same text as a {@code String}
+     * therefore reaches {@link #equals}, and fails instead of finding nothing.
+     */
     @Override
     public int hashCode() {
-        return Tokenizers.hash(bytes(), offset, length);
+        byte[] array = bytes();
+        int hash = 0;
+        for (int at = offset; at < offset + length; at++) {
+            if (array[at] < 0) {
+                return toString().hashCode();
+            }
+            hash = 31 * hash + array[at];
+        }
+        return hash;
     }
 
     @Override

@@ -7,10 +7,12 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.jangada.api.error.JobDefinitionException;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
+import java.util.Set;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -206,5 +208,17 @@ class Utf8Test {
             letters.append("abe".charAt(random.nextInt(3)));
         }
         return letters.toString();
+    }
+
+    @Test
+    void lookupAmongStringsFailsIfTheTextIsThere() {
+        for (String text : List.of("", "raft", "more than eight bytes", "a\u00e7\u00e3o \ud83d\ude00")) {
+            Object word = Utf8.of("." + text).slice(1);
+            Set<Object> strings = Set.of(text, "x", "y");
+            assertThatThrownBy(() -> strings.contains(word)).hasMessageContaining("compared with a String");
+            assertThatThrownBy(() -> new HashSet<>(strings).contains(word))
+                    .hasMessageContaining("compared with a String");
+            assertThat(new HashSet<>(Set.of(Utf8.of(text))).contains(word)).isTrue();
+        }
     }
 }
