@@ -108,7 +108,7 @@ final class RuntimeTask implements RuntimeAttempt, AutoCloseable {
             RunFile run = RunFile.open(result.runFile().orElseThrow());
             job.keep(run.path(), attempt, false);
             usage.kept(run);
-            mapped.setOutputBytes(run.bytes());
+            mapped.setOutputBytes(run.bytes()).setChecksum(run.checksum());
             part.ifPresent(mapped::setPart);
         }
         return outcome.setMapped(mapped).build();

@@ -7,9 +7,13 @@ import dev.jangada.core.TaskKind;
 import dev.jangada.core.command.AttemptResult;
 import dev.jangada.core.command.PartMetadata;
 import dev.jangada.core.command.PlanSummary;
+import dev.jangada.core.state.Attempt;
+import dev.jangada.core.state.Stage;
 import dev.jangada.core.state.Step;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.stream.IntStream;
+import java.util.stream.LongStream;
 
 /**
  * Checks that an attempt's result matches its task and its step's plan. If it does not, the commit is refused, and the
@@ -48,6 +52,10 @@ final class AttemptResultValidator implements AttemptResult.Visitor<Optional<Str
         for (String name : counters.values().keySet()) {
             if (name.isEmpty() || name.length() > NAME_LENGTH) {
                 return Optional.of("a counter name must have 1 to " + NAME_LENGTH + " characters");
+            }
+            if (step.wouldOverflow(name, LongStream.of(counters.values().getOrDefault(name, 0L)))) {
+                return Optional.of("the counter '" + name
+                        + "' overflows a long in the sum over all tasks: count in larger units, or use sum()");
             }
             fresh += step.hasCounter(name) ? 0 : 1;
         }
@@ -98,6 +106,12 @@ final class AttemptResultValidator implements AttemptResult.Visitor<Optional<Str
         if (result.outputBytes() < 0) {
             return Optional.of("the map output has a negative length");
         }
+        if (isChangedTooLate(result)) {
+            return Optional.of(
+                    "the map task ran again after its output was lost, and gave another output. The job's own"
+                            + " committer cannot take back the reduce tasks that have read the first one: delete what they wrote,"
+                            + " and make the mapper, the partitioner and the combiner deterministic");
+        }
         PlanSummary plan = step.plan().orElseThrow();
         boolean makesPart = plan.reduces() == 0 && plan.publishes() && !hasNextStep();
         boolean allowsSideFile = isRuntimeJob
@@ -111,6 +125,27 @@ final class AttemptResultValidator implements AttemptResult.Visitor<Optional<Str
                             : "a map of this job must not write an output part");
         }
         return result.part().flatMap(part -> validate("part-m", part));
+    }
+
+    /**
+     * The reduces of a runtime job without an output commit outside the cluster. If they started again:
+     *
+     * <ol>
+     *   <li>Reduce 0 inserts a record into a table, and commits.
+     *   <li>Map 0 runs again, and sends the record to partition 1. Reduce 1 inserts it too.
+     * </ol>
+     */
+    private boolean isChangedTooLate(AttemptResult.Mapped result) {
+        if (!isRuntimeJob || step.job().spec().output().isPresent() || !step.needsMapOutputs()) {
+            return false;
+        }
+        Stage reduces = step.stage(TaskKind.REDUCE).orElseThrow();
+        return step.job().attempt(attempt).orElseThrow().task().isChangedBy(result)
+                && IntStream.range(0, reduces.size())
+                        .mapToObj(reduces::task)
+                        .flatMap(Optional::stream)
+                        .anyMatch(task -> task.committed().isPresent()
+                                || task.liveAttempts().stream().anyMatch(Attempt::holdsCommitRight));
     }
 
     @Override

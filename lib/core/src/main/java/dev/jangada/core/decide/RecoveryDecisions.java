@@ -97,10 +97,15 @@ final class RecoveryDecisions {
         if (givenUp.isEmpty()) {
             return false;
         }
-        List<Attempt> usable = givenUp.stream()
+        List<Attempt> intact = givenUp.stream()
                 .filter(has)
                 .filter(output -> mayRestore(step, output))
                 .toList();
+        // Only a commit can be refused, so the tasks run again if their counters do not fit.
+        boolean overflows = step.counters().values().keySet().stream()
+                .anyMatch(name ->
+                        step.wouldOverflow(name, intact.stream().mapToLong(each -> step.counter(each, name))));
+        List<Attempt> usable = overflows ? List.of() : intact;
         for (Attempt output : usable) {
             for (Attempt live : output.task().liveAttempts()) {
                 context.emit(new Event.AttemptStopped(

@@ -1,6 +1,7 @@
 package dev.jangada.core.state;
 
 import dev.jangada.core.CounterSet;
+import java.math.BigInteger;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -13,7 +14,8 @@ import java.util.TreeMap;
 final class CounterTable {
     private final ArrayList<String> names = new ArrayList<>();
     private final TreeMap<String, Integer> indexes = new TreeMap<>();
-    private long[] totals = {};
+    /** Exact, because the loss of an attempt with a negative value can take a sum out of the range of a {@code long}. */
+    private final ArrayList<BigInteger> totals = new ArrayList<>();
 
     /** Registers names that have no values yet. */
     void registerNames(Iterable<String> earlier) {
@@ -47,24 +49,29 @@ final class CounterTable {
 
     void add(long[] values) {
         for (int i = 0; i < values.length; i++) {
-            totals[i] += values[i];
+            totals.set(i, totals.get(i).add(BigInteger.valueOf(values[i])));
         }
     }
 
     void subtract(long[] values) {
         for (int i = 0; i < values.length; i++) {
-            totals[i] -= values[i];
+            totals.set(i, totals.get(i).subtract(BigInteger.valueOf(values[i])));
         }
     }
 
     long total(int index) {
-        return totals[index];
+        return totals.get(index).longValue();
+    }
+
+    BigInteger total(String name) {
+        Integer index = indexes.get(name);
+        return index == null ? BigInteger.ZERO : totals.get(index);
     }
 
     CounterSet totals() {
         TreeMap<String, Long> sums = new TreeMap<>();
         for (int i = 0; i < names.size(); i++) {
-            sums.put(names.get(i), totals[i]);
+            sums.put(names.get(i), total(i));
         }
         return new CounterSet(sums);
     }
@@ -77,7 +84,7 @@ final class CounterTable {
         int index = names.size();
         names.add(name);
         indexes.put(name, index);
-        totals = Arrays.copyOf(totals, index + 1);
+        totals.add(BigInteger.ZERO);
         return index;
     }
 

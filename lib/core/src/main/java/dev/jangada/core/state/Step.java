@@ -20,6 +20,7 @@ import dev.jangada.core.value.MapOutputChange;
 import dev.jangada.core.value.ReduceLayout;
 import dev.jangada.core.value.ShuffleState;
 import dev.jangada.core.value.StepSpec;
+import java.math.BigInteger;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
@@ -27,6 +28,7 @@ import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.LongStream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -228,6 +230,13 @@ public final class Step {
     /** Returns a counter of a committed attempt, or 0 if the attempt has no counter of that name. */
     public long counter(Attempt attempt, String name) {
         return counters.of(attempt.counters(), name);
+    }
+
+    /** Returns whether a counter of the step or of its job would not fit in a {@code long} with these values added. */
+    public boolean wouldOverflow(String name, LongStream values) {
+        BigInteger sum = values.mapToObj(BigInteger::valueOf).reduce(counters.total(name), BigInteger::add);
+        long earlier = job.taken().counters().values().getOrDefault(name, 0L);
+        return Math.max(sum.bitLength(), sum.add(BigInteger.valueOf(earlier)).bitLength()) >= Long.SIZE;
     }
 
     /** Returns the number of distinct counter names. */
