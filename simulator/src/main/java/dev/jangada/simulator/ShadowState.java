@@ -139,6 +139,7 @@ final class ShadowState {
         private final Map<TaskId, Integer> failures = new HashMap<>();
         private StepState state = StepState.PLANNING;
         private long version;
+        private boolean isDeclaredDeterministic;
 
         private ShadowStep(SimJobPlan plan) {
             this.plan = plan;
@@ -368,6 +369,7 @@ final class ShadowState {
                 jobStateChanged(moved);
             } else if (event instanceof Event.StepPlanned planned) {
                 of(planned.step()).state = StepState.RUNNING;
+                of(planned.step()).isDeclaredDeterministic = planned.plan().deterministic();
             } else if (event instanceof Event.StepEnded ended) {
                 stepEnded(ended);
             } else if (event instanceof Event.JobForgotten forgotten) {
@@ -557,7 +559,7 @@ final class ShadowState {
 
         private void checkVersion(Event.AttemptCommitted event, ShadowStep step, long consumed) {
             require(
-                    step.plan.isDeterministic() || consumed == step.version,
+                    step.isDeclaredDeterministic || consumed == step.version,
                     SimCheck.NO_MIXED_OUTPUTS,
                     event.attempt() + " read version " + consumed + " of " + step.version);
         }

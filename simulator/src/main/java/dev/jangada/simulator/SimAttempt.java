@@ -296,10 +296,14 @@ final class SimAttempt {
             }
             executor.core().planned(chunk.build());
         }
+        // A job with its own committer would fail, as the transcripts show.
+        boolean isUndeclared = (plan.publishes() || !plan.isRuntime())
+                && !plan.isDeterministic()
+                && sim.random().occurs(RandomFault.UNDECLARED_RANDOMNESS, plan.number(), 0, 0);
         Plan.Builder planned = Plan.newBuilder()
                 .setMaps(maps)
                 .setReduces(plan.reduces())
-                .setDeterministic(plan.isDeterministic())
+                .setDeterministic(plan.isDeterministic() || isUndeclared)
                 .setPublishes(plan.publishes() || plan.isRuntime())
                 .setInputFiles(1)
                 .setInputBytes(100);
@@ -354,6 +358,8 @@ final class SimAttempt {
             result.setPart(sideFile.get());
         }
         keep(DataPlane.runFile(plan, mapped));
+        result.setChecksum(
+                Long.hashCode(DataPlane.checksum(mapped.stream().sorted().toList())) | 1);
         outcome.setShuffled(SimSizing.size(plan, mapped.size()));
         commit(outcome.setMapped(result));
     }

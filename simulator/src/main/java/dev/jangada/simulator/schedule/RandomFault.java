@@ -68,5 +68,7 @@ public enum RandomFault {
     /** An upload takes 20 times as long. */
     SLOW_UPLOAD,
     /** A worker is killed shortly after an upload, before or after it is reported. */
-    KILL_AFTER_UPLOAD
+    KILL_AFTER_UPLOAD,
+    /** A job with random maps does not declare them, so that only their checksums show a difference. */
+    UNDECLARED_RANDOMNESS
 }
