@@ -25,6 +25,10 @@ public class Misbehaves {
                 case "leak" -> result = calls++ + " " + System.setProperty("left", "behind") + " " + !new File("left").createNewFile()
                         + " " + System.getenv("A") + " " + System.getenv("B") + " " + System.getProperty("c");
                 case "system" -> result = "" + (ClassLoader.getSystemResource("Library.class") != null);
+                case "append" -> java.nio.file.Files.writeString(
+                        java.nio.file.Path.of(((FileSplit) context.getInputSplit()).getPath().toUri()),
+                        "\n",
+                        java.nio.file.StandardOpenOption.APPEND);
                 case "collide" -> {
                     Path file = new Path(FileOutputFormat.getWorkOutputPath(context), "same");
                     try (OutputStream out = file.getFileSystem(settings).create(file)) {

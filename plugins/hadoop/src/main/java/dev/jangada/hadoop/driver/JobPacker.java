@@ -3,6 +3,7 @@ package dev.jangada.hadoop.driver;
 import dev.jangada.hadoop.job.CacheEntry;
 import dev.jangada.hadoop.job.KeyEncoding;
 import dev.jangada.hadoop.job.Settings;
+import dev.jangada.hadoop.job.Splits;
 import dev.jangada.hadoop.protocol.Field;
 import dev.jangada.hadoop.protocol.Message;
 import dev.jangada.hadoop.protocol.ShippedNames;
@@ -242,9 +243,10 @@ final class JobPacker {
         Message description = new Message(Message.Kind.JOB);
         long bytes = 0;
         Path folder = new Path(directory.toURI());
+        Splits splits = new Splits(job, new Path(folder, ShippedNames.SPLITS));
         for (JobSplit.TaskSplitMetaInfo split :
                 SplitMetaInfoReader.readSplitMetaInfo(id, FileSystem.getLocal(job), job, folder)) {
-            description.add(Field.SPLIT, split.getStartOffset());
+            description.add(Field.SPLIT, split.getStartOffset() + " " + splits.version(split.getStartOffset()));
             bytes += Math.max(0, Math.min(Long.MAX_VALUE - bytes, split.getInputDataLength()));
         }
         // A reduce task that has committed by itself cannot be taken back, so it must not run again.

@@ -8,7 +8,7 @@ public enum Field {
     JOB_ID,
     /** The name of a job. */
     NAME,
-    /** The offset of each split in {@code job.split}. */
+    /** The offset of each split in {@code job.split}, a space, and the version of its files. */
     SPLIT,
     /** The number of reduce tasks. */
     REDUCES,

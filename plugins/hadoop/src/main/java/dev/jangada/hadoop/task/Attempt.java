@@ -2,12 +2,14 @@ package dev.jangada.hadoop.task;
 
 import dev.jangada.engine.run.KeyComparator;
 import dev.jangada.engine.task.CorruptSegmentException;
+import dev.jangada.engine.task.JobContractException;
 import dev.jangada.engine.task.Segment;
 import dev.jangada.engine.task.SegmentUnavailableException;
 import dev.jangada.hadoop.job.Committers;
 import dev.jangada.hadoop.job.CounterNames;
 import dev.jangada.hadoop.job.KeyEncoding;
 import dev.jangada.hadoop.job.Settings;
+import dev.jangada.hadoop.job.Splits;
 import dev.jangada.hadoop.job.TemporarySettings;
 import dev.jangada.hadoop.protocol.Field;
 import dev.jangada.hadoop.protocol.Message;
@@ -99,13 +101,11 @@ final class Attempt {
     private void runTask(JobSetup setup, JobConf job, TaskAttemptID id) throws Exception {
         int index = id.getTaskID().getId();
         String file = setup.configurationFile();
+        String[] split = request.find(Field.SPLIT).orElse("0 0").split(" ", 2);
+        long offset = Long.parseLong(split[0]);
+        Splits splits = new Splits(job, new org.apache.hadoop.fs.Path(setup.splits()));
         Task task = request.kind() == Message.Kind.MAP
-                ? new MapTask(
-                        file,
-                        id,
-                        index,
-                        new JobSplit.TaskSplitIndex(setup.splits(), Long.parseLong(request.text(Field.SPLIT))),
-                        1)
+                ? new MapTask(file, id, index, new JobSplit.TaskSplitIndex(setup.splits(), offset), 1)
                 : new ReduceTask(file, id, index, job.getNumMapTasks(), 1);
         for (String directory : request.all(Field.OUTPUT)) {
             Committers.redirect(
@@ -127,11 +127,16 @@ final class Attempt {
         task.setConf(job);
         try {
             task.run(job, umbilical.protocol());
+            long planned = Long.parseLong(split[1]);
+            long version = planned == 0 ? 0 : splits.version(offset);
+            if (version != 0 && version != planned) {
+                throw new JobContractException(
+                        "the input " + splits.describe(offset).orElse("of a map task")
+                                + " changed after the job was submitted: run the job on files that no program is writing");
+            }
         } catch (Exception | Error e) {
             failed(e);
-            splitName = request.find(Field.SPLIT)
-                    .flatMap(offset -> SplitNames.describe(
-                            job, new org.apache.hadoop.fs.Path(setup.splits()), Long.parseLong(offset)));
+            splitName = task.isMapTask() ? splits.describe(offset) : Optional.empty();
             if (request.all(Field.OUTPUT).isEmpty()) {
                 new JobCommitter(job, id, umbilical).abortTask();
             }
@@ -187,7 +192,8 @@ final class Attempt {
     private Message describe(Throwable thrown) {
         String message = summarize(thrown);
         String trace = StringUtils.stringifyException(thrown);
-        boolean isPermanent = thrown instanceof JobCommitter.UnrepeatableCommitException;
+        boolean isPermanent =
+                thrown instanceof JobCommitter.UnrepeatableCommitException || thrown instanceof JobContractException;
         Message answer = new Message(Message.Kind.FAILED)
                 .add(Field.MESSAGE, isPermanent ? String.valueOf(thrown.getMessage()) : message)
                 .add(Field.PERMANENT, isPermanent)

@@ -114,6 +114,13 @@ class HadoopFeaturesIT {
     }
 
     @Test
+    void inputThatChangesFailsTheJob() {
+        assertThat(shell.fail(RUN + "Misbehaves -Dmode=append in/0 out"))
+                .contains("changed after the job was submitted");
+        assertThat(directory.resolve("out")).doesNotExist();
+    }
+
+    @Test
     void failureOfAMapTaskNamesItsInput() {
         assertThat(shell.fail("rm in/*; echo no gzip > in/damaged.gz; " + RUN
                         + "Numbers -Dmapreduce.map.maxattempts=1 -Dmapreduce.reduce.maxattempts=1 in out"))
