@@ -6,6 +6,7 @@ import sys
 import duckdb
 import pandas
 import polars
+import pyarrow.csv
 import pyarrow.dataset
 
 ROWS = [{"shop": "a", "n": 1}, {"shop": "b/c", "n": 2}, {"shop": "a", "n": 4}]
@@ -15,16 +16,20 @@ def with_pandas(path, form):
     if form == "parquet":
         return pandas.read_parquet(path).to_dict("records")
     # read_csv and read_json never take a directory.
+    if form == "tsv":
+        form = pyarrow.dataset.CsvFileFormat(pyarrow.csv.ParseOptions(delimiter="\t"))
     return pyarrow.dataset.dataset(path, format=form, partitioning="hive").to_table().to_pandas().to_dict("records")
 
 
 def with_polars(path, form):
+    if form == "tsv":
+        return polars.scan_csv(path, separator="\t").collect().to_dicts()
     scan = {"parquet": polars.scan_parquet, "csv": polars.scan_csv, "json": polars.scan_ndjson}[form]
     return scan(path).collect().to_dicts()
 
 
 def with_duckdb(path, form):
-    table = duckdb.sql(f"from read_{form}('{path}')")
+    table = duckdb.sql(f"from read_{form.replace('tsv', 'csv')}('{path}')")
     return [dict(zip(table.columns, row)) for row in table.fetchall()]
 
 

@@ -64,7 +64,7 @@ public final class Csv<R> extends TableFormat<R, Csv<R>> {
     /**
      * Returns the output that writes CSV files with another separator.
      *
-     * @param separator an ASCII character; with a tab, the files end with {@code .tsv}
+     * @param separator an ASCII character; with a tab, the files end with {@code .tsv.csv}
      * @return the output
      * @throws JobDefinitionException if the character is a quote or a line break, or is not ASCII
      */

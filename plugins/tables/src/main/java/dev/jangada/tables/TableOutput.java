@@ -114,7 +114,7 @@ public final class TableOutput implements WriteFormat<Object> {
     @Override
     public String extension() {
         return switch (kind) {
-            case CSV -> separator == '\t' ? ".tsv" : ".csv";
+            case CSV -> separator == '\t' ? ".tsv.csv" : ".csv"; // DuckDB finds only .csv in a directory.
             case JSON_LINES -> ".json";
             case PARQUET -> ".parquet";
             case AVRO -> ".avro";

@@ -30,7 +30,10 @@ public record DetectedFormat(CsvDialect csv) implements FileFormat {
 
     /** Returns the extension of a file in lower case, without that of its compression. */
     private static String extension(String fileName) {
-        String name = COMPRESSION.matcher(fileName.toLowerCase(Locale.ROOT)).replaceFirst("");
+        String name = COMPRESSION
+                .matcher(fileName.toLowerCase(Locale.ROOT))
+                .replaceFirst("")
+                .replaceFirst("\\.tsv\\.csv$", ".tsv");
         return name.substring(Math.max(name.lastIndexOf('.'), name.lastIndexOf('/')) + 1);
     }
 

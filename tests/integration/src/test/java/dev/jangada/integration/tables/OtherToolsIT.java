@@ -23,7 +23,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("processes")
 class OtherToolsIT {
 
-    private static final List<String> FORMATS = List.of("parquet", "csv", "json");
+    private static final List<String> FORMATS = List.of("parquet", "csv", "tsv", "json");
 
     /** The first and the last input file contribute no row, so their tasks write empty parts. */
     private static final String SOURCE = """
@@ -38,6 +38,7 @@ class OtherToolsIT {
                     TableOutput output = switch (name[0]) {
                         case "parquet" -> Parquet.output();
                         case "csv" -> Csv.output();
+                        case "tsv" -> Csv.output('\\t');
                         default -> Json.output();
                     };
                     boolean isEmpty = name[2].equals("empty");
@@ -92,7 +93,9 @@ class OtherToolsIT {
                         .allMatch(file -> file.toFile().length() == 0);
                 assertThat(parts).as("%s", output).hasSize(isEmpty ? 1 : 2);
             }
-            assertThat(succeed("cat", output.toString()).out().lines()).hasSize(isEmpty ? 0 : 3);
+            assertThat(succeed("cat", output.toString()).out().lines())
+                    .hasSize(isEmpty ? 0 : 3)
+                    .allMatch(row -> row.contains("\"n\":"));
         }
     }
 
