@@ -68,7 +68,7 @@ final class RegionQueries {
                 BigDecimal l_discount)
                 implements Sale {}
         record Shipped(long order, String from, int year, BigDecimal volume) {}
-        record Route(String from, String to, int year) {}
+        record Route(String supp, String cust, int year) {}
         record Traded(Route route, BigDecimal volume) {}
         record Answer(String supp_nation, String cust_nation, int l_year, BigDecimal revenue) {}
 
@@ -83,7 +83,7 @@ final class RegionQueries {
                 .join(orders, Shipped::order, Located::key)
                 .map((shipped, order) ->
                         new Traded(new Route(shipped.from(), order.nation(), shipped.year()), shipped.volume()))
-                .filter(traded -> !traded.route().from().equals(traded.route().to()))
+                .filter(traded -> !traded.route().supp().equals(traded.route().cust()))
                 .keyBy(Traded::route)
                 .aggregate(Answer.class, all -> all.sum(Traded::volume))
                 .orderBy(by ->

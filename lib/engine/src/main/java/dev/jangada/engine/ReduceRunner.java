@@ -9,7 +9,6 @@ import dev.jangada.api.type.Type;
 import dev.jangada.data.HashPartition;
 import dev.jangada.engine.collect.Combiner;
 import dev.jangada.engine.collect.Combiners;
-import dev.jangada.engine.collect.LongValues;
 import dev.jangada.engine.collect.ShuffleMeasure;
 import dev.jangada.engine.run.GroupCursor;
 import dev.jangada.engine.run.RecordCursor;
@@ -43,7 +42,6 @@ import dev.jangada.planner.PhysicalStep;
 import dev.jangada.planner.join.JoinSide;
 import dev.jangada.planner.physical.StepSink;
 import dev.jangada.planner.physical.StoredSide;
-import dev.jangada.planner.shuffle.Aggregator;
 import dev.jangada.planner.shuffle.Reduction;
 import dev.jangada.planner.shuffle.Shuffle;
 import dev.jangada.planner.shuffle.ShuffleSpec;
@@ -171,41 +169,11 @@ public final class ReduceRunner {
     }
 
     private void reduce(Reduction reduction, RecordCursor sorted, PartOutput output) throws IOException, TaskException {
-        if (!plan.reduceTransforms().isEmpty()) {
-            callFunction(reduction.asFunction(spec), sorted, output);
-        } else if (reduction instanceof Reduction.Aggregate aggregate) {
-            aggregate(aggregate.aggregator(), sorted, output);
-        } else if (reduction instanceof Reduction.ByFunction byFunction) {
-            callFunction(byFunction, sorted, output);
-        } else {
+        if (plan.reduceTransforms().isEmpty() && reduction instanceof Reduction.Identity) {
             copy(sorted, output);
+        } else {
+            callFunction(reduction.asFunction(spec), sorted, output);
         }
-    }
-
-    private void aggregate(Aggregator aggregator, RecordCursor sorted, PartOutput output)
-            throws IOException, TaskException {
-        RecordRenderer renderer = output.pairRenderer(spec.keyType(), encodedLongs());
-        GroupCursor groups = new GroupCursor(sorted);
-        byte[] encoded = new byte[Long.BYTES];
-        long count = 0;
-        while (groups.nextGroup()) {
-            groups.nextValue();
-            long value = LongValues.decode(groups.record());
-            checkPeriodically(groups);
-            while (groups.nextValue()) {
-                value = LongValues.merge(aggregator, value, groups, spec.keyType());
-                checkPeriodically(groups);
-            }
-            KeyBytes.putWord(encoded, 0, value ^ Long.MIN_VALUE);
-            output.writePair(renderer, groups.key(), 0, groups.keyLength(), range.point(encoded, 0, Long.BYTES));
-            count++;
-        }
-        countInput(groups, count);
-    }
-
-    @SuppressWarnings("unchecked")
-    private static Type<Object> encodedLongs() {
-        return (Type<Object>) (Type<?>) Type.LONG;
     }
 
     private void callFunction(Reduction.ByFunction reduction, RecordCursor sorted, PartOutput output)
@@ -292,7 +260,7 @@ public final class ReduceRunner {
         Type<Object> keyType = reduction.keyType().type();
         Type<Object> valueType = reduction.valueType().type();
         return PairEmitter.of(
-                new PairEmitter.PairEncoding(keyType, valueType, PairEmitter.ValueMode.ENCODED),
+                new PairEmitter.PairEncoding(keyType, valueType),
                 new PartConsumer(output.pairRenderer(keyType, valueType), output),
                 context,
                 environment.cancellation(),

@@ -14,7 +14,7 @@ import dev.jangada.api.KeyedDataSet;
 import dev.jangada.api.Text;
 import dev.jangada.api.error.JobDefinitionException;
 import dev.jangada.api.type.Type;
-import dev.jangada.engine.task.JobContractException;
+import dev.jangada.engine.task.UserCodeException;
 import dev.jangada.planner.PhysicalStep;
 import dev.jangada.storage.memory.InMemoryStorage;
 import java.math.BigDecimal;
@@ -136,11 +136,10 @@ class BuiltInReductionsTest {
         assertThat(storage.output()).isEqualTo(key + "\t" + Long.MAX_VALUE + "\n");
 
         InMemoryStorage more = new InMemoryStorage().with("f", most + key + ",1\n");
-        assertThatExceptionOfType(JobContractException.class)
+        assertThatExceptionOfType(UserCodeException.class)
                 .isThrownBy(() ->
                         new LocalJob(job, more, work).splitBytes(splitBytes).run())
-                .withMessageContaining(
-                        "overflows a long, whose range is -9223372036854775808 to 9223372036854775807: add smaller numbers");
+                .withMessageContaining("key '" + key + "': the result 9223372036854775808 overflows the type Long");
         assertThat(more.parts()).isEmpty();
     }
 

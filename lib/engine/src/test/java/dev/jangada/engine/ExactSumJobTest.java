@@ -99,7 +99,7 @@ class ExactSumJobTest {
                                 .mapValues(number -> new Amount(number, Long.MAX_VALUE, 0))
                                 .sum(),
                         100))
-                .hasMessageContaining("overflows a long: add smaller numbers");
+                .hasMessageContaining("overflows the type Long: use a larger type");
         record Named(String name, long count) {}
         assertThatThrownBy(() -> run(
                         job -> read(job).mapValues(number -> new Named("a", 1)).sum(), 100))

@@ -6,6 +6,7 @@ import dev.jangada.planner.graph.Destination;
 import dev.jangada.planner.graph.Node;
 import dev.jangada.planner.graph.ResultFormat;
 import dev.jangada.planner.graph.SinkNode;
+import dev.jangada.planner.shuffle.Reduction;
 import dev.jangada.planner.shuffle.ShuffleSpec;
 import dev.jangada.planner.transform.Transform;
 import dev.jangada.planner.transform.TypeSignature;
@@ -88,6 +89,9 @@ public final class GraphSignature {
             ShuffleSpec spec = grouping.spec();
             text += " " + describe(new ElementTypes(Optional.of(spec.keyType()), spec.valueType())) + " "
                     + spec.secondarySort().isPresent();
+            if (grouping.reduction() instanceof Reduction.Aggregate aggregate) {
+                text += " " + aggregate.aggregation().signature();
+            }
         }
         try {
             return graph.isEncoded(node) ? text + " " + describe(graph.typesOf(node)) : text;

@@ -31,7 +31,6 @@ import dev.jangada.formats.TextWriteFormat;
 import dev.jangada.planner.aggregate.AggregateColumn;
 import dev.jangada.planner.aggregate.AggregateList;
 import dev.jangada.planner.aggregate.Aggregation;
-import dev.jangada.planner.aggregate.PartialAggregator;
 import dev.jangada.planner.check.CheckedMerge;
 import dev.jangada.planner.check.FirstCallCheck;
 import dev.jangada.planner.graph.BroadcastValue;
@@ -44,10 +43,9 @@ import dev.jangada.planner.graph.SinkNode;
 import dev.jangada.planner.join.CoPartitioning;
 import dev.jangada.planner.join.Join;
 import dev.jangada.planner.join.ValueJoin;
-import dev.jangada.planner.shuffle.Aggregator;
 import dev.jangada.planner.shuffle.Partitioning;
 import dev.jangada.planner.shuffle.Reduction;
-import dev.jangada.planner.shuffle.SumType;
+import dev.jangada.planner.shuffle.ShuffleSpec;
 import dev.jangada.planner.shuffle.TopValues;
 import dev.jangada.planner.transform.DuplicateKeyFilter;
 import dev.jangada.planner.transform.Erasure;
@@ -62,7 +60,6 @@ import dev.jangada.planner.types.MissingValues;
 import dev.jangada.planner.types.Signatures;
 import java.util.Iterator;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -306,124 +303,94 @@ final class PairDataSet<K, V> implements KeyedDataSet<K, V> {
                 result);
     }
 
-    /** Adds a grouping that the engine computes in a table of {@code long} values. */
-    private <R> KeyedDataSet<K, R> aggregateLongs(Aggregator aggregator) {
-        String name = aggregator.name().toLowerCase(Locale.ROOT);
-        options.requireNoCombiner(name);
-        options.requireNoOrder(name);
-        LazyType numbers = LazyType.of(Type.LONG);
-        return marked(true, grouped(options, numbers.type(), new Reduction.Aggregate(aggregator), keyType, numbers));
+    /** Adds a grouping that computes aggregates of the values. */
+    private <R> KeyedDataSet<K, R> aggregated(String method, Aggregation aggregation, LazyType result) {
+        return aggregated(method, node, aggregation, result);
     }
 
-    /**
-     * Adds a grouping that computes any aggregates. Each task first turns its values into partial results.
-     *
-     * @param extra pairs of further partial results
-     */
-    private <R> KeyedDataSet<K, R> aggregated(
-            String method, Aggregation aggregation, LazyType result, Optional<Node> extra) {
+    private <R> KeyedDataSet<K, R> aggregated(String method, Node pairs, Aggregation ofValues, LazyType result) {
         options.requireNoOrder(method);
-        aggregation.checkIf(job::isDeterministic);
         job.use(this);
-        Type<Object> keys = keyType.type();
-        Node partials = new Node.Transformed(
-                node,
-                new Transform.Stateful("partial-aggregate", next -> new PartialAggregator(aggregation, keys, next)));
-        job.nodes().add(partials, Optional.of(keyType), LazyType.of(aggregation));
-        if (extra.isPresent()) {
-            partials = new Node.Union(partials, extra.get());
-            job.nodes().add(partials, Optional.of(keyType), LazyType.of(aggregation));
-        }
-        Reduction reduction = Reduction.ByFunction.keyPreserving(keyType, result, aggregation.reduce());
-        Node grouping =
-                group(options.withImpliedCombiner(method, aggregation.combine()), partials, aggregation, reduction);
+        Aggregation aggregation = hasKeyForms() ? ofValues.keepingKeyForms(keyType.type()) : ofValues;
+        // With forms, the results are not stored in the encoding by which they were partitioned.
+        Reduction reduction = new Reduction.Aggregate(
+                aggregation,
+                valueType,
+                new Reduction.ByFunction(keyType, result, aggregation.reduce(), !hasKeyForms()));
+        Node.GroupingInput input = new Node.GroupingInput(
+                pairs, hasKeyForms() ? (pair, out) -> out.emit(((Pair) pair).key(), pair) : Pair.EMIT);
+        ShuffleSpec spec = new ShuffleSpec(
+                keyType.type().asKey(),
+                aggregation,
+                options.partitioning(),
+                options.withImpliedCombiner(method, aggregation.combine()).combiner());
+        Node grouping = new Node.Grouping(List.of(input), spec, reduction);
         return marked(true, job.register(new PairDataSet<K, R>(job, grouping, keyType, result)));
     }
 
     /** Aggregates the values themselves into a result of the same type. */
-    private KeyedDataSet<K, V> aggregateValues(Aggregator ofLongs, AggregateColumn.Kind kind) {
-        Type<Object> values = valueType.type();
-        return (Object) values == Type.LONG && !hasKeyForms()
-                ? aggregateLongs(ofLongs)
-                : aggregated(kind.toString(), Aggregation.ofValues(kind, values), valueType, Optional.empty());
+    private KeyedDataSet<K, V> aggregateValues(AggregateColumn.Kind kind) {
+        return aggregated(kind.toString(), Aggregation.ofValues(kind, valueType.type()), valueType);
     }
 
     @Override
     public <R extends Record> DataSet<R> aggregate(Class<R> result, UnaryOperator<Aggregates<V>> aggregates) {
-        Aggregation aggregation =
-                Aggregation.ofRecords(Optional.of(keyType.type()), AggregateList.of(aggregates), Type.record(result));
-        return this.<R>aggregated("aggregate", aggregation, LazyType.of(Type.record(result)), Optional.empty())
+        Aggregation aggregation = Aggregation.ofRecords(
+                Optional.of(keyType.type()), AggregateList.of(aggregates, job::isDeterministic), Type.record(result));
+        return this.<R>aggregated("aggregate", aggregation, LazyType.of(Type.record(result)))
                 .values();
     }
 
     @Override
     public <R> KeyedDataSet<K, R> aggregate(AggregateFunction<? super V, ?, R> function) {
         LazyType result = LazyType.declared(Signatures.declaredResult(function, "finish"), function);
-        return aggregated("aggregate", Aggregation.of(erase(function)), result, Optional.empty());
+        return aggregated("aggregate", Aggregation.of(erase(function), valueType, job::isDeterministic), result);
     }
 
     /** Aggregates pairs that all have the same key. A generated pair makes sure that there is a result. */
     <R extends Record> DataSet<R> aggregateAll(K key, Class<R> result, UnaryOperator<Aggregates<V>> aggregates) {
         Aggregation aggregation =
-                Aggregation.ofRecords(Optional.empty(), AggregateList.of(aggregates), Type.record(result));
+                Aggregation.ofAll(AggregateList.of(aggregates, job::isDeterministic), Type.record(result));
         PairDataSet<K, Object> empty = (PairDataSet<K, Object>) job.generate(1)
                 .flatMapToPairs(
                         Erasure.<Type<K>>erase(keyType.type()),
                         aggregation,
                         (task, out) -> out.emit(key, aggregation.empty()));
-        return this.<R>aggregated("aggregate", aggregation, LazyType.of(Type.record(result)), Optional.of(empty.use()))
+        Node both = new Node.Union(node, empty.use());
+        job.nodes().add(both, Optional.of(keyType), LazyType.of(aggregation));
+        return this.<R>aggregated("aggregate", both, aggregation, LazyType.of(Type.record(result)))
                 .values();
     }
 
     @Override
     public KeyedDataSet<K, V> sum() {
-        Type<Object> values = valueType.type();
-        SumType sums = (Object) values == Type.LONG ? null : SumType.of(values).orElse(null);
-        if (sums == null) {
-            return (Object) values instanceof RecordType<?> records
-                    ? aggregated("sum", Aggregation.ofComponentSums(erase(records)), valueType, Optional.empty())
-                    : aggregateValues(Aggregator.SUM, AggregateColumn.Kind.SUM);
-        }
-        options.requireNoOrder("sum");
-        return marked(
-                true,
-                grouped(
-                        options.withImpliedCombiner("sum", sums.combine()),
-                        sums,
-                        Reduction.ByFunction.keyPreserving(keyType, valueType, sums.reduce()),
-                        keyType,
-                        valueType));
+        return (Object) valueType.type() instanceof RecordType<?> records
+                ? aggregated("sum", Aggregation.ofComponentSums(erase(records)), valueType)
+                : aggregateValues(AggregateColumn.Kind.SUM);
     }
 
     @Override
     public KeyedDataSet<K, V> min() {
         requireSeveralValuesPerKey("smallest value", SORT_ALL);
-        return aggregateValues(Aggregator.MIN, AggregateColumn.Kind.MIN);
+        return aggregateValues(AggregateColumn.Kind.MIN);
     }
 
     @Override
     public KeyedDataSet<K, V> max() {
         requireSeveralValuesPerKey("largest value", SORT_ALL);
-        return aggregateValues(Aggregator.MAX, AggregateColumn.Kind.MAX);
+        return aggregateValues(AggregateColumn.Kind.MAX);
     }
 
     @Override
     public KeyedDataSet<K, Long> count() {
         requireSeveralValuesPerKey("number of values", "keys().count()");
-        if (hasKeyForms()) {
-            options.requireNoCombiner("count");
-            options.requireNoOrder("count");
-            job.use(this);
-            Node ones = new Node.Transformed(node, new Transform.MapValues(value -> 1L));
-            return new PairDataSet<K, Long>(job, ones, keyType, LazyType.of(Type.LONG), options).sum();
-        }
-        return aggregateLongs(Aggregator.COUNT);
+        return aggregated("count", Aggregation.ofCount(), LazyType.of(Type.LONG));
     }
 
     @Override
     public KeyedDataSet<K, Double> average() {
         Aggregation mean = Aggregation.ofValues(AggregateColumn.Kind.AVERAGE, valueType.type());
-        return aggregated("average", mean, LazyType.of(Type.DOUBLE), Optional.empty());
+        return aggregated("average", mean, LazyType.of(Type.DOUBLE));
     }
 
     @Override
@@ -493,15 +460,9 @@ final class PairDataSet<K, V> implements KeyedDataSet<K, V> {
         CheckedMerge checked =
                 new CheckedMerge(erase(merge), valueType.type(), () -> combines && job.isDeterministic());
         options.requireNoCombiner("reduce");
-        return marked(
-                true,
-                reduced(
-                        combines
-                                ? options.withImpliedCombiner(
-                                        "reduce", (key, values, out) -> out.emit(checked.merge(values)))
-                                : options,
-                        valueType,
-                        (key, values, out) -> out.emit(key, checked.merge(values))));
+        return combines
+                ? aggregated("reduce", Aggregation.of(checked, valueType.type()), valueType)
+                : marked(true, reduced(options, valueType, (key, values, out) -> out.emit(key, checked.merge(values))));
     }
 
     @Override

@@ -1,6 +1,7 @@
 package dev.jangada.planner;
 
 import dev.jangada.api.internal.ElementTypes;
+import dev.jangada.planner.aggregate.Aggregation;
 import dev.jangada.planner.graph.Destination;
 import dev.jangada.planner.graph.SortedSide;
 import dev.jangada.planner.graph.SourceKind;
@@ -133,7 +134,9 @@ public final class PlanPrinter {
         return spec.partitioning().id()
                 + " of (" + spec.keyType().name() + ", " + spec.valueType().name() + ")"
                 + (spec.secondarySort().isPresent() ? ", secondary sort" : "")
-                + (spec.combiner().isPresent() ? ", combiner" : "");
+                + (spec.combiner().isPresent() && !((Object) spec.valueType() instanceof Aggregation)
+                        ? ", combiner"
+                        : "");
     }
 
     private static String reduction(Reduction reduction) {

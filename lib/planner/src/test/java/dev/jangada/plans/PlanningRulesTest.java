@@ -118,8 +118,8 @@ class PlanningRulesTest {
         assertThat(plan(definition)).isEqualTo("""
                 step 1: sum
                   map      files text > emit
-                  shuffle  hash of (TEXT, LONG)
-                  reduce   sum
+                  shuffle  hash of (TEXT, [sum])
+                  reduce   aggregate
                   write    directory lines
                 """);
     }
@@ -135,8 +135,8 @@ class PlanningRulesTest {
         assertThat(plan(definition)).isEqualTo("""
                 step 1: countByValue
                   map      files text [a] > map > filter > emit
-                  shuffle  hash of (STRING, LONG)
-                  reduce   count > filter > map-values
+                  shuffle  hash of (STRING, [count])
+                  reduce   aggregate > filter > map-values
                   write    directory lines
                 """);
     }
@@ -147,8 +147,8 @@ class PlanningRulesTest {
         assertThat(plan(definition)).isEqualTo("""
                 step 1: distinct
                   map      files text [a] > map > emit
-                  shuffle  hash of (STRING, LONG)
-                  reduce   count
+                  shuffle  hash of (STRING, [count])
+                  reduce   aggregate
                   write    directory keys
                 """);
     }
@@ -159,8 +159,8 @@ class PlanningRulesTest {
         assertThat(plan(definition)).isEqualTo("""
                 step 1: reduce
                   map      files text [a] > emit
-                  shuffle  hash of (STRING, LONG), combiner
-                  reduce   function
+                  shuffle  hash of (STRING, [reduce])
+                  reduce   aggregate
                   write    directory lines
                 """);
     }
@@ -173,8 +173,8 @@ class PlanningRulesTest {
                 step 1: countByValue
                   map      files text [a] > map > emit
                   map      files text [b] > map > emit
-                  shuffle  hash of (STRING, LONG)
-                  reduce   count
+                  shuffle  hash of (STRING, [count])
+                  reduce   aggregate
                   write    directory lines
                 """);
     }
@@ -186,13 +186,13 @@ class PlanningRulesTest {
         assertThat(plan(definition)).isEqualTo("""
                 step 1: countByValue
                   map      files text [a] > map > emit
-                  shuffle  hash of (STRING, LONG)
-                  reduce   count > values > to-pairs
-                  write    shuffle output, hash of (LONG, LONG)
+                  shuffle  hash of (STRING, [count])
+                  reduce   aggregate > values > to-pairs
+                  write    shuffle output, hash of (LONG, [count])
                 step 2: countByValue
                   merge    shuffle output of step 1
-                  shuffle  hash of (LONG, LONG)
-                  reduce   count
+                  shuffle  hash of (LONG, [count])
+                  reduce   aggregate
                   write    directory lines
                 """);
     }
@@ -220,8 +220,8 @@ class PlanningRulesTest {
         assertThat(plan(definition)).isEqualTo("""
                 step 1: countByValue
                   map      files text [a] > map > emit
-                  shuffle  hash of (STRING, LONG)
-                  reduce   count
+                  shuffle  hash of (STRING, [count])
+                  reduce   aggregate
                   write    materialized (STRING, LONG)
                 step 2: orderBy
                   map      step 1 > values > map > emit
@@ -294,8 +294,8 @@ class PlanningRulesTest {
                 step 2: countByValue
                   build    step 1
                   map      files text [a] > to-pairs > broadcast-join > values > emit
-                  shuffle  hash of (LONG, LONG)
-                  reduce   count
+                  shuffle  hash of (LONG, [count])
+                  reduce   aggregate
                   write    directory lines
                 """);
     }
@@ -312,11 +312,11 @@ class PlanningRulesTest {
                   merge    shuffle output of step 1
                   shuffle  hash of (STRING, LONG or LONG), secondary sort
                   reduce   join > values > to-pairs
-                  write    shuffle output, hash of (LONG, LONG)
+                  write    shuffle output, hash of (LONG, [count])
                 step 3: countByValue
                   merge    shuffle output of step 2
-                  shuffle  hash of (LONG, LONG)
-                  reduce   count
+                  shuffle  hash of (LONG, [count])
+                  reduce   aggregate
                   write    directory lines
                 """);
     }
@@ -333,11 +333,11 @@ class PlanningRulesTest {
                   merge    shuffle output of step 1
                   shuffle  hash of (STRING, LONG or LONG), secondary sort
                   reduce   join > values > to-pairs
-                  write    shuffle output, hash of (LONG, LONG)
+                  write    shuffle output, hash of (LONG, [count])
                 step 3: countByValue
                   merge    shuffle output of step 2
-                  shuffle  hash of (LONG, LONG)
-                  reduce   count
+                  shuffle  hash of (LONG, [count])
+                  reduce   aggregate
                   write    directory lines
                 """);
     }
@@ -357,8 +357,8 @@ class PlanningRulesTest {
                 step 2: countByValue
                   build    step 1
                   map      files text [a] > to-pairs > broadcast-join > values > emit
-                  shuffle  hash of (LONG, LONG)
-                  reduce   count
+                  shuffle  hash of (LONG, [count])
+                  reduce   aggregate
                   write    directory lines
                 """);
     }
@@ -377,11 +377,11 @@ class PlanningRulesTest {
                   map      files text [b] > to-pairs > emit
                   shuffle  hash of (STRING, LONG or LONG), secondary sort
                   reduce   join > values > to-pairs
-                  write    shuffle output, hash of (INT, LONG)
+                  write    shuffle output, hash of (INT, [count])
                 step 2: countByValue
                   merge    shuffle output of step 1
-                  shuffle  hash of (INT, LONG)
-                  reduce   count
+                  shuffle  hash of (INT, [count])
+                  reduce   aggregate
                   write    directory lines
                 """);
     }
@@ -396,13 +396,13 @@ class PlanningRulesTest {
         assertThat(plan(definition)).isEqualTo("""
                 step 1: sum
                   map      files text [a] > emit
-                  shuffle  hash of (STRING, LONG)
-                  reduce   sum
+                  shuffle  hash of (STRING, [sum])
+                  reduce   aggregate
                   write    materialized (STRING, LONG)
                 step 2: sum
                   map      files text [b] > emit
-                  shuffle  hash of (STRING, LONG)
-                  reduce   sum > merge-join(left: step 1)
+                  shuffle  hash of (STRING, [sum])
+                  reduce   aggregate > merge-join(left: step 1)
                   write    directory lines
                 """);
     }
@@ -417,13 +417,13 @@ class PlanningRulesTest {
         assertThat(plan(definition)).isEqualTo("""
                 step 1: sum
                   map      files text [b] > emit
-                  shuffle  hash of (STRING, LONG)
-                  reduce   sum > keys > to-pairs
+                  shuffle  hash of (STRING, [sum])
+                  reduce   aggregate > keys > to-pairs
                   write    shuffle output, hash of (STRING, LONG or STRING), secondary sort
                 step 2: sum
                   map      files text [a] > emit
-                  shuffle  hash of (STRING, LONG)
-                  reduce   sum
+                  shuffle  hash of (STRING, [sum])
+                  reduce   aggregate
                   write    shuffle output, hash of (STRING, LONG or STRING), secondary sort
                   retain   step 1
                 step 3: join
@@ -457,8 +457,8 @@ class PlanningRulesTest {
         assertThat(plan(definition)).isEqualTo("""
                 step 1: countByValue
                   map      files text [a] > map > emit
-                  shuffle  hash of (STRING, LONG)
-                  reduce   count
+                  shuffle  hash of (STRING, [count])
+                  reduce   aggregate
                   write    materialized (STRING, LONG)
                 step 2: writeText
                   map      files text [b] > map > filter
@@ -475,8 +475,8 @@ class PlanningRulesTest {
         assertThat(plan(definition)).isEqualTo("""
                 step 1: broadcastReduce
                   map      files text [a] > to-pairs > values > to-pairs > emit
-                  shuffle  single-partition of (LONG, LONG), combiner
-                  reduce   function
+                  shuffle  single-partition of (LONG, [reduce])
+                  reduce   aggregate
                   write    materialized (LONG, LONG)
                 step 2: writeText
                   map      files text [b] > to-pairs > filter
@@ -500,8 +500,8 @@ class PlanningRulesTest {
                 step 2: countByValue
                   map      step 1 > filter > emit
                   map      step 1 > map > emit
-                  shuffle  hash of (STRING, LONG)
-                  reduce   count
+                  shuffle  hash of (STRING, [count])
+                  reduce   aggregate
                   write    directory lines
                 """);
     }
@@ -516,8 +516,8 @@ class PlanningRulesTest {
                 step 1: countByValue
                   map      files text > filter > emit
                   map      files text > emit
-                  shuffle  hash of (TEXT, LONG)
-                  reduce   count
+                  shuffle  hash of (TEXT, [count])
+                  reduce   aggregate
                   write    directory lines
                 """);
     }
@@ -531,8 +531,8 @@ class PlanningRulesTest {
         assertThat(plan(definition)).isEqualTo("""
                 step 1: countByValue
                   map      files text [a] > map > emit
-                  shuffle  hash of (STRING, LONG)
-                  reduce   count
+                  shuffle  hash of (STRING, [count])
+                  reduce   aggregate
                   write    materialized (STRING, LONG)
                 step 2: writeText
                   map      step 1 > map
@@ -548,8 +548,8 @@ class PlanningRulesTest {
         assertThat(plan(definition)).isEqualTo("""
                 step 1: countByValue
                   map      files text [a] > map > emit
-                  shuffle  hash of (STRING, LONG)
-                  reduce   count > map
+                  shuffle  hash of (STRING, [count])
+                  reduce   aggregate > map
                   write    named-outputs lines
                 """);
     }
@@ -560,8 +560,8 @@ class PlanningRulesTest {
         assertThat(plan(definition)).isEqualTo("""
                 step 1: countByValue
                   map      files text [a] > map > emit
-                  shuffle  hash of (STRING, LONG)
-                  reduce   count
+                  shuffle  hash of (STRING, [count])
+                  reduce   aggregate
                   write    data-set
                 """);
     }
@@ -590,13 +590,13 @@ class PlanningRulesTest {
         assertThat(allIterations(definition)).isEqualTo("""
                 step 1: sum
                   map      files text [a] > emit
-                  shuffle  hash of (STRING, LONG)
-                  reduce   sum
+                  shuffle  hash of (STRING, [sum])
+                  reduce   aggregate
                   write    materialized (STRING, LONG)
                 step 2: sum
                   map      files text [b] > emit
-                  shuffle  hash of (STRING, LONG)
-                  reduce   sum
+                  shuffle  hash of (STRING, [sum])
+                  reduce   aggregate
                   write    materialized (STRING, LONG)
                   retain   step 1
                 step 3: join (iteration 1 of at most 2)
@@ -628,13 +628,13 @@ class PlanningRulesTest {
         assertThat(allIterations(definition)).isEqualTo("""
                 step 1: sum
                   map      files text [a] > emit
-                  shuffle  hash of (STRING, LONG)
-                  reduce   sum
+                  shuffle  hash of (STRING, [sum])
+                  reduce   aggregate
                   write    materialized (STRING, LONG)
                 step 2: sum
                   map      files text [b] > emit
-                  shuffle  hash of (STRING, LONG)
-                  reduce   sum
+                  shuffle  hash of (STRING, [sum])
+                  reduce   aggregate
                   write    materialized (STRING, LONG)
                   retain   step 1
                 step 3: right side of join (iteration 1 of at most 2)

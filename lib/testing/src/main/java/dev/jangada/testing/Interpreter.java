@@ -9,7 +9,6 @@ import dev.jangada.api.text.Utf8;
 import dev.jangada.planner.graph.Node;
 import dev.jangada.planner.graph.SinkNode;
 import dev.jangada.planner.graph.SourceKind;
-import dev.jangada.planner.shuffle.Aggregator;
 import dev.jangada.planner.shuffle.Reduction;
 import dev.jangada.planner.shuffle.ShuffleSpec;
 import java.util.ArrayList;
@@ -274,9 +273,7 @@ final class Interpreter {
     }
 
     private void group(Node.Grouping grouping, LocalPipeline out) {
-        boolean counts = grouping.reduction() instanceof Reduction.Aggregate aggregate
-                && aggregate.aggregator() == Aggregator.COUNT;
-        LocalShuffle shuffle = new LocalShuffle(grouping.spec(), counts);
+        LocalShuffle shuffle = new LocalShuffle(grouping.spec());
         for (int i = 0; i < grouping.sides().size(); i++) {
             int side = i;
             each(

@@ -25,13 +25,11 @@ final class LocalShuffle {
     private static final int PARTITIONS = 3;
 
     private final ShuffleSpec spec;
-    private final boolean counts;
     private List<EncodedPair> pairs = new ArrayList<>();
 
-    /** Creates a shuffle. If {@code counts} is true, every value is replaced by 1. */
-    LocalShuffle(ShuffleSpec spec, boolean counts) {
+    /** Creates a shuffle. */
+    LocalShuffle(ShuffleSpec spec) {
         this.spec = spec;
-        this.counts = counts;
     }
 
     /** An encoded key and value. */
@@ -189,8 +187,7 @@ final class LocalShuffle {
         @Override
         public void emit(Object key, Object value) {
             attempt.checkUse();
-            Object travelling = counts ? (Object) 1L : value;
-            pairs.add(new EncodedPair(encode(spec.keyType(), key), encode(spec.valueType(), travelling)));
+            pairs.add(new EncodedPair(encode(spec.keyType(), key), encode(spec.valueType(), value)));
         }
 
         @Override

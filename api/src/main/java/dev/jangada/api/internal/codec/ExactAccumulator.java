@@ -29,6 +29,12 @@ public final class ExactAccumulator {
     private static final int NOT_FINITE = 0x7ff;
     private static final int MIN_EXPONENT = -1074;
 
+    /** With smaller exponents, the remainder of a division neither overflows nor underflows. */
+    private static final int SAFE_EXPONENT = 800;
+
+    /** Far above the relative error of two roundings. */
+    private static final double MARGIN = 1e-9;
+
     private final long[] digits = new long[DIGITS];
     /** Only digits from {@link #low}, inclusive, to {@link #high}, exclusive, can be nonzero. */
     private int low = DIGITS;
@@ -89,16 +95,22 @@ public final class ExactAccumulator {
         if (terms.length == 0 || !Double.isFinite(terms[0])) {
             return round(terms) / divisor;
         }
+        if (terms.length <= 2
+                && Math.abs(Math.getExponent(terms[0])) < SAFE_EXPONENT
+                && divisor > 0
+                && divisor < HIDDEN_BIT) {
+            double quotient = terms[0] / divisor;
+            double rest =
+                    (Math.fma(-quotient, (double) divisor, terms[0]) + (terms.length == 2 ? terms[1] : 0)) / divisor;
+            if (quotient + rest * (1 - MARGIN) == quotient + rest * (1 + MARGIN)) { // The result is not close to a tie.
+                return quotient + rest;
+            }
+        }
         BigDecimal sum = BigDecimal.ZERO;
         for (double term : terms) {
             sum = sum.add(new BigDecimal(term));
         }
         return sum.divide(BigDecimal.valueOf(divisor), MathContext.DECIMAL128).doubleValue();
-    }
-
-    /** Adds a number that {@link OrderedNumbers#writeDouble} has encoded. */
-    public void addEncoded(byte[] bytes, int offset) {
-        add(OrderedNumbers.readDouble(bytes, offset));
     }
 
     /** Returns the sum, rounded to the nearest {@code double}, with ties to even. */

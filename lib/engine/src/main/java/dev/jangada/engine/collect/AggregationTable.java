@@ -4,13 +4,13 @@ import dev.jangada.api.internal.KeyBytes;
 import dev.jangada.api.text.ByteSink;
 import dev.jangada.engine.run.RunWriter;
 import dev.jangada.engine.task.TaskException;
-import dev.jangada.planner.shuffle.Aggregator;
-import dev.jangada.planner.shuffle.FixedAggregate;
+import dev.jangada.engine.task.UserCodeException;
+import dev.jangada.planner.aggregate.GroupStates;
 import java.io.IOException;
 import java.util.Arrays;
 
 /**
- * An open-addressing hash table that holds one {@link FixedAggregate} state for each key, without allocating objects. Keys of up
+ * An open-addressing hash table that holds the {@link GroupStates state} of each key, without allocating objects. Keys of up
  * to 15 bytes are stored in the entry, so a lookup costs one cache miss. Longer keys are stored in an arena. Pairs are
  * inserted in batches, so that their cache misses overlap. Owned by one thread.
  *
@@ -38,44 +38,26 @@ final class AggregationTable implements SortKeys {
 
     private static final int CACHE_LINE = 64;
 
-    private static final int BATCH = 1 << 8;
+    private static final int BATCH = GroupStates.BATCH;
     /** The number of entries that are prefetched together while the table is written in key order. */
     private static final int AHEAD = 1 << 5;
 
     private static final int SMALLEST = 4 * BATCH;
-    /** Chosen so that {@code LARGE * BATCH + MAX_REACH} does not overflow. */
-    private static final long LARGE = 1L << 52;
+    /** A batch is full once its long keys exceed this size. */
+    private static final int MAX_BATCH_BYTES = 1 << 20;
 
-    private static final long MAX_REACH = 1L << 61;
     private static final int SMALLEST_ARENA = 1 << 10;
     /** At least {@code capacity >> FREE_SHIFT} entries, a quarter, stay free. */
     private static final int FREE_SHIFT = 2;
     /** Memory for each key in addition to its entry: the partition number and the sort's scratch space. */
     private static final int BYTES_PER_KEY = Integer.BYTES + PartitionOrder.BYTES_PER_ID;
 
-    /** For aggregates that always take another value. */
-    static final Overflow NO_OVERFLOW = (key, keyOffset, keyLength, value, valueOffset, valueLength) -> {
-        throw new IllegalStateException("the aggregate refused a value");
-    };
-
     private static final long MIX_1 = 0x9E3779B97F4A7C15L; // 2^64 / golden ratio
     private static final long MIX_2 = 0xC2B2AE3D27D4EB4FL; // the second prime of xxHash64
 
-    /** Receives a partial result that cannot take another value, as an exact sum of very different numbers. */
-    @FunctionalInterface
-    interface Overflow {
-        void add(byte[] key, int keyOffset, int keyLength, byte[] value, int valueOffset, int valueLength)
-                throws IOException, TaskException;
-    }
-
     private final PartitionOrder order = new PartitionOrder();
-    private FixedAggregate aggregate = Aggregator.SUM;
-    private Overflow overflow = NO_OVERFLOW;
     private int entryLength = STATE + 1;
-    private int valueLength = 1;
-    /** Whether the aggregate adds single longs, which has a faster path. */
-    private boolean additive = true;
-
+    private int batch = BATCH;
     private long budget;
 
     private long[] entries = new long[SMALLEST * entryLength];
@@ -90,18 +72,16 @@ final class AggregationTable implements SortKeys {
 
     private final long[] firsts = new long[BATCH];
     private final long[] seconds = new long[BATCH];
-    private long[] values = new long[BATCH];
     private final int[] places = new int[BATCH];
     private final int[] displaced = new int[BATCH];
     private int waiting;
-    private final LongKeyBatch longKeys = new LongKeyBatch(BATCH);
-    private long[] longKeyValues = new long[BATCH];
+    /** The long keys of the batch, and where that of each row starts and ends. */
+    private ByteSink longKeys = new ByteSink(SMALLEST_ARENA);
+
+    private final int[] starts = new int[BATCH];
+    private final int[] ends = new int[BATCH];
     private final byte[] inline = new byte[2 * Long.BYTES];
     private final ByteSink encoded = new ByteSink(64);
-    /** The bitwise OR of the magnitudes of the batched values. It bounds each of them. */
-    private long bits;
-    /** An upper bound on the magnitude of every sum, or {@code Long.MAX_VALUE} once additions need overflow checks. */
-    private long reach;
     /** Assigned so that the JIT compiler does not remove the prefetching loads. */
     @SuppressWarnings("UnusedVariable")
     private long touched;
@@ -110,15 +90,10 @@ final class AggregationTable implements SortKeys {
      * Empties the table for another attempt. The arrays are kept only if they fit the new budget and were reasonably
      * full, because scanning a large, sparse table is slow.
      */
-    void reset(FixedAggregate newAggregate, Overflow newOverflow, int partitions, long newBudget) {
-        aggregate = newAggregate;
-        overflow = newOverflow;
-        additive = aggregate == Aggregator.SUM || aggregate == Aggregator.COUNT;
-        valueLength = aggregate.valueLength();
-        values = new long[BATCH * valueLength];
-        longKeyValues = new long[BATCH * valueLength];
-        boolean hasOtherEntries = entryLength != STATE + aggregate.stateLength();
-        entryLength = STATE + aggregate.stateLength();
+    void reset(GroupStates states, int partitions, long newBudget) {
+        boolean hasOtherEntries = entryLength != STATE + states.width();
+        entryLength = STATE + states.width();
+        batch = states.batch();
         budget = Math.min(newBudget, 1 << 30);
         order.reset(partitions);
         if (hasOtherEntries || bytes(capacity()) > budget || Math.max(size, cleared) < capacity() >> 4) {
@@ -129,11 +104,6 @@ final class AggregationTable implements SortKeys {
             order.shrink();
         }
         clear();
-    }
-
-    /** Drops the references to an attempt, and thus to the classes of its job. */
-    void detach() {
-        overflow = NO_OVERFLOW;
     }
 
     private int capacity() {
@@ -147,7 +117,7 @@ final class AggregationTable implements SortKeys {
                 + (capacity - (capacity >> FREE_SHIFT)) * BYTES_PER_KEY;
     }
 
-    /** Returns the number of distinct keys. Valid only after {@link #flush()}. */
+    /** Returns the number of distinct keys. Valid only after {@link #flush}. */
     int size() {
         return size;
     }
@@ -161,71 +131,57 @@ final class AggregationTable implements SortKeys {
         arenaLength = 0;
         waiting = 0;
         longKeys.clear();
-        bits = 0;
-        reach = 0;
     }
 
-    /** Adds a pair. Returns false if the table must be spilled and cleared before the next pair is added. */
-    boolean add(byte[] key, int offset, int length, long value) throws IOException, TaskException {
+    /** Returns the row of the batch that the next key gets. Its values must be staged before the key is added. */
+    int nextRow() {
+        return waiting;
+    }
+
+    /** Adds a key to the batch. Returns whether the batch has room for another key, and need not be {@link #flush flushed}. */
+    boolean add(byte[] bytes, int offset, int length) {
+        int row = waiting++;
         if (length > INLINE) {
-            longKeyValues[longKeys.count()] = value;
-            return !longKeys.add(key, offset, length) || flush();
+            return addLongKey(row, bytes, offset, length);
         }
-        values[waiting] = value;
-        bits |= value ^ (value >> (Long.SIZE - 1));
-        return addShortKey(key, offset, length) || flush();
-    }
-
-    /** Like the other {@code add}, for an encoded value of the length that the aggregate expects. */
-    boolean add(byte[] key, int offset, int length, byte[] value, int valueOffset) throws IOException, TaskException {
-        if (valueLength == 1) {
-            return add(key, offset, length, KeyBytes.fullWord(value, valueOffset) ^ Long.MIN_VALUE);
-        }
-        boolean isLong = length > INLINE;
-        long[] batch = isLong ? longKeyValues : values;
-        int at = (isLong ? longKeys.count() : waiting) * valueLength;
-        for (int i = 0; i < valueLength; i++) {
-            batch[at + i] = KeyBytes.fullWord(value, valueOffset + i * Long.BYTES) ^ Long.MIN_VALUE;
-        }
-        return (isLong ? !longKeys.add(key, offset, length) : addShortKey(key, offset, length)) || flush();
-    }
-
-    /** Returns whether the batch has room for another key. */
-    private boolean addShortKey(byte[] bytes, int offset, int length) {
-        int place = waiting++;
         long second;
         if (offset + 2 * Long.BYTES <= bytes.length) {
             int head = Math.min(length, Long.BYTES);
-            firsts[place] = KeyBytes.fullWord(bytes, offset) & KeyBytes.mask(head);
+            firsts[row] = KeyBytes.fullWord(bytes, offset) & KeyBytes.mask(head);
             second = KeyBytes.fullWord(bytes, offset + Long.BYTES) & KeyBytes.mask(length - head);
         } else {
-            firsts[place] = KeyBytes.word(bytes, offset, length);
+            firsts[row] = KeyBytes.word(bytes, offset, length);
             second = KeyBytes.word(bytes, offset + Long.BYTES, length - Long.BYTES);
         }
-        seconds[place] = second | (length + 1);
-        return waiting < BATCH;
+        seconds[row] = second | (length + 1);
+        return waiting < batch;
+    }
+
+    /** The row gets the arena offset 0, which no entry has. */
+    private boolean addLongKey(int row, byte[] bytes, int offset, int length) {
+        firsts[row] = KeyBytes.fullWord(bytes, offset);
+        seconds[row] = KeyBytes.hash(bytes, offset, length) << HASH_SHIFT | LONG_KEY;
+        starts[row] = longKeys.length();
+        longKeys.write(bytes, offset, length);
+        ends[row] = longKeys.length();
+        return waiting < batch && longKeys.length() < MAX_BATCH_BYTES;
     }
 
     /**
-     * Inserts the batched pairs. Returns false if the table must be spilled and cleared.
+     * Finds the group of each row, and updates its state. Returns false if the table must be spilled and cleared.
      *
-     * @throws ArithmeticException if a sum overflows
+     * @throws Exception if a user's aggregate throws it
      */
-    boolean flush() throws IOException, TaskException {
-        if (longKeys.count() > 0) {
-            addLongKeys();
-        }
+    boolean flush(GroupStates states) throws Exception {
         findPlaces();
-        if (additive && staysInRange()) {
-            addWaiting();
-        } else {
-            for (int i = 0; i < waiting; i++) {
-                probe(i);
-            }
-        }
+        findGroups();
+        states.update(entries, places, STATE, waiting);
         waiting = 0;
-        bits = 0;
-        return hasRoom();
+        if (longKeys.length() > 2 * MAX_BATCH_BYTES) {
+            longKeys = new ByteSink(SMALLEST_ARENA); // Do not retain the memory of a huge key.
+        }
+        longKeys.clear();
+        return hasRoom(states.objectBytes());
     }
 
     /**
@@ -246,110 +202,58 @@ final class AggregationTable implements SortKeys {
     }
 
     /**
-     * Returns whether the batch is certain not to overflow any sum. Checking each addition made counting 10% slower,
-     * and scanning the batched values made it 2% slower.
+     * Moves the place of each row to its entry. Most keys are in their home slot, but a branch on that is unpredictable. A first
+     * pass without branches therefore queues the others.
      */
-    private boolean staysInRange() {
-        reach = bits < LARGE && reach < MAX_REACH ? reach + (bits + 1) * BATCH : Long.MAX_VALUE;
-        return reach != Long.MAX_VALUE;
-    }
-
-    /**
-     * Adds the batch in two passes. Most pairs match the entry in their home slot, but a branch on that is
-     * unpredictable. The first pass is therefore branch-free: a pair that does not match adds zero and is queued for
-     * the second pass.
-     */
-    private void addWaiting() throws IOException, TaskException {
+    private void findGroups() {
         long[] table = entries;
-        int[] at = places;
-        long[] first = firsts;
-        long[] second = seconds;
-        long[] value = values;
-        int[] noted = displaced;
         int count = waiting;
         int left = 0;
         for (int i = 0; i < count; i++) {
-            int entry = at[i];
-            long difference = (table[entry] ^ first[i]) | (table[entry + 1] ^ second[i]);
-            long onesIfOther = (difference | -difference) >> (Long.SIZE - 1);
-            table[entry + STATE] += value[i] & ~onesIfOther;
-            noted[left] = i;
-            left -= (int) onesIfOther;
+            long difference = (table[places[i]] ^ firsts[i]) | (table[places[i] + 1] ^ seconds[i]);
+            displaced[left] = i;
+            left += (int) ((difference | -difference) >>> (Long.SIZE - 1));
+        }
+        if (longKeys.length() > 0) {
+            long sum = 0;
+            for (int i = 0; i < count; i++) {
+                sum += touchLongKey(table[places[i] + 1]);
+            }
+            touched = sum;
         }
         for (int k = 0; k < left; k++) {
-            probe(noted[k]);
+            places[displaced[k]] = probe(displaced[k]);
         }
     }
 
-    /** Adds one pair of the batch. */
-    private void probe(int index) throws IOException, TaskException {
-        int entry = places[index];
-        long first = firsts[index];
-        long second = seconds[index];
-        while (entries[entry] != first || entries[entry + 1] != second) {
-            if (entries[entry + 1] == 0) {
-                insert(entry, first, second, values, index);
-                return;
+    /** Returns the entry for the key of a row, and inserts it if necessary. */
+    private int probe(int row) {
+        long first = firsts[row];
+        long second = seconds[row];
+        for (int entry = places[row]; ; entry = next(entry)) {
+            long found = entries[entry + 1];
+            if (entries[entry] == first && (found == second || (isLong(second) && isLongKey(found, row)))) {
+                return entry;
+            } else if (found == 0) {
+                entries[entry] = first;
+                entries[entry + 1] = isLong(second)
+                        ? second | (long) append(longKeys.bytes(), starts[row], ends[row] - starts[row]) << Byte.SIZE
+                        : second;
+                size++;
+                return entry;
             }
-            entry = next(entry);
-        }
-        update(entry, values, index);
-    }
-
-    private void update(int entry, long[] batch, int index) throws IOException, TaskException {
-        if (!aggregate.add(entries, entry + STATE, batch, index * valueLength)) {
-            int id = entry / entryLength;
-            encode(id);
-            overflow.add(keyArray(id), keyOffset(id), length(id), encoded.bytes(), 0, encoded.length());
-            aggregate.begin(entries, entry + STATE, batch, index * valueLength);
         }
     }
 
-    private void encode(int id) {
-        encoded.clear();
-        aggregate.encode(entries, id * entryLength + STATE, encoded);
-    }
-
-    /** Inserts the batched long keys, after a first pass that prefetches their entries. */
-    private void addLongKeys() throws IOException, TaskException {
-        long sum = 0;
-        for (int i = 0; i < longKeys.count(); i++) {
-            sum += entries[entryOf(longKeys.hash(i))];
-        }
-        touched = sum;
-        for (int i = 0; i < longKeys.count(); i++) {
-            addLongKey(longKeys.bytes(), longKeys.offset(i), longKeys.length(i), longKeys.hash(i), i);
-        }
-        longKeys.clear();
-    }
-
-    private void addLongKey(byte[] bytes, int offset, int length, long hash, int index)
-            throws IOException, TaskException {
-        long first = KeyBytes.fullWord(bytes, offset);
-        long tag = hash << HASH_SHIFT;
-        int entry = entryOf(hash);
-        while (entries[entry] != first || !isLongKey(entry, tag, bytes, offset, length)) {
-            if (entries[entry + 1] == 0) {
-                insert(
-                        entry,
-                        first,
-                        tag | (long) append(bytes, offset, length) << Byte.SIZE | LONG_KEY,
-                        longKeyValues,
-                        index);
-                return;
-            }
-            entry = next(entry);
-        }
-        update(entry, longKeyValues, index);
-    }
-
-    private boolean isLongKey(int entry, long tag, byte[] bytes, int offset, int length) {
-        long second = entries[entry + 1];
+    private boolean isLongKey(long second, int row) {
         int at = arenaOffset(second);
-        return isLong(second)
-                && (second ^ tag) >>> HASH_SHIFT == 0
-                && arenaKeyLength(second) == length
-                && Arrays.equals(arena, at, at + length, bytes, offset, offset + length);
+        return withoutOffset(second) == seconds[row]
+                && arenaKeyLength(second) == ends[row] - starts[row]
+                && KeyBytes.areEqual(arena, at, longKeys.bytes(), starts[row], ends[row] - starts[row]);
+    }
+
+    private static long withoutOffset(long second) {
+        return isLong(second) ? second ^ (long) arenaOffset(second) << Byte.SIZE : second;
     }
 
     private static long hash(long first, long second) {
@@ -394,20 +298,13 @@ final class AggregationTable implements SortKeys {
         return at;
     }
 
-    private void insert(int entry, long first, long second, long[] batch, int index) {
-        entries[entry] = first;
-        entries[entry + 1] = second;
-        aggregate.begin(entries, entry + STATE, batch, index * valueLength);
-        size++;
-    }
-
-    /** Returns whether a full batch of short keys and one of long keys fit. Grows the table if the budget allows. */
-    private boolean hasRoom() {
+    /** Returns whether another batch fits beside the objects of the states. Grows the table if the budget allows. */
+    private boolean hasRoom(long objectBytes) {
         int capacity = capacity();
-        if (size + 2 * BATCH < capacity - (capacity >> FREE_SHIFT)) {
-            return bytes(capacity) <= budget || arenaLength <= budget / 2;
+        if (size + BATCH < capacity - (capacity >> FREE_SHIFT)) {
+            return bytes(capacity) + objectBytes <= budget || arenaLength + objectBytes <= budget / 2;
         }
-        if (bytes(2L * capacity) > budget) {
+        if (bytes(2L * capacity) + objectBytes > budget) {
             return false;
         }
         grow();
@@ -421,8 +318,7 @@ final class AggregationTable implements SortKeys {
         for (int from = 0; from < old.length; from += entryLength) {
             long second = old[from + 1];
             if (second != 0) {
-                long hash = isLong(second) ? second >>> HASH_SHIFT : hash(old[from], second);
-                int entry = entryOf(hash);
+                int entry = entryOf(hash(old[from], withoutOffset(second)));
                 while (entries[entry + 1] != 0) {
                     entry = next(entry);
                 }
@@ -439,7 +335,7 @@ final class AggregationTable implements SortKeys {
     }
 
     /** Sorts the table and writes all partitions to a run file. The table must be cleared afterwards. */
-    void writeTo(RunWriter out, KeyPartitioner partitioner) throws IOException, TaskException {
+    void writeTo(RunWriter out, KeyPartitioner partitioner, GroupStates states) throws IOException, TaskException {
         moveTogether();
         if (partitionOf.length < size) {
             partitionOf = new int[capacity()];
@@ -458,10 +354,19 @@ final class AggregationTable implements SortKeys {
                     touched = touchLongKeys(order, i, Math.min(i + AHEAD, end));
                 }
                 int id = order.id(i);
-                encode(id);
+                encode(id, states);
                 out.append(keyArray(id), keyOffset(id), length(id), encoded.bytes(), 0, encoded.length());
             }
             out.endPartition();
+        }
+    }
+
+    private void encode(int id, GroupStates states) throws TaskException {
+        encoded.clear();
+        try {
+            states.write(entries, id * entryLength + STATE, encoded);
+        } catch (Throwable e) {
+            throw UserCodeException.of("the reduce function failed for a key", e);
         }
     }
 

@@ -1,6 +1,6 @@
 package dev.jangada.engine.collect;
 
-import dev.jangada.planner.shuffle.FixedAggregate;
+import dev.jangada.planner.aggregate.GroupStates;
 import java.lang.ref.SoftReference;
 import org.jspecify.annotations.Nullable;
 
@@ -35,17 +35,16 @@ final class BufferPool {
     }
 
     /** Returns an empty aggregation table. The caller owns it until it is released. */
-    AggregationTable takeTable(
-            FixedAggregate aggregate, AggregationTable.Overflow overflow, int partitions, long budget) {
+    AggregationTable takeTable(GroupStates states, int partitions, long budget) {
         AggregationTable cached = table == null ? null : table.get();
         table = null;
         AggregationTable taken = cached == null ? new AggregationTable() : cached;
-        taken.reset(aggregate, overflow, partitions, budget);
+        taken.reset(states, partitions, budget);
         return taken;
     }
 
     void release(AggregationTable given) {
-        given.detach();
+
         table = new SoftReference<>(given);
     }
 }

@@ -3,7 +3,6 @@ package dev.jangada.engine.collect;
 import dev.jangada.api.function.Collector;
 import dev.jangada.api.function.CombineFunction;
 import dev.jangada.api.function.TaskContext;
-import dev.jangada.api.internal.KeyBytes;
 import dev.jangada.api.text.ByteSink;
 import dev.jangada.api.type.Type;
 import dev.jangada.engine.run.GroupCursor;
@@ -18,8 +17,6 @@ import dev.jangada.engine.task.UserCodeException;
 import dev.jangada.engine.user.KeyText;
 import dev.jangada.engine.user.TypedValues;
 import dev.jangada.engine.user.UnlocatedTaskContext;
-import dev.jangada.planner.shuffle.Aggregator;
-import dev.jangada.planner.shuffle.Reduction;
 import dev.jangada.planner.shuffle.Shuffle;
 import dev.jangada.planner.shuffle.ShuffleSpec;
 import java.io.IOException;
@@ -37,13 +34,10 @@ public final class Combiners {
     }
 
     /**
-     * Returns the combiner for a built-in aggregate or a combine function, or a plain copy if the shuffle has neither.
+     * Returns the combiner of a shuffle, or a plain copy if it has none.
      */
     public static Combiner of(Shuffle shuffle, CounterTally tally, CancellationCheck cancellation) {
         ShuffleSpec spec = shuffle.spec();
-        if (shuffle.reduction() instanceof Reduction.Aggregate aggregate) {
-            return new Aggregated(spec.keyType(), aggregate.aggregator(), tally, cancellation);
-        }
         return spec.combiner()
                 .<Combiner>map(function -> new ByFunction(spec, function, tally, cancellation))
                 .orElseGet(() -> new Unchanged(cancellation));
@@ -59,36 +53,6 @@ public final class Combiners {
                     cancellation.check();
                 }
             }
-        }
-    }
-
-    private record Aggregated(
-            Type<Object> keyType, Aggregator aggregator, CounterTally tally, CancellationCheck cancellation)
-            implements Combiner {
-        @Override
-        public void copy(RecordCursor sorted, RunWriter out) throws IOException, TaskException {
-            GroupCursor groups = new GroupCursor(sorted);
-            byte[] encoded = new byte[Long.BYTES];
-            long in = 0;
-            long keys = 0;
-            while (groups.nextGroup()) {
-                groups.nextValue();
-                long value = LongValues.decode(groups.record());
-                in++;
-                while (groups.nextValue()) {
-                    value = LongValues.merge(aggregator, value, groups, keyType);
-                    if ((++in & CHECK_MASK) == 0) {
-                        cancellation.check();
-                    }
-                }
-                KeyBytes.putWord(encoded, 0, value ^ Long.MIN_VALUE);
-                out.append(groups.key(), 0, groups.keyLength(), encoded, 0, Long.BYTES);
-                if ((++keys & CHECK_MASK) == 0) {
-                    cancellation.check();
-                }
-            }
-            tally.add(Counter.COMBINE_INPUT_RECORDS, in);
-            tally.add(Counter.COMBINE_OUTPUT_RECORDS, keys);
         }
     }
 

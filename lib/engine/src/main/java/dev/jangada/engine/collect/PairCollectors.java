@@ -1,29 +1,33 @@
 package dev.jangada.engine.collect;
 
+import dev.jangada.api.type.Type;
 import dev.jangada.engine.task.CounterTally;
 import dev.jangada.engine.task.TaskEnvironment;
 import dev.jangada.engine.user.PairEmitter;
-import dev.jangada.planner.shuffle.Aggregator;
+import dev.jangada.planner.aggregate.Aggregation;
 import dev.jangada.planner.shuffle.Reduction;
 import dev.jangada.planner.shuffle.Shuffle;
-import dev.jangada.planner.shuffle.SumType;
 
 /**
- * Chooses the {@link PairCollector} for a shuffle: a hash table for aggregates and sums, and a sort buffer otherwise.
+ * Chooses the {@link PairCollector} for a shuffle: a hash table for aggregates, and a sort buffer otherwise.
  */
 public final class PairCollectors {
     private PairCollectors() {}
 
     /** Returns the encoding in which the shuffle's collector expects pairs. */
     public static PairEmitter.PairEncoding encoding(Shuffle shuffle) {
-        PairEmitter.ValueMode mode = PairEmitter.ValueMode.ENCODED;
-        if (shuffle.reduction() instanceof Reduction.Aggregate aggregate) {
-            mode = aggregate.aggregator() == Aggregator.COUNT
-                    ? PairEmitter.ValueMode.COUNT
-                    : PairEmitter.ValueMode.NUMBER;
+        Type<Object> keys = shuffle.spec().keyType();
+        if (!(shuffle.reduction() instanceof Reduction.Aggregate aggregate)) {
+            return new PairEmitter.PairEncoding(keys, shuffle.spec().valueType());
         }
+        Aggregation aggregation = aggregate.aggregation();
+        PairEmitter.ValueMode numbers =
+                aggregation.ignoresValues() ? PairEmitter.ValueMode.COUNT : PairEmitter.ValueMode.NUMBER;
         return new PairEmitter.PairEncoding(
-                shuffle.spec().keyType(), shuffle.spec().valueType(), mode);
+                keys,
+                aggregate.values(),
+                aggregation.takesLongs() ? numbers : PairEmitter.ValueMode.OBJECT,
+                aggregation.size() * Long.BYTES);
     }
 
     /** Creates a collector within the memory budget of the environment. */
@@ -31,16 +35,12 @@ public final class PairCollectors {
             Shuffle shuffle, int partitions, KeyRanges ranges, TaskEnvironment environment, CounterTally tally) {
         long budget = Math.max(environment.memoryBytes(), TaskEnvironment.MIN_MEMORY);
         KeyPartitioner partitioner = KeyPartitioner.of(shuffle.spec(), partitions, ranges);
+        if (shuffle.reduction() instanceof Reduction.Aggregate) {
+            return new AggregatingCollector(
+                    shuffle, partitioner, budget, environment.workDirectory(), environment.cancellation(), tally);
+        }
         Combiner combiner = Combiners.of(shuffle, tally, environment.cancellation());
         Spills spills = new Spills(environment.workDirectory(), partitions, combiner, tally);
-        if (shuffle.reduction() instanceof Reduction.Aggregate aggregate) {
-            return new AggregatingCollector(aggregate.aggregator(), partitioner, budget, spills, tally);
-        }
-        if ((Object) shuffle.spec().valueType() instanceof SumType sums) {
-            PairCollector others = new SortingCollector(partitioner, budget / 4, combiner, spills);
-            return new AggregatingCollector(
-                    sums.compactSums(), partitioner, budget - budget / 4, others, spills, tally);
-        }
         return new SortingCollector(partitioner, budget, combiner, spills);
     }
 }

@@ -7,7 +7,6 @@ import dev.jangada.planner.join.Join;
 import dev.jangada.planner.shuffle.Reduction;
 import dev.jangada.planner.shuffle.Shuffle;
 import dev.jangada.planner.shuffle.ShuffleSpec;
-import dev.jangada.planner.shuffle.SumType;
 import java.util.Comparator;
 import java.util.Map;
 import java.util.TreeMap;
@@ -53,9 +52,9 @@ public record ShuffleMeasure(long bytes, Map<Integer, Long> hotPartitions) {
     /** Built-in combiners leave the same number of records however often they run. A user's combiner need not. */
     private static long bytes(Shuffle shuffle, PairEmitter emitted, RunFile run) {
         long combined = run.records() * (emitted.bytes() / Math.max(1, emitted.records()));
-        if (shuffle.reduction() instanceof Reduction.Aggregate
-                || (Object) shuffle.spec().valueType() instanceof SumType) {
-            return combined;
+        if (shuffle.reduction() instanceof Reduction.Aggregate aggregate) {
+            // The state of a user's function may be large. Its task writes the same bytes with any amount of memory.
+            return aggregate.aggregation().isExact() ? combined : Math.max(combined, run.bytes());
         }
         boolean isBuiltIn = shuffle.spec()
                 .combiner()

@@ -73,6 +73,11 @@ public final class SortingCollector implements PairCollector {
 
     @Override
     public RunFile finish(Path target) throws IOException, TaskException {
+        return finish(target, combiner);
+    }
+
+    /** Like {@link #finish(Path)}, with another combiner for the last merge of the spills. */
+    RunFile finish(Path target, Combiner last) throws IOException, TaskException {
         if (spills.isEmpty()) {
             return spills.write(target, this::writeBuffer);
         }
@@ -80,7 +85,7 @@ public final class SortingCollector implements PairCollector {
             spills.add(this::writeBuffer);
             buffer.clear();
         }
-        return spills.mergeInto(target);
+        return spills.mergeInto(target, last);
     }
 
     @Override

@@ -92,13 +92,13 @@ public final class Spills {
         return Math.min(Math.min(MERGE_WIDTH, left), tooMany + 1);
     }
 
-    /** Merges all spills into one run file and deletes them. There must be at least one spill. */
-    public RunFile mergeInto(Path target) throws IOException, TaskException {
+    /** Merges all spills into one run file and deletes them. There must be at least one spill. The last merge uses {@code last}. */
+    public RunFile mergeInto(Path target, Combiner last) throws IOException, TaskException {
         while (runs.size() > MERGE_WIDTH) {
             for (int at = 0; at < runs.size(); at++) {
                 List<RunFile> next = runs.subList(at, at + nextMerge(at, runs.size() - at));
                 if (next.size() > 1) {
-                    RunFile merged = merge(next, nextSpill());
+                    RunFile merged = merge(next, nextSpill(), combiner);
                     next.clear();
                     runs.add(at, merged);
                 }
@@ -107,15 +107,15 @@ public final class Spills {
         if (runs.size() == 1) {
             return RunFile.move(runs.remove(0), target);
         }
-        RunFile merged = merge(runs, target);
+        RunFile merged = merge(runs, target, last);
         runs.clear();
         return merged;
     }
 
-    private RunFile merge(List<RunFile> some, Path target) throws IOException, TaskException {
+    private RunFile merge(List<RunFile> some, Path target, Combiner chosen) throws IOException, TaskException {
         RunFile merged = write(target, out -> {
             for (int partition = 0; partition < partitions; partition++) {
-                mergePartition(some, partition, out);
+                mergePartition(some, partition, out, chosen);
                 out.endPartition();
             }
         });
@@ -125,7 +125,8 @@ public final class Spills {
         return merged;
     }
 
-    private void mergePartition(List<RunFile> some, int partition, RunWriter out) throws IOException, TaskException {
+    private void mergePartition(List<RunFile> some, int partition, RunWriter out, Combiner chosen)
+            throws IOException, TaskException {
         List<SegmentReader> readers = new ArrayList<>();
         try {
             for (RunFile run : some) {
@@ -133,7 +134,7 @@ public final class Spills {
                     readers.add(SegmentReader.ofPartition(run, partition));
                 }
             }
-            combiner.copy(comparator.merge(readers), out);
+            chosen.copy(comparator.merge(readers), out);
         } finally {
             SegmentReader.closeAll(readers);
         }

@@ -70,7 +70,9 @@ public final class SplitSizing {
         Optional<Reduction> reduction = plan.isMapOnly() && plan.sink() instanceof StepSink.ShuffleOutput sorted
                 ? Optional.of(sorted.shuffle().reduction())
                 : plan.reduction();
-        boolean keepsNoPairs = reduction.isEmpty() || reduction.get() instanceof Reduction.Aggregate;
+        boolean keepsNoPairs = reduction.isEmpty()
+                || (reduction.get() instanceof Reduction.Aggregate aggregate
+                        && aggregate.aggregation().isExact());
         return keepsNoPairs ? TASK_BYTES : SORTED_TASK_BYTES;
     }
 

@@ -13,12 +13,6 @@ public final class JobContractException extends TaskException {
         super(message, null);
     }
 
-    /** Returns the exception for a sum that overflows. {@code key} describes the key in the message. */
-    public static JobContractException sumTooLarge(String key) {
-        return new JobContractException("the sum of " + key + " overflows a long, whose range is " + Long.MIN_VALUE
-                + " to " + Long.MAX_VALUE + ": add smaller numbers, or use reduce(...) with another type");
-    }
-
     @Override
     public boolean retryable() {
         return false;

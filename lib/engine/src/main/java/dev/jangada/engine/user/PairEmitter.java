@@ -8,6 +8,10 @@ import dev.jangada.api.type.Type;
 import dev.jangada.engine.task.CancellationCheck;
 import dev.jangada.engine.task.FailureLatch;
 import dev.jangada.engine.task.TaskException;
+import dev.jangada.planner.transform.Erasure;
+import dev.jangada.planner.transform.LazyType;
+import dev.jangada.planner.transform.PairObjectEmitter;
+import dev.jangada.planner.transform.Throwables;
 import java.io.IOException;
 import org.jspecify.annotations.Nullable;
 
@@ -18,10 +22,14 @@ public sealed class PairEmitter implements Emitter<Object, Object> permits TextC
 
     private final Type<Object> keyType;
     private final Type<Object> valueType;
+    private final LazyType declared;
     private final boolean textKey;
     private final boolean viewKey;
     private final boolean viewValue;
     private final boolean longValue;
+
+    private final int objectBytes;
+
     private final ValueMode mode;
     private final PairConsumer consumer;
     private final TaskContext context;
@@ -38,6 +46,8 @@ public sealed class PairEmitter implements Emitter<Object, Object> permits TextC
         ENCODED,
         /** Values are passed as primitive longs. */
         NUMBER,
+        /** Values are passed as objects, to an aggregation. */
+        OBJECT,
         /** Values are ignored, and each pair counts as 1. */
         COUNT
     }
@@ -50,6 +60,11 @@ public sealed class PairEmitter implements Emitter<Object, Object> permits TextC
 
         /** Receives a pair whose value is a {@link Type#LONG}. */
         void addLong(byte[] key, int keyOffset, int keyLength, long value) throws IOException, TaskException;
+
+        /** Receives a pair in the mode {@link ValueMode#OBJECT}. It passes on the exceptions of user functions. By default it ignores the value, as a sample of keys does. */
+        default void addValue(byte[] key, int keyOffset, int keyLength, Object value) throws Exception {
+            addLong(key, keyOffset, keyLength, 0);
+        }
     }
 
     /**
@@ -58,8 +73,14 @@ public sealed class PairEmitter implements Emitter<Object, Object> permits TextC
      * @param keyType the declared key type
      * @param valueType the declared value type
      * @param mode how values are passed to the consumer
+     * @param objectBytes the size that a value counts as in the mode {@link ValueMode#OBJECT}
      */
-    public record PairEncoding(Type<Object> keyType, Type<Object> valueType, ValueMode mode) {}
+    public record PairEncoding(Type<Object> keyType, LazyType valueType, ValueMode mode, int objectBytes) {
+        /** Creates the encoding of pairs whose values are encoded with their type. */
+        public PairEncoding(Type<Object> keyType, Type<Object> valueType) {
+            this(keyType, LazyType.of(valueType), ValueMode.ENCODED, 0);
+        }
+    }
 
     /** Creates an emitter. Failures of the consumer are recorded in the latch. */
     public static PairEmitter of(
@@ -68,7 +89,8 @@ public sealed class PairEmitter implements Emitter<Object, Object> permits TextC
             TaskContext context,
             CancellationCheck cancellation,
             FailureLatch latch) {
-        return (Object) form.keyType() == Type.TEXT && form.mode() != ValueMode.ENCODED
+        return (Object) form.keyType() == Type.TEXT
+                        && (form.mode() == ValueMode.NUMBER || form.mode() == ValueMode.COUNT)
                 ? new TextCountEmitter(form, consumer, context, cancellation, latch)
                 : new PairEmitter(form, consumer, context, cancellation, latch);
     }
@@ -80,14 +102,16 @@ public sealed class PairEmitter implements Emitter<Object, Object> permits TextC
             CancellationCheck cancellation,
             FailureLatch latch) {
         this.keyType = form.keyType();
-        this.valueType = form.valueType();
+        this.declared = form.valueType();
+        this.valueType = form.mode() == ValueMode.ENCODED ? declared.type() : Erasure.erase(Type.LONG);
         this.mode = form.mode();
         Object key = keyType;
         Object value = valueType;
         this.viewKey = key == Type.TEXT;
         this.viewValue = value == Type.TEXT;
         this.textKey = viewKey || key == Type.STRING;
-        this.longValue = value == Type.LONG;
+        this.longValue = value == Type.LONG && mode != ValueMode.OBJECT;
+        this.objectBytes = form.objectBytes();
         this.consumer = consumer;
         this.context = context;
         this.cancellation = cancellation;
@@ -194,7 +218,9 @@ public sealed class PairEmitter implements Emitter<Object, Object> permits TextC
     }
 
     private void emitValue(byte[] key, int offset, int length, Object value) {
-        if (mode != ValueMode.ENCODED) {
+        if (mode == ValueMode.OBJECT) {
+            takeObject(key, offset, length, value);
+        } else if (mode != ValueMode.ENCODED) {
             take(key, offset, length, mode == ValueMode.COUNT ? 1 : number(value));
         } else if (viewValue && value instanceof Utf8 view) {
             takeEncoded(key, offset, length, view.bytes(), view.offset(), view.length());
@@ -210,6 +236,8 @@ public sealed class PairEmitter implements Emitter<Object, Object> permits TextC
             take(key, offset, length, 1);
         } else if (longValue) {
             take(key, offset, length, value);
+        } else if (mode == ValueMode.OBJECT) {
+            takeObject(key, offset, length, PairObjectEmitter.number(value, declared.type(), valueSink));
         } else {
             valueSink.clear();
             valueType.encodeLong(value, valueSink);
@@ -226,6 +254,19 @@ public sealed class PairEmitter implements Emitter<Object, Object> permits TextC
             throw latch.record(e);
         } catch (TaskException e) {
             throw latch.record(e);
+        }
+    }
+
+    private void takeObject(byte[] key, int offset, int length, Object value) {
+        try {
+            consumer.addValue(key, offset, length, value);
+            count((long) length + objectBytes);
+        } catch (IOException e) {
+            throw latch.record(e);
+        } catch (TaskException e) {
+            throw latch.record(e);
+        } catch (Exception e) {
+            throw Throwables.rethrow(latch.thrownByEmit(e));
         }
     }
 

@@ -8,7 +8,7 @@ import dev.jangada.engine.run.RecordCursor;
 import dev.jangada.engine.task.CancellationCheck;
 import dev.jangada.engine.task.FailureLatch;
 import dev.jangada.engine.task.TaskException;
-import dev.jangada.planner.shuffle.SumType;
+import dev.jangada.planner.aggregate.Aggregation;
 import java.io.IOException;
 import java.time.Instant;
 import java.util.Arrays;
@@ -57,7 +57,7 @@ public final class TypedValues {
     /** Returns a decoder whose results stay valid when the input array is overwritten. */
     public static Type.Decoder<Object> copyingDecoder(Type<Object> type) {
         Type.Decoder<Object> decoder = type.decoder();
-        return COPIED.contains(type) || (Object) type instanceof RecordType<?> || (Object) type instanceof SumType
+        return COPIED.contains(type) || (Object) type instanceof RecordType<?> || (Object) type instanceof Aggregation
                 ? decoder
                 : (bytes, offset, length) ->
                         decoder.decode(Arrays.copyOfRange(bytes, offset, offset + length), 0, length);

@@ -3,8 +3,11 @@ package dev.jangada.engine.collect;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.jangada.api.internal.KeyBytes;
-import dev.jangada.planner.shuffle.Aggregator;
-import java.math.BigInteger;
+import dev.jangada.api.type.Type;
+import dev.jangada.planner.aggregate.AggregateColumn;
+import dev.jangada.planner.aggregate.Aggregation;
+import dev.jangada.planner.aggregate.GroupStates;
+import dev.jangada.planner.transform.Erasure;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.Map;
@@ -14,6 +17,13 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 class AggregationTableTest {
+    private final GroupStates sums = Aggregation.ofValues(AggregateColumn.Kind.SUM, Erasure.erase(Type.LONG))
+            .newStates();
+
+    private boolean add(AggregationTable table, byte[] key, int length, long value) throws Exception {
+        sums.stage(value, table.nextRow());
+        return table.add(key, 0, length) || table.flush(sums);
+    }
 
     /** Returns keys that differ only in length, in a trailing zero, or beyond the inline bytes of an entry. */
     private static byte[] key(Random random) {
@@ -43,15 +53,15 @@ class AggregationTableTest {
         Random random = new Random(seed);
         AggregationTable table = new AggregationTable();
         for (int round = 0; round < 40; round++) {
-            table.reset(Aggregator.SUM, AggregationTable.NO_OVERFLOW, 1, 64 << 20);
+            table.reset(sums, 1, 64 << 20);
             Map<String, Long> expected = new TreeMap<>();
             for (int i = random.nextInt(30_000); i > 0; i--) {
                 byte[] key = key(random);
                 byte[] within = Arrays.copyOf(key, key.length + random.nextInt(20));
-                assertThat(table.add(within, 0, key.length, i)).isTrue();
+                assertThat(add(table, within, key.length, i)).isTrue();
                 expected.merge(text(key), (long) i, Long::sum);
             }
-            table.flush();
+            table.flush(sums);
             table.moveTogether();
             Map<String, Long> found = new TreeMap<>();
             for (int id = 0; id < table.size(); id++) {
@@ -61,52 +71,16 @@ class AggregationTableTest {
         }
     }
 
-    /** Uses values of all magnitudes and both signs, because the table checks for overflow only when it is possible. */
-    @Test
-    void sumsAreExactOrRefused() throws Exception {
-        Random random = new Random(61);
-        AggregationTable table = new AggregationTable();
-        int refused = 0;
-        for (int round = 0; round < 300; round++) {
-            table.reset(Aggregator.SUM, AggregationTable.NO_OVERFLOW, 1, 1 << 20);
-            int shift = random.nextInt(12);
-            Map<String, BigInteger> sums = new TreeMap<>();
-            boolean isBeyond = false;
-            boolean isRefused = false;
-            try {
-                for (int i = 0; i < 2_000 && !isBeyond; i++) {
-                    byte[] key = {(byte) random.nextInt(3)};
-                    long value = random.nextLong() >> (random.nextInt(50) == 0 ? shift : Math.max(shift, 10));
-                    BigInteger sum = sums.merge(text(key), BigInteger.valueOf(value), BigInteger::add);
-                    isBeyond = sum.bitLength() >= Long.SIZE;
-                    table.add(key, 0, key.length, value);
-                }
-                table.flush();
-            } catch (ArithmeticException e) {
-                isRefused = true;
-                refused++;
-            }
-            assertThat(isRefused).isEqualTo(isBeyond);
-            table.moveTogether();
-            for (int id = 0; !isRefused && id < table.size(); id++) {
-                assertThat(table.value(id))
-                        .isEqualTo(sums.getOrDefault(text(key(table, id)), BigInteger.ZERO)
-                                .longValueExact());
-            }
-        }
-        assertThat(refused).isBetween(20, 280);
-    }
-
     @Test
     void keysAreSortedByTheirBytes() throws Exception {
         Random random = new Random(5);
         AggregationTable table = new AggregationTable();
-        table.reset(Aggregator.SUM, AggregationTable.NO_OVERFLOW, 1, 1 << 20);
+        table.reset(sums, 1, 1 << 20);
         for (int i = 0; i < 500; i++) {
             byte[] key = key(random);
-            table.add(key, 0, key.length, 1);
+            add(table, key, key.length, 1);
         }
-        table.flush();
+        table.flush(sums);
         table.moveTogether();
         int[] ids = IntStream.range(0, table.size()).toArray();
         new KeySorter().sort(ids, 0, ids.length, table);
@@ -117,14 +91,14 @@ class AggregationTableTest {
     @Test
     void requestsASpillWhenItsBudgetIsExhausted() throws Exception {
         AggregationTable table = new AggregationTable();
-        table.reset(Aggregator.SUM, AggregationTable.NO_OVERFLOW, 1, 1 << 20);
+        table.reset(sums, 1, 1 << 20);
         byte[] key = new byte[Long.BYTES];
         long added = 0;
         do {
             KeyBytes.putWord(key, 0, added++);
-        } while (table.add(key, 0, key.length, 1));
+        } while (add(table, key, key.length, 1));
         assertThat(added).isBetween(4_000L, 40_000L);
         table.clear();
-        assertThat(table.add(key, 0, key.length, 1)).isTrue();
+        assertThat(add(table, key, key.length, 1)).isTrue();
     }
 }

@@ -10,30 +10,34 @@ import java.util.Optional;
 final class AccumulateStage implements AccumulatorInput {
     private final FilterFunction<Object> condition;
     private final MapFunction<Object, Object> value;
-    private final int index;
+    private final Accumulator accumulator;
+    private final NumberAccumulator.Count count;
+    private final boolean skipsMissing;
     private final AccumulatorInput next;
 
     AccumulateStage(
-            FilterFunction<Object> condition, MapFunction<Object, Object> value, int index, AccumulatorInput next) {
-        this.index = index;
-        this.next = next;
+            FilterFunction<Object> condition,
+            MapFunction<Object, Object> value,
+            Accumulator accumulator,
+            NumberAccumulator.Count count,
+            boolean skipsMissing,
+            AccumulatorInput next) {
         this.condition = condition;
         this.value = value;
+        this.accumulator = accumulator;
+        this.count = count;
+        this.skipsMissing = skipsMissing;
+        this.next = next;
     }
 
     @Override
-    public void add(Object record, Accumulator[] accumulators) throws Exception {
-        if (condition.test(record)) {
-            Accumulator accumulator = accumulators[index];
-            Object input = FunctionResults.requireNonNull("aggregate", value.map(record));
-            if (input instanceof Optional<?> maybe && !(accumulator instanceof Accumulator.UserDefined)) {
-                input = maybe.orElse(null);
-            }
-            if (input != null) {
-                accumulator.add(input);
-                accumulator.count++;
-            }
+    public void stage(Object record, int row) throws Exception {
+        Object input = condition.test(record) ? FunctionResults.requireNonNull("aggregate", value.map(record)) : null;
+        if (input instanceof Optional<?> maybe && skipsMissing) {
+            input = maybe.orElse(null);
         }
-        next.add(record, accumulators);
+        accumulator.stage(row, input);
+        count.stage(row, input);
+        next.stage(record, row);
     }
 }

@@ -1,10 +1,10 @@
 package dev.jangada.planner.aggregate;
 
-/** Feeds the aggregates of a group. */
+/** Feeds accumulators. */
 interface AccumulatorInput {
-    /** Feeds no aggregate. */
-    AccumulatorInput NONE = (record, accumulators) -> {};
+    /** Feeds no accumulator. */
+    AccumulatorInput NONE = (record, row) -> {};
 
-    /** Adds the values of a record to the accumulators of the aggregates that include that record. */
-    void add(Object record, Accumulator[] accumulators) throws Exception;
+    /** Stages the values of a record. */
+    void stage(Object record, int row) throws Exception;
 }

@@ -5,23 +5,24 @@ import dev.jangada.api.function.AggregateFunction;
 import dev.jangada.api.function.FilterFunction;
 import dev.jangada.api.function.MapFunction;
 import dev.jangada.api.internal.ErasedType;
-import dev.jangada.api.internal.codec.ExactAccumulator;
-import dev.jangada.api.text.ByteSink;
+import dev.jangada.api.text.Utf8;
+import dev.jangada.api.type.RecordType;
 import dev.jangada.api.type.Schema;
 import dev.jangada.api.type.Type;
 import dev.jangada.planner.check.AggregateCheck;
+import dev.jangada.planner.check.CheckedMerge;
 import dev.jangada.planner.transform.Erasure;
 import dev.jangada.planner.transform.LazyType;
+import dev.jangada.planner.transform.Pair;
 import dev.jangada.planner.types.Signatures;
 import java.math.BigDecimal;
-import java.math.MathContext;
 import java.time.LocalDate;
 import java.util.Locale;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
-import java.util.function.Supplier;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -31,14 +32,16 @@ import org.jspecify.annotations.Nullable;
  * @param value computes the input of the function from a record
  * @param type the type of these inputs; for a user-defined aggregate, the type of its accumulators
  * @param condition selects the records that the aggregate includes
- * @param function the user-defined aggregate, if this is one
+ * @param mayBeEmpty whether a group may have no values, because they are missing or fail the condition
+ * @param user the user's function, if this aggregate has one
  */
 public record AggregateColumn(
         Kind kind,
         MapFunction<Object, Object> value,
         Type<Object> type,
         FilterFunction<Object> condition,
-        @Nullable AggregateFunction<Object, Object, Object> function) {
+        boolean mayBeEmpty,
+        @Nullable UserFunction user) {
 
     private static final Set<Class<?>> WHOLE = Set.of(Long.class, Integer.class, Short.class, Byte.class);
     private static final Set<Class<?>> FLOATING = Set.of(Double.class, Float.class);
@@ -53,6 +56,8 @@ public record AggregateColumn(
         AVERAGE,
         MIN,
         MAX,
+        FIRST,
+        REDUCE,
         USER_DEFINED;
 
         @Override
@@ -60,6 +65,14 @@ public record AggregateColumn(
             return name().toLowerCase(Locale.ROOT).replace('_', '-');
         }
     }
+
+    /**
+     * A function of the user.
+     *
+     * @param result the class of its results
+     * @param accumulators creates an accumulator, given whether it {@link GroupStates defers}
+     */
+    record UserFunction(Class<?> result, Function<Boolean, Accumulator> accumulators) {}
 
     /** Creates an aggregate of all records. Rejects a sum or an average of values that are not numbers. */
     public static AggregateColumn of(Kind kind, MapFunction<Object, Object> value, Type<Object> declared) {
@@ -71,14 +84,46 @@ public record AggregateColumn(
         if ((kind == Kind.SUM || kind == Kind.AVERAGE) && !isNumeric(type) && !(type instanceof ErasedType)) {
             throw notNumbers(kind, type.name());
         }
-        return new AggregateColumn(kind, value, type, record -> true, null);
+        return new AggregateColumn(kind, value, type, record -> true, declared instanceof ErasedType, null);
     }
 
-    /** Creates a user-defined aggregate of all records. */
-    static AggregateColumn of(AggregateFunction<Object, Object, Object> function, MapFunction<Object, Object> value) {
+    /** Creates a user-defined aggregate of all records. It is checked if {@code isChecked} holds after {@code define}. */
+    static AggregateColumn of(
+            AggregateFunction<Object, Object, Object> function,
+            MapFunction<Object, Object> value,
+            LazyType values,
+            BooleanSupplier isChecked) {
         Type<Object> accumulators = function.accumulatorType()
                 .orElseGet(LazyType.declared(Signatures.declaredResult(function, "create"), function)::type);
-        return new AggregateColumn(Kind.USER_DEFINED, value, accumulators, record -> true, function);
+        AggregateCheck check = new AggregateCheck(function, accumulators, isChecked);
+        UserFunction user = new UserFunction(
+                Signatures.raw(Signatures.declaredResult(function, "finish")),
+                defers -> new ObjectAccumulator.UserDefined(function, accumulators, check, typeOrNull(values), defers));
+        return new AggregateColumn(Kind.USER_DEFINED, value, accumulators, record -> true, false, user);
+    }
+
+    /** Creates an aggregate that merges the records themselves. */
+    static AggregateColumn of(CheckedMerge merge, Type<Object> type) {
+        UserFunction user = new UserFunction(Object.class, defers -> new ObjectAccumulator.Merged(merge, type));
+        return new AggregateColumn(Kind.REDUCE, value -> value, type, record -> true, false, user);
+    }
+
+    private static @Nullable Type<Object> typeOrNull(LazyType values) {
+        try {
+            return values.type();
+        } catch (JobDefinitionException hasNoType) {
+            return null;
+        }
+    }
+
+    /** Returns whether the values of a type are certain to be neither views nor mutable. */
+    static boolean isImmutable(Type<?> type) {
+        if (type instanceof RecordType<?> records) {
+            return records.schema().fields().stream()
+                    .allMatch(field ->
+                            field.schema() instanceof Schema.Primitive primitive && isImmutable(primitive.type()));
+        }
+        return !Set.of(Object.class, Utf8.class, byte[].class).contains(classOf(type));
     }
 
     static JobDefinitionException notNumbers(Kind kind, String found) {
@@ -104,34 +149,59 @@ public record AggregateColumn(
 
     AggregateColumn where(FilterFunction<Object> further) {
         return new AggregateColumn(
-                kind, value, type, record -> condition.test(record) && further.test(record), function);
+                kind, value, type, record -> condition.test(record) && further.test(record), true, user);
+    }
+
+    /** Returns this aggregate of the values of {@link Pair pairs}. */
+    AggregateColumn ofPairs() {
+        return new AggregateColumn(
+                kind,
+                pair -> value.map(((Pair) pair).value()),
+                type,
+                pair -> condition.test(((Pair) pair).value()),
+                mayBeEmpty,
+                user);
+    }
+
+    boolean isUserDefined() {
+        return user != null;
+    }
+
+    /** Returns whether the aggregate leaves out an empty {@code Optional}, and takes the content of any other. */
+    boolean skipsMissing() {
+        return !isUserDefined() && kind != Kind.FIRST;
+    }
+
+    /** Returns whether the result needs the number of values beside its own state. */
+    boolean isCounted() {
+        return kind == Kind.AVERAGE || (mayBeEmpty && (kind == Kind.SUM || kind == Kind.MIN || kind == Kind.MAX));
     }
 
     private boolean isFloating() {
         return FLOATING.contains(classOf(type));
     }
 
-    /** Returns a factory of accumulators, all of which must be used by the same thread. */
-    Supplier<Accumulator> accumulators(BooleanSupplier isChecked) {
-        ByteSink scratch = new ByteSink(32);
+    Accumulator accumulator(boolean defers) {
         return switch (kind) {
-            case COUNT -> Accumulator.Count::new;
-            case USER_DEFINED -> {
-                AggregateFunction<Object, Object, Object> user = Objects.requireNonNull(function);
-                AggregateCheck check = new AggregateCheck(user, type, isChecked);
-                yield () -> new Accumulator.UserDefined(user, type, check);
-            }
-            case SUM, AVERAGE ->
-                type instanceof ErasedType
-                        ? () -> new Accumulator.AnySum(kind)
-                        : isFloating() ? Accumulator.FloatingSum::new : Accumulator.DecimalSum::new;
-            case MIN, MAX -> {
-                int direction = kind == Kind.MAX ? 1 : -1;
-                yield ONE_WORD.contains(classOf(type))
-                        ? () -> new Accumulator.WordExtreme(type, direction, scratch)
-                        : () -> new Accumulator.Extreme(type, direction, scratch);
-            }
+            case COUNT -> new NumberAccumulator.Count();
+            case REDUCE, USER_DEFINED ->
+                Objects.requireNonNull(user).accumulators().apply(defers);
+            case SUM, AVERAGE -> sum();
+            case FIRST -> new ObjectAccumulator.Extreme(type, 0);
+            case MIN, MAX ->
+                ONE_WORD.contains(classOf(type))
+                        ? new NumberAccumulator.WordExtreme(type, kind == Kind.MAX)
+                        : new ObjectAccumulator.Extreme(type, kind == Kind.MAX ? 1 : -1);
         };
+    }
+
+    private Accumulator sum() {
+        if (type instanceof ErasedType) {
+            return new NumberAccumulator.AnySum(kind);
+        } else if (isFloating()) {
+            return new NumberAccumulator.FloatingSum();
+        }
+        return WHOLE.contains(classOf(type)) ? new NumberAccumulator.WholeSum() : new NumberAccumulator.DecimalSum();
     }
 
     /** Returns whether the result can be stored in a component of a class, which is not a primitive class. */
@@ -142,7 +212,7 @@ public record AggregateColumn(
         boolean isDecimal = component == BigDecimal.class && !isFloating();
         return switch (kind) {
             case COUNT -> WHOLE.contains(component);
-            case USER_DEFINED ->
+            case REDUCE, USER_DEFINED ->
                 userResult().isAssignableFrom(component)
                         || component.isAssignableFrom(userResult())
                         || userResult() == Optional.class;
@@ -151,7 +221,7 @@ public record AggregateColumn(
                         || (isFloating() && FLOATING.contains(component))
                         || (WHOLE.contains(classOf(type)) && WHOLE.contains(component));
             case AVERAGE -> isDecimal || component == Double.class;
-            case MIN, MAX -> Aggregation.isTypeOf(type, component);
+            case MIN, MAX, FIRST -> Aggregation.isTypeOf(type, component);
         };
     }
 
@@ -159,74 +229,15 @@ public record AggregateColumn(
     String resultName() {
         return switch (kind) {
             case COUNT -> "long";
-            case USER_DEFINED -> userResult().getSimpleName();
+            case REDUCE, USER_DEFINED -> userResult().getSimpleName();
             case SUM -> isFloating() ? "double" : WHOLE.contains(classOf(type)) ? "long" : "BigDecimal";
             case AVERAGE -> "double";
-            case MIN, MAX ->
+            case MIN, MAX, FIRST ->
                 classOf(type) == Object.class ? type.name() : classOf(type).getSimpleName();
         };
     }
 
     private Class<?> userResult() {
-        return Signatures.raw(Signatures.declaredResult(Objects.requireNonNull(function), "finish"));
-    }
-
-    /**
-     * Returns the result as an instance of a class that {@link #fits}, or empty if there were no values to compute it from.
-     * A sum of no values is 0. For the class {@code Object}, a sum has the class of its numbers.
-     */
-    Optional<Object> result(Accumulator all, Class<?> component) throws Exception {
-        if (kind == Kind.COUNT) {
-            return Optional.of(narrow(BigDecimal.valueOf(all.count), component));
-        } else if (all instanceof Accumulator.UserDefined user) {
-            return Optional.of(user.finish());
-        } else if (all.count == 0 && kind != Kind.SUM) {
-            return Optional.empty();
-        } else if (all instanceof Accumulator.Extreme extreme) {
-            return Optional.of(extreme.value());
-        } else if (all instanceof Accumulator.WordExtreme extreme) {
-            return Optional.of(extreme.value());
-        } else if (all instanceof Accumulator.AnySum any) {
-            return Optional.of(number(any.sum(), all.count, component == Object.class ? any.numbers() : component));
-        }
-        return Optional.of(number(all, all.count, component));
-    }
-
-    private Object number(Accumulator all, long count, Class<?> component) {
-        if (all instanceof Accumulator.FloatingSum sum) {
-            if (!FLOATING.contains(component)) {
-                throw new JobDefinitionException("the " + kind + " of floating-point numbers does not fit a "
-                        + component.getSimpleName() + ": make the component a double");
-            }
-            double number = kind == Kind.SUM
-                    ? ExactAccumulator.round(sum.terms())
-                    : ExactAccumulator.divide(sum.terms(), count);
-            return component == Float.class ? (Object) (float) number : (Object) number;
-        }
-        BigDecimal sum = ((Accumulator.DecimalSum) all).sum();
-        return narrow(
-                kind == Kind.SUM ? sum : sum.divide(BigDecimal.valueOf(count), MathContext.DECIMAL128), component);
-    }
-
-    private Object narrow(BigDecimal number, Class<?> component) {
-        try {
-            if (component == Long.class) {
-                return number.longValueExact();
-            } else if (component == Integer.class) {
-                return number.intValueExact();
-            } else if (component == Short.class) {
-                return number.shortValueExact();
-            } else if (component == Byte.class) {
-                return number.byteValueExact();
-            } else if (component == Float.class) {
-                return number.floatValue();
-            }
-            return component == Double.class ? (Object) number.doubleValue() : number;
-        } catch (ArithmeticException e) {
-            throw new JobDefinitionException(
-                    "the " + kind + " " + number + " overflows the type " + component.getSimpleName()
-                            + ": make the component a BigDecimal",
-                    e);
-        }
+        return Objects.requireNonNull(user).result();
     }
 }

@@ -10,6 +10,7 @@ import dev.jangada.planner.transform.Erasure;
 import dev.jangada.planner.transform.LazyType;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.BooleanSupplier;
 import java.util.function.UnaryOperator;
 
 /**
@@ -17,12 +18,14 @@ import java.util.function.UnaryOperator;
  *
  * @param <T> the record type
  * @param columns the aggregates in the order of the calls
+ * @param isChecked says after {@code define} whether user-defined aggregates are checked
  */
-public record AggregateList<T>(List<AggregateColumn> columns) implements Aggregates<T> {
+public record AggregateList<T>(List<AggregateColumn> columns, BooleanSupplier isChecked) implements Aggregates<T> {
 
     /** Calls the user's function with an empty list, and returns the aggregates that it adds. */
-    public static <T> List<AggregateColumn> of(UnaryOperator<Aggregates<T>> definition) {
-        List<AggregateColumn> columns = ((AggregateList<T>) definition.apply(new AggregateList<>(List.of()))).columns();
+    public static <T> List<AggregateColumn> of(UnaryOperator<Aggregates<T>> definition, BooleanSupplier isChecked) {
+        List<AggregateColumn> columns =
+                ((AggregateList<T>) definition.apply(new AggregateList<>(List.of(), isChecked))).columns();
         if (columns.isEmpty()) {
             throw new JobDefinitionException("aggregate(...) has no aggregates: return one, as in all -> all.count()");
         }
@@ -36,7 +39,7 @@ public record AggregateList<T>(List<AggregateColumn> columns) implements Aggrega
     private AggregateList<T> with(AggregateColumn column) {
         List<AggregateColumn> longer = new ArrayList<>(columns);
         longer.add(column);
-        return new AggregateList<>(longer);
+        return new AggregateList<>(longer, isChecked);
     }
 
     @Override
@@ -51,7 +54,8 @@ public record AggregateList<T>(List<AggregateColumn> columns) implements Aggrega
 
     @Override
     public <C> Aggregates<T> apply(MapFunction<? super T, ? extends C> value, AggregateFunction<C, ?, ?> function) {
-        return with(AggregateColumn.of(Erasure.erase(function), Erasure.erase(value)));
+        return with(
+                AggregateColumn.of(Erasure.erase(function), Erasure.erase(value), LazyType.resultOf(value), isChecked));
     }
 
     @Override
@@ -82,6 +86,6 @@ public record AggregateList<T>(List<AggregateColumn> columns) implements Aggrega
         }
         List<AggregateColumn> changed = new ArrayList<>(columns);
         changed.add(changed.remove(changed.size() - 1).where(Erasure.erase(condition)));
-        return new AggregateList<>(changed);
+        return new AggregateList<>(changed, isChecked);
     }
 }

@@ -10,86 +10,143 @@ import dev.jangada.api.text.ByteSink;
 import dev.jangada.api.type.RecordType;
 import dev.jangada.api.type.Schema;
 import dev.jangada.api.type.Type;
+import dev.jangada.planner.check.CheckedMerge;
 import dev.jangada.planner.transform.Erasure;
-import dev.jangada.planner.transform.StageClasses;
+import dev.jangada.planner.transform.LazyType;
+import dev.jangada.planner.transform.Pair;
+import dev.jangada.planner.transform.Throwables;
+import dev.jangada.planner.transform.TypeSignature;
 import dev.jangada.planner.types.Signatures;
 import java.lang.invoke.MethodType;
 import java.lang.reflect.ParameterizedType;
 import java.lang.reflect.RecordComponent;
-import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.Iterator;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
-import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
- * The functions of a grouping that computes aggregates. The shuffled value is a partial result: an array with one
- * {@link Accumulator} for each aggregate. This class is also the type of these values; its encoding has no useful order.
- * Owned by one attempt.
+ * The aggregates of a grouping. Owned by one attempt.
+ *
+ * <p>A task adds its values to a hash table of {@link GroupStates}, and shuffles one partial result for each key. This class is
+ * the type of the partial results. It also encodes a value, as the partial result of that value alone. The encoding has no
+ * useful order.
  */
 public final class Aggregation implements Type<Object> {
-
     private final List<AggregateColumn> columns;
-    private final List<Supplier<Accumulator>> factories = new ArrayList<>();
     private final Finisher finisher;
-    private BooleanSupplier isChecked = () -> false;
+    private final boolean takesLongs;
+    private final boolean keepsKeyForms;
+    private @Nullable OneGroup group;
 
     /** Computes the result of a group. */
     private interface Finisher {
-        Object finish(Object key, Accumulator[] all) throws Exception;
+        Object finish(Object key, OneGroup all) throws Exception;
     }
 
-    private Aggregation(List<AggregateColumn> columns, Finisher finisher) {
-        this.columns = columns;
-        for (AggregateColumn column : columns) { // A stream would hide the call site from the checks.
-            factories.add(column.accumulators(() -> isChecked.getAsBoolean()));
+    /** The state of the one group that is being encoded, combined or reduced. */
+    private static final class OneGroup {
+        private static final int[] AT_START = {0};
+
+        final GroupStates states;
+        final long[] state;
+        final ByteSink encoded = new ByteSink(64);
+
+        OneGroup(GroupStates states) {
+            this.states = states;
+            this.state = new long[states.width()];
         }
-        this.finisher = finisher;
+
+        @Nullable
+        Object result(int column, Class<?> component) throws Exception {
+            return states.result(state, column, component);
+        }
+
+        PartialResult partial() throws Exception {
+            encoded.clear();
+            states.write(state, 0, encoded);
+            return new PartialResult(encoded.bytes(), 0, encoded.length());
+        }
     }
 
-    /** Checks the user-defined aggregates if a condition holds after {@code define} has returned. */
-    public void checkIf(BooleanSupplier condition) {
-        isChecked = condition;
+    private Aggregation(List<AggregateColumn> columns, Finisher finisher, boolean takesLongs, boolean keepsKeyForms) {
+        this.columns = columns;
+        this.finisher = finisher;
+        this.takesLongs = takesLongs;
+        this.keepsKeyForms = keepsKeyForms;
+    }
+
+    private static Aggregation of(AggregateColumn column, Class<?> result, boolean takesLongs) {
+        return new Aggregation(
+                List.of(column), (key, all) -> Objects.requireNonNull(all.result(0, result)), takesLongs, false);
+    }
+
+    /** Returns an aggregation that counts values without looking at them. */
+    public static Aggregation ofCount() {
+        return of(
+                AggregateColumn.of(AggregateColumn.Kind.COUNT, value -> true, Erasure.erase(Type.LONG)),
+                Long.class,
+                true);
     }
 
     /** Returns an aggregation of plain values whose result has their class. An average is a {@code Double}. */
     public static Aggregation ofValues(AggregateColumn.Kind kind, Type<Object> type) {
         AggregateColumn column = AggregateColumn.of(kind, value -> value, type);
         if (kind == AggregateColumn.Kind.AVERAGE) {
-            return new Aggregation(
-                    List.of(column),
-                    (key, all) -> column.result(all[0], Double.class)
-                            .orElseThrow(
-                                    () -> new JobDefinitionException(
-                                            "all values are missing, so there is no average:"
-                                                    + " use aggregate(...) with a component Optional<Double>, or filter the values first")));
+            Finisher average = (key, all) -> Optional.ofNullable(all.result(0, Double.class))
+                    .orElseThrow(() -> new JobDefinitionException("all values are missing, so there is no average:"
+                            + " use aggregate(...) with a component Optional<Double>, or filter the values first"));
+            return new Aggregation(List.of(column), average, false, false);
         }
         Class<?> result = AggregateColumn.classOf(column.type());
         if (!(type instanceof ErasedType)) {
-            return new Aggregation(
-                    List.of(column), (key, all) -> column.result(all[0], result).orElseThrow());
+            return of(column, result, (Object) type == Type.LONG);
         }
         AggregateColumn optionals = AggregateColumn.of(AggregateColumn.Kind.COUNT, value -> true, type)
                 .where(Optional.class::isInstance);
-        return new Aggregation(List.of(column, optionals), (key, all) -> {
-            Optional<Object> value = all[0].count == 0 ? Optional.empty() : column.result(all[0], result);
-            return all[1].count > 0 ? value : value.orElseThrow();
-        });
+        Finisher finisher = (key, all) -> {
+            Optional<Object> value =
+                    Optional.ofNullable(all.states.hasValues(all.state, 0) ? all.result(0, result) : null);
+            return Long.valueOf(0).equals(all.result(1, Long.class)) ? value.orElseThrow() : value;
+        };
+        return new Aggregation(List.of(column, optionals), finisher, false, false);
     }
 
-    /** Returns an aggregation whose result is that of a user's function. */
-    public static Aggregation of(AggregateFunction<Object, Object, Object> function) {
-        AggregateColumn column = AggregateColumn.of(function, value -> value);
-        return new Aggregation(
-                List.of(column),
-                (key, all) -> column.result(all[0], Object.class).orElseThrow());
+    /** Returns an aggregation whose result is that of a user's function. It is checked if {@code isChecked} holds later. */
+    public static Aggregation of(
+            AggregateFunction<Object, Object, Object> function, LazyType values, BooleanSupplier isChecked) {
+        return of(AggregateColumn.of(function, value -> value, values, isChecked), Object.class, false);
+    }
+
+    /** Returns an aggregation that merges the values with a user's function. */
+    public static Aggregation of(CheckedMerge merge, Type<Object> values) {
+        return of(AggregateColumn.of(merge, values), Object.class, false);
+    }
+
+    /**
+     * Returns this aggregation for keys that are equal although they are written differently, such as the decimals 19.9 and
+     * 19.90. Its values are whole {@link Pair pairs}, and a result gets the key of the first of them.
+     */
+    public Aggregation keepingKeyForms(Type<Object> keys) {
+        List<AggregateColumn> longer = new ArrayList<>();
+        columns.forEach(column -> longer.add(column.ofPairs()));
+        longer.add(new AggregateColumn(
+                AggregateColumn.Kind.FIRST, pair -> ((Pair) pair).key(), keys, pair -> true, false, null));
+        return new Aggregation(longer, finisher, false, true);
+    }
+
+    /** Returns an aggregation of all records, of which there may be none. */
+    public static Aggregation ofAll(List<AggregateColumn> columns, RecordType<?> result) {
+        return ofRecords(
+                Optional.empty(),
+                columns.stream().map(column -> column.where(record -> true)).toList(),
+                result);
     }
 
     /** Returns an aggregation that adds records of numbers, component by component. */
@@ -126,61 +183,36 @@ public final class Aggregation implements Type<Object> {
         for (int i = 0; i < classes.length; i++) {
             classes[i] = valueClass(components[keys + i]);
             if (!columns.get(i).fits(classes[i])) {
-                throw new JobDefinitionException("aggregate " + (i + 1) + " is a "
+                throw new JobDefinitionException("aggregate " + (i + 1) + " is the "
                         + columns.get(i).kind()
                         + ", which does not fit the component " + components[keys + i].getName() + " of "
                         + result.name()
                         + ": declare it as " + columns.get(i).resultName() + ", or change the order of the aggregates");
             }
         }
-        rejectSwappedNames(columns, List.of(components).subList(keys, components.length));
-        return new Aggregation(columns, (group, all) -> {
+        ComponentNames.rejectSwapped(columns, List.of(components).subList(keys, components.length));
+        Finisher finisher = (group, all) -> {
             Object[] values = Arrays.copyOf(keyValues.apply(group), components.length);
             for (int i = 0; i < classes.length; i++) {
-                values[keys + i] = stored(columns.get(i), all[i], classes[i], components[keys + i]);
+                values[keys + i] = stored(all, i, classes[i], components[keys + i]);
             }
             return result.construct(values);
-        });
-    }
-
-    private static Object stored(AggregateColumn column, Accumulator all, Class<?> content, RecordComponent component)
-            throws Exception {
-        Optional<Object> value = column.result(all, content);
-        if (component.getType() != Optional.class) {
-            return value.orElseThrow(() -> new JobDefinitionException("there are no values to compute "
-                    + component.getName() + " from: declare that component as an Optional"));
-        } else if (column.kind() == AggregateColumn.Kind.SUM && all.count == 0) {
-            return Optional.empty();
-        }
-        return value.orElse(null) instanceof Optional<?> already ? already : value;
-    }
-
-    /** Aggregates fill components by position. Two components that are named after each other's aggregate are a mistake. */
-    private static void rejectSwappedNames(List<AggregateColumn> columns, List<RecordComponent> components) {
-        for (int i = 0; i < columns.size(); i++) {
-            for (int k = 0; k < i; k++) {
-                String first = components.get(k).getName();
-                String second = components.get(i).getName();
-                AggregateColumn.Kind one = columns.get(k).kind();
-                AggregateColumn.Kind other = columns.get(i).kind();
-                if (names(first, other) && names(second, one) && !names(first, one) && !names(second, other)) {
-                    throw new JobDefinitionException("the component " + first + " would get the " + one + ", and "
-                            + second + " the " + other + ": list the aggregates in the order of the components");
-                }
-            }
-        }
-    }
-
-    private static boolean names(String component, AggregateColumn.Kind kind) {
-        String words = switch (kind) {
-            case COUNT -> "count";
-            case SUM -> "sum|total";
-            case AVERAGE -> "avg|average|mean";
-            case MIN -> "min|minimum|lowest|smallest|earliest";
-            case MAX -> "max|maximum|highest|largest|latest";
-            case USER_DEFINED -> "-";
         };
-        return Stream.of(component.split("_|(?=[A-Z])")).anyMatch(word -> word.matches("(?i)" + words));
+        return new Aggregation(columns, finisher, false, false);
+    }
+
+    private static Object stored(OneGroup all, int column, Class<?> content, RecordComponent component)
+            throws Exception {
+        Object value = all.result(column, content);
+        if (component.getType() == Optional.class) {
+            return value instanceof Optional<?>
+                    ? value
+                    : Optional.ofNullable(all.states.hasValues(all.state, column) ? value : null);
+        } else if (value == null) {
+            throw new JobDefinitionException("there are no values to compute " + component.getName()
+                    + " from: declare that component as an Optional");
+        }
+        return value;
     }
 
     /** Returns the boxed class of a component, or of its content if it is an {@code Optional}. */
@@ -203,13 +235,17 @@ public final class Aggregation implements Type<Object> {
         } else if ((Object) key.orElse(null) instanceof RecordType<?> record
                 && count == record.recordClass().getRecordComponents().length) {
             RecordComponent[] parts = record.recordClass().getRecordComponents();
-            int[] sources = sources(parts, components, result);
+            int[] sources = ComponentNames.sources(parts, components, result);
             RecordType<Record> keyType = Erasure.erase(record);
             if (IntStream.range(0, count)
                     .allMatch(i -> parts[sources[i]].getGenericType().equals(components[i].getGenericType()))) {
-                return group -> IntStream.of(sources)
-                        .mapToObj(source -> keyType.component((Record) group, source))
-                        .toArray();
+                return group -> {
+                    Object[] values = new Object[count];
+                    for (int i = 0; i < count; i++) {
+                        values[i] = keyType.component((Record) group, sources[i]);
+                    }
+                    return values;
+                };
             }
         }
         throw new JobDefinitionException("the result " + result.name() + " must have "
@@ -226,19 +262,6 @@ public final class Aggregation implements Type<Object> {
         return isTypeOf(key, component);
     }
 
-    /** Returns the part of the key for each of the first components: the one with its name, or else the one in its place. */
-    private static int[] sources(RecordComponent[] parts, RecordComponent[] components, RecordType<?> result) {
-        List<String> names = Stream.of(parts).map(RecordComponent::getName).toList();
-        int[] sources = IntStream.range(0, parts.length)
-                .map(i -> names.contains(components[i].getName()) ? names.indexOf(components[i].getName()) : i)
-                .toArray();
-        if (IntStream.of(sources).distinct().count() < parts.length) {
-            throw new JobDefinitionException("the first components of " + result.name()
-                    + " do not match those of the key: name them " + String.join(", ", names));
-        }
-        return sources;
-    }
-
     /** Returns whether a type is that of a class. */
     static boolean isTypeOf(Type<?> type, Class<?> values) {
         try {
@@ -248,49 +271,78 @@ public final class Aggregation implements Type<Object> {
         }
     }
 
-    /** Returns the partial result of no records. */
-    public Object empty() {
-        Accumulator[] all = new Accumulator[factories.size()];
-        for (int i = 0; i < all.length; i++) {
-            all[i] = factories.get(i).get();
-        }
-        return all;
+    /** Returns new accumulators, for the hash table of a task. */
+    public GroupStates newStates() {
+        return new GroupStates(columns, false);
     }
 
-    /** Returns what adds a record to each accumulator of a partial result. */
-    AccumulatorInput input() {
-        AccumulatorInput chain = AccumulatorInput.NONE;
-        for (int i = columns.size() - 1; i >= 0; i--) {
-            AggregateColumn column = columns.get(i);
-            chain = StageClasses.create(AccumulateStage.class, column.condition(), column.value(), i, chain);
-        }
-        return chain;
+    /** Returns whether a value may be staged as a number in {@link GroupStates#longs}. Any number will do for a count. */
+    public boolean takesLongs() {
+        return takesLongs;
+    }
+
+    /** Returns whether this is a count that ignores its values. */
+    public boolean ignoresValues() {
+        return takesLongs && columns.get(0).kind() == AggregateColumn.Kind.COUNT;
+    }
+
+    /**
+     * Returns whether the result is independent of how the values are grouped into partial results. A user's function may round,
+     * so a task must add the values of a key one by one, however much memory it has.
+     */
+    public boolean isExact() {
+        return columns.stream().noneMatch(AggregateColumn::isUserDefined);
     }
 
     /** Returns the number of aggregates. */
-    int size() {
+    public int size() {
         return columns.size();
     }
 
-    private static Accumulator[] merged(Values<Object> partials) throws Exception {
-        Iterator<Object> each = partials.iterator();
-        Accumulator[] all = (Accumulator[]) each.next();
-        while (each.hasNext()) {
-            Accumulator[] other = (Accumulator[]) each.next();
-            for (int i = 0; i < all.length; i++) {
-                all[i].merge(other[i]);
-                all[i].count += other[i].count;
-            }
+    /** Describes the encoding of the partial results, so that two versions of a job can be compared. */
+    public String signature() {
+        return columns.stream()
+                .map(column -> column.kind() + " " + column.isCounted() + " " + TypeSignature.of(column.type()))
+                .collect(Collectors.joining(", "));
+    }
+
+    /** Returns the partial result of no records. */
+    public Object empty() throws Exception {
+        return emptyGroup().partial();
+    }
+
+    /** Returns whether an object is a partial result, and not a value. */
+    public static boolean isPartial(Object value) {
+        return value instanceof PartialResult;
+    }
+
+    private OneGroup emptyGroup() {
+        if (group == null) {
+            group = new OneGroup(new GroupStates(columns, true));
+        }
+        Arrays.fill(group.state, 0);
+        group.states.clear();
+        return group;
+    }
+
+    private OneGroup merged(Values<Object> partials) throws Exception {
+        OneGroup all = emptyGroup();
+        for (Object partial : partials) {
+            all.states.merge(all.state, (PartialResult) partial);
         }
         return all;
     }
 
     public CombineFunction<Object, Object> combine() {
-        return (key, partials, out) -> out.emit(merged(partials));
+        return (key, partials, out) -> out.emit(merged(partials).partial());
     }
 
     public ReduceFunction<Object, Object, Object, Object> reduce() {
-        return (key, partials, out) -> out.emit(key, finisher.finish(key, merged(partials)));
+        return (key, partials, out) -> {
+            OneGroup all = merged(partials);
+            Object form = keepsKeyForms ? Objects.requireNonNull(all.result(size() - 1, Object.class)) : key;
+            out.emit(form, finisher.finish(form, all));
+        };
     }
 
     @Override
@@ -298,25 +350,27 @@ public final class Aggregation implements Type<Object> {
         return columns.stream().map(column -> column.kind().toString()).collect(Collectors.joining(", ", "[", "]"));
     }
 
+    /** Encodes a partial result or a value. The exceptions of a user's function pass through unchanged. */
     @Override
-    public void encode(Object partial, ByteSink out) {
-        for (Accumulator each : (Accumulator[]) partial) {
-            Accumulator.writeVarint(each.count, out);
-            each.write(out);
+    public void encode(Object value, ByteSink out) {
+        if (value instanceof PartialResult partial) {
+            partial.copyTo(out);
+            return;
+        }
+        OneGroup one = emptyGroup();
+        try {
+            one.states.stage(value, 0);
+            one.states.update(one.state, OneGroup.AT_START, 0, 1);
+            one.states.write(one.state, 0, out);
+        } catch (Exception e) {
+            throw Throwables.rethrow(e);
         }
     }
 
+    /** Returns a decoder of views. A view is valid until the next value is read, and is always merged before that. */
     @Override
     public Decoder<Object> decoder() {
-        return (bytes, offset, length) -> {
-            ByteBuffer in = ByteBuffer.wrap(bytes, offset, length);
-            Accumulator[] all = (Accumulator[]) empty();
-            for (Accumulator each : all) {
-                each.count = Accumulator.readVarint(in);
-                each.read(in);
-            }
-            return all;
-        };
+        return PartialResult::new;
     }
 
     @Override

@@ -61,6 +61,17 @@ public final class CheckedMerge {
         return result;
     }
 
+    /** Returns whether the next call with three values checks the function. */
+    public boolean isCheckDue() {
+        return untilCheck <= 0;
+    }
+
+    /** Merges two values, and counts that towards the next check. */
+    public Object mergeNext(Object first, Object second) throws Exception {
+        untilCheck--;
+        return merge(first, second);
+    }
+
     private Object merge(Object first, Object second) throws Exception {
         return FunctionResults.requireNonNull("merge", function.merge(first, second));
     }

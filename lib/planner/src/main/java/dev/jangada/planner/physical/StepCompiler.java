@@ -176,7 +176,8 @@ public final class StepCompiler {
                 after.clear();
             }
             Reduction reduction = stored.<Reduction>map(StoredSide::reduction).orElse(grouping.reduction());
-            if (after.isEmpty() && reduction instanceof Reduction.ByFunction reduce) {
+            if (after.isEmpty()) {
+                Reduction.ByFunction reduce = reduction.asFunction(grouping.spec());
                 reduce.keyType().type();
                 reduce.valueType().type();
             }

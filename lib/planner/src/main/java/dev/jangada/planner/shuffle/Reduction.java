@@ -1,14 +1,11 @@
 package dev.jangada.planner.shuffle;
 
-import dev.jangada.api.error.JobDefinitionException;
 import dev.jangada.api.function.Collector;
 import dev.jangada.api.function.Emitter;
 import dev.jangada.api.function.ReduceFunction;
-import dev.jangada.api.function.Values;
-import dev.jangada.api.type.Type;
+import dev.jangada.planner.aggregate.Aggregation;
 import dev.jangada.planner.transform.LazyType;
 import dev.jangada.planner.transform.PairObjectEmitter;
-import java.util.Iterator;
 
 /** Describes how the values of a key are reduced. */
 public sealed interface Reduction {
@@ -22,43 +19,27 @@ public sealed interface Reduction {
     /** Returns whether every result has the key of its group. */
     boolean preservesKeys();
 
-    /** A built-in aggregate. Values are shuffled as {@link Type#LONG}. */
-    record Aggregate(Aggregator aggregator) implements Reduction {
+    /**
+     * Aggregates, which tasks compute in a hash table before the shuffle.
+     *
+     * @param aggregation the aggregates, and the type of the shuffled values
+     * @param values the type of the values that are aggregated
+     * @param function merges the partial results of a key
+     */
+    record Aggregate(Aggregation aggregation, LazyType values, ByFunction function) implements Reduction {
         @Override
         public boolean preservesKeys() {
-            return true;
+            return function.preservesKeys();
         }
 
         @Override
         public ByFunction asFunction(ShuffleSpec spec) {
-            return ByFunction.keyPreserving(
-                    LazyType.of(spec.keyType()),
-                    LazyType.of(Type.LONG),
-                    (key, values, out) -> out.emit(key, merged(values)));
-        }
-
-        private Long merged(Values<Object> values) {
-            Iterator<Object> numbers = values.iterator();
-            long result = (Long) numbers.next();
-            try {
-                while (numbers.hasNext()) {
-                    result = aggregator.merge(result, (Long) numbers.next());
-                }
-            } catch (ArithmeticException e) {
-                throw new JobDefinitionException(
-                        "the sum overflows a long: add smaller numbers, or use another type", e);
-            }
-            return result;
+            return function;
         }
 
         @Override
         public String id() {
-            return switch (aggregator) {
-                case SUM -> "sum";
-                case MIN -> "min";
-                case MAX -> "max";
-                case COUNT -> "count";
-            };
+            return "aggregate";
         }
     }
 

@@ -10,7 +10,7 @@ public record Shuffle(ShuffleSpec spec, Reduction reduction) {
 
     /** Returns whether map tasks combine the values of a key before the shuffle. */
     public boolean combinesOnMapSide() {
-        return spec.combiner().isPresent() || reduction instanceof Reduction.Aggregate;
+        return spec.combiner().isPresent();
     }
 
     /** Returns the number of partitions of this shuffle, given the job's partition count. */

@@ -10,9 +10,9 @@ import java.util.Optional;
  * Specifies how the pairs of a shuffle are encoded, partitioned and combined.
  *
  * @param keyType the encoding of keys
- * @param valueType the encoding of values, which is {@link Type#LONG} for a built-in aggregate
+ * @param valueType the encoding of values
  * @param partitioning the rule that assigns keys to partitions
- * @param combiner the map-side combiner, if there is one; a built-in aggregate has none
+ * @param combiner the map-side combiner, if there is one
  */
 public record ShuffleSpec(
         Type<Object> keyType,

@@ -60,6 +60,11 @@ public final class PairObjectEmitter implements Emitter<Object, Object> {
     }
 
     private Object number(long number, Type<Object> type) {
+        return number(number, type, sink);
+    }
+
+    /** Converts an emitted number to its declared type, with {@code sink} as scratch space. */
+    public static Object number(long number, Type<Object> type, ByteSink sink) {
         if ((Object) type == Type.LONG) {
             return number;
         }

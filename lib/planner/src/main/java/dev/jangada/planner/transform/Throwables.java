@@ -81,6 +81,12 @@ public final class Throwables {
                 + " outside the try block. The exception was " + describe(thrown);
     }
 
+    /** Throws an exception of a user's function through a method that cannot declare it, such as {@code emit}. */
+    @SuppressWarnings({"unchecked", "TypeParameterUnusedInFormals"})
+    public static <T extends Throwable> RuntimeException rethrow(Throwable thrown) throws T {
+        throw (T) thrown;
+    }
+
     /** Replaces an unprintable exception and prints as the original would. */
     private static final class Substitute extends RuntimeException {
         private static final long serialVersionUID = 1L;

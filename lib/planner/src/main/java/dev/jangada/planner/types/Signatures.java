@@ -48,6 +48,13 @@ public final class Signatures {
                 : methodType(function, lambda.getInstantiatedMethodType()).parameterType(0);
     }
 
+    /** Returns the name of the method that a function refers to, as in {@code Sale::amount}, or empty for other functions. */
+    public static Optional<String> methodName(Object function) {
+        return Optional.ofNullable(describe(function))
+                .map(SerializedLambda::getImplMethodName)
+                .filter(name -> !name.contains("$"));
+    }
+
     /** Returns the result of the method with a name, unless the class of the object has several. */
     public static Type declaredResult(Object function, String name) {
         List<Method> found = Stream.of(function.getClass().getMethods())

@@ -5,15 +5,12 @@ import dev.jangada.api.Text;
 import dev.jangada.api.text.Utf8;
 import dev.jangada.api.type.Type;
 import dev.jangada.engine.collect.AggregatingCollector;
-import dev.jangada.engine.collect.Combiners;
 import dev.jangada.engine.collect.KeyPartitioner;
 import dev.jangada.engine.collect.KeyRanges;
-import dev.jangada.engine.collect.Spills;
 import dev.jangada.engine.run.RunFile;
 import dev.jangada.engine.task.CancellationCheck;
 import dev.jangada.engine.task.CounterTally;
 import dev.jangada.planner.PhysicalStep;
-import dev.jangada.planner.shuffle.Aggregator;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -71,13 +68,8 @@ public class WordsKernel {
     public long count() throws Exception {
         CounterTally tally = new CounterTally();
         KeyPartitioner partitioner = KeyPartitioner.of(plan.shuffleSpec().orElseThrow(), PARTITIONS, KeyRanges.NONE);
-        Spills spills = new Spills(
-                directory,
-                PARTITIONS,
-                Combiners.of(plan.shuffle().orElseThrow(), tally, CancellationCheck.NEVER),
-                tally);
-        try (AggregatingCollector collector =
-                new AggregatingCollector(Aggregator.SUM, partitioner, MEMORY, spills, tally)) {
+        try (AggregatingCollector collector = new AggregatingCollector(
+                plan.shuffle().orElseThrow(), partitioner, MEMORY, directory, CancellationCheck.NEVER, tally)) {
             for (Utf8 line : lines) {
                 for (Utf8 word : line.words()) {
                     collector.addLong(word.bytes(), word.offset(), word.length(), 1);
