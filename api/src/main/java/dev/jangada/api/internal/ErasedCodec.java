@@ -131,6 +131,9 @@ final class ErasedCodec implements FieldCodec {
                     value instanceof BigDecimal ? checked(BigDecimal.class) : null);
         }
         FieldCodec codec = codecOf(type);
+        if (isKey && type.getTypeParameters().length == 0) {
+            RecordComparisons.check(type, false);
+        }
         byName.put(Utf8.of(type.getName()), codec);
         tag.writeUtf8(type.getName() + ";");
         return new Tagged(Utf8.wrap(tag.bytes(), 0, tag.length()), codec, checked(type));

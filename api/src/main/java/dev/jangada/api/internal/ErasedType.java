@@ -56,13 +56,15 @@ public final class ErasedType implements Type<Object> {
 
     /** Returns the refusal of a destination that needs a schema, such as "a table". */
     public JobDefinitionException hasNoSchema(String destination) {
-        return new JobDefinitionException(destination + " needs the class of its records, but " + origin
-                + (declared == Object.class
-                        ? " does not say it: add .returns(Type.of(YourClass.class)) after that call"
-                        : " creates a " + declared.getTypeName() + ": make that a component of a record"
-                                + (declared == Optional.class
-                                        ? ", or use a method reference such as Order::email"
-                                        : "")));
+        return new JobDefinitionException(
+                destination + " needs the class of its records, but " + origin
+                        + (declared == Object.class
+                                ? " does not say it: import dev.jangada.api.type.Type, and add .returns(Type.of(YourClass.class))"
+                                        + " after that call. On pairs, add .returns(Type.of(YourKey.class), Type.of(YourValue.class))"
+                                : " creates a " + declared.getTypeName() + ": make that a component of a record"
+                                        + (declared == Optional.class
+                                                ? ", or use a method reference such as Order::email"
+                                                : ", or turn the elements of a list into records with flatMap or flatMapGroups")));
     }
 
     @Override

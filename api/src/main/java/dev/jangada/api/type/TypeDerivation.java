@@ -118,8 +118,9 @@ final class TypeDerivation {
         if (typeOf(values) instanceof ScalarType<?> scalar) {
             return ScalarCodec.of(values.getSimpleName(), isKey ? scalar.asKey() : scalar, false);
         } else if (!values.isRecord()) {
-            throw new JobDefinitionException("it does not say their class: add .returns(Type.of("
-                    + values.getSimpleName() + ".class)) after that call");
+            throw new JobDefinitionException(
+                    "it does not say their class: import dev.jangada.api.type.Type, and add .returns(Type.of("
+                            + values.getSimpleName() + ".class)) after that call");
         }
         return recordCodec(values, false, isKey, List.of());
     }

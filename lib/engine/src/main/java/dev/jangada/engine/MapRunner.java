@@ -28,6 +28,7 @@ import dev.jangada.engine.user.PairEmitter;
 import dev.jangada.engine.user.Pipeline;
 import dev.jangada.formats.TextFormat;
 import dev.jangada.planner.PhysicalStep;
+import dev.jangada.planner.graph.SourceKind;
 import dev.jangada.planner.join.InputTracker;
 import dev.jangada.planner.physical.MapBranch;
 import dev.jangada.planner.physical.StepSink;
@@ -198,7 +199,8 @@ public final class MapRunner {
             throw failure(e, records, reader, pipeline);
         }
         tally.add(Counter.RECORDS_SKIPPED, skipped);
-        tally.add(Counter.MAP_INPUT_RECORDS, records + reader.filteredRecords());
+        boolean isGenerated = branch.source() instanceof SourceKind.Generated;
+        tally.add(Counter.MAP_INPUT_RECORDS, isGenerated ? 0 : records + reader.filteredRecords());
         tally.add(Counter.MAP_INPUT_BYTES, reader.bytesRead());
         tally.add(Counter.DATA_FETCHED_BYTES, reader.fetchedBytes());
     }

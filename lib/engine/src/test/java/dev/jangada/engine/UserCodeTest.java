@@ -117,6 +117,13 @@ class UserCodeTest {
     }
 
     @Test
+    void aTotalCountsOnlyTheRecordsOfTheInput() throws Exception {
+        Counters counters = new LocalJob(job -> job.readText().count().writeText(), storage, work).run();
+
+        assertThat(counters.get(Counter.MAP_INPUT_RECORDS)).isEqualTo(4);
+    }
+
+    @Test
     void failingMapRecordIsSkippedByItsNumber() throws Exception {
         JobDefinition picky = job -> job.read(Text.utf8())
                 .flatMapToPairs(TEXT, LONG, (line, out) -> {

@@ -23,6 +23,7 @@ import dev.jangada.api.function.Values;
 import dev.jangada.api.internal.ElementTypes;
 import dev.jangada.api.internal.Encoding;
 import dev.jangada.api.internal.KeyValueType;
+import dev.jangada.api.internal.RecordComparisons;
 import dev.jangada.api.internal.codec.EncodedKeyMap;
 import dev.jangada.api.type.RecordType;
 import dev.jangada.api.type.Type;
@@ -143,6 +144,7 @@ final class PairDataSet<K, V> implements KeyedDataSet<K, V> {
     }
 
     private Node group(GroupingOptions grouping, Node pairs, Type<Object> values, Reduction reduction) {
+        RecordComparisons.check(keyType.type(), false);
         return hasKeyForms()
                 ? new KeyForms(keyType, values).group(job.nodes(), grouping, pairs, reduction)
                 : grouping.group(pairs, keyType.type(), values, reduction);
@@ -278,7 +280,9 @@ final class PairDataSet<K, V> implements KeyedDataSet<K, V> {
         job.use(this);
         return job.nodes()
                 .withSortKey(
-                        node, TaggedValue.order(order, orderType.asKey().type()), TypeSignature.of(orderType.type()));
+                        node,
+                        TaggedValue.order(order, orderType.sorted().asKey().type()),
+                        TypeSignature.of(orderType.type()));
     }
 
     @Override
@@ -335,8 +339,8 @@ final class PairDataSet<K, V> implements KeyedDataSet<K, V> {
 
     @Override
     public <R extends Record> DataSet<R> aggregate(Class<R> result, UnaryOperator<Aggregates<V>> aggregates) {
-        Aggregation aggregation = Aggregation.ofRecords(
-                Optional.of(keyType.type()), AggregateList.of(aggregates, job::isDeterministic), Type.record(result));
+        Aggregation aggregation =
+                Aggregation.ofRecords(Optional.of(keyType.type()), columns(aggregates), Type.record(result));
         return this.<R>aggregated("aggregate", aggregation, LazyType.of(Type.record(result)))
                 .values();
     }
@@ -347,10 +351,18 @@ final class PairDataSet<K, V> implements KeyedDataSet<K, V> {
         return aggregated("aggregate", Aggregation.of(erase(function), valueType, job::isDeterministic), result);
     }
 
+    private List<AggregateColumn> columns(UnaryOperator<Aggregates<V>> aggregates) {
+        List<AggregateColumn> columns = AggregateList.of(aggregates, job::isDeterministic);
+        columns.stream()
+                .filter(column ->
+                        column.kind() == AggregateColumn.Kind.MIN || column.kind() == AggregateColumn.Kind.MAX)
+                .forEach(column -> RecordComparisons.check(column.type(), true));
+        return columns;
+    }
+
     /** Aggregates pairs that all have the same key. A generated pair makes sure that there is a result. */
     <R extends Record> DataSet<R> aggregateAll(K key, Class<R> result, UnaryOperator<Aggregates<V>> aggregates) {
-        Aggregation aggregation =
-                Aggregation.ofAll(AggregateList.of(aggregates, job::isDeterministic), Type.record(result));
+        Aggregation aggregation = Aggregation.ofAll(columns(aggregates), Type.record(result));
         PairDataSet<K, Object> empty = (PairDataSet<K, Object>) job.generate(1)
                 .flatMapToPairs(
                         Erasure.<Type<K>>erase(keyType.type()),
@@ -372,12 +384,14 @@ final class PairDataSet<K, V> implements KeyedDataSet<K, V> {
     @Override
     public KeyedDataSet<K, V> min() {
         requireSeveralValuesPerKey("smallest value", SORT_ALL);
+        valueType.sorted();
         return aggregateValues(AggregateColumn.Kind.MIN);
     }
 
     @Override
     public KeyedDataSet<K, V> max() {
         requireSeveralValuesPerKey("largest value", SORT_ALL);
+        valueType.sorted();
         return aggregateValues(AggregateColumn.Kind.MAX);
     }
 
@@ -396,7 +410,7 @@ final class PairDataSet<K, V> implements KeyedDataSet<K, V> {
     @Override
     public KeyedDataSet<K, V> top(int limit) {
         requireSeveralValuesPerKey("largest values", SORT_ALL);
-        return top(limit, node, valueType);
+        return top(limit, node, valueType.sorted());
     }
 
     @Override
@@ -509,7 +523,9 @@ final class PairDataSet<K, V> implements KeyedDataSet<K, V> {
 
     @Override
     public KeyedDataSet<K, V> sortWithinPartitions() {
-        return marked(hasOneValuePerKey, job.register(new PairDataSet<K, V>(job, sortedByKey(), keyType, valueType)));
+        return marked(
+                hasOneValuePerKey,
+                job.register(new PairDataSet<K, V>(job, sortedByKey(), keyType.sorted(), valueType)));
     }
 
     /** Marks this data set as used, and returns the node of its pairs after a shuffle. */
@@ -541,6 +557,7 @@ final class PairDataSet<K, V> implements KeyedDataSet<K, V> {
     <R> KeyedDataSet<K, R> joined(PairDataSet<K, ?> other, LazyType result, Join.GroupMatcher matcher, CallSite call) {
         options.requireDefault();
         other.options.requireDefault();
+        RecordComparisons.check(keyType.isErased() ? other.keyType.type() : keyType.type(), false);
         if (!hasKeyForms() && (matcher instanceof ValueJoin || !other.hasKeyForms())) {
             return joinedByEncoding(other, result, matcher, call);
         }
@@ -626,6 +643,7 @@ final class PairDataSet<K, V> implements KeyedDataSet<K, V> {
 
     @Override
     public Broadcast<Map<K, V>> broadcastMap() {
+        RecordComparisons.check(keyType.type(), false);
         return job.addBroadcastValue(new BroadcastValue.Collected<>(use(), this::asMap, job.nodes()));
     }
 

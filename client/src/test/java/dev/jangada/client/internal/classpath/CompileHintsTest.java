@@ -19,11 +19,28 @@ class CompileHintsTest {
             lines.flatMap(line -> line.lines())                   | toList()
             pairs.map(pair -> pair)                               | (key, value) on pairs
             long n = lines.count()                                | only describes the job
+            lines.aggregate(R.class, all -> all.avg(line -> 1))   | average
+            pairs.mean()                                          | average
+            lines.aggregate(R.class, all -> all.countDistinct())  | distinct()
+            lines.cache()                                         | computed once
+            lines.reduce(String::concat)                          | broadcastReduce
+            lines.sum()                                           | all.sum(
+            pairs.limit(3)                                        | new KeyValue<>
+            pairs.distinct()                                      | new KeyValue<>
+            lines.returns(Type.STRING)                            | import dev.jangada.api.type.Type;
+            Optional<String> none = null                          | import java.util.Optional;
+            lines.forEach(System.out::println)                    | without --output
+            lines.repartition(2)                                  | --reduce-tasks
+            lines.subtract(lines)                                 | antiJoin
+            lines.mapToLong(String::length)                       | Use map
+            lines.zipWithIndex()                                  | sortValuesBy
+            job.textFile("a")                                     | readText()
+            pairs.mapGroups((key, values) -> values.size())       | only once
             """)
     void habitGetsAdvice(String statement, String advice, @TempDir Path directory) throws Exception {
         Path source = Files.writeString(
                 directory.resolve("A.java"),
-                "class A { void f(dev.jangada.api.JobBuilder job) { var lines = job.readText(); var pairs = lines.countByValue(); "
+                "class A { record R(long n) {} void f(dev.jangada.api.JobBuilder job) { var lines = job.readText(); var pairs = lines.countByValue(); "
                         + statement + "; } }");
 
         assertThatThrownBy(() -> SourceFileCompiler.compile(source)).hasMessageContainingAll("Hint: ", advice);

@@ -63,7 +63,7 @@ public record SortOrder<T>(List<Key> keys) implements Order<T> {
     }
 
     private Order<T> with(MapFunction<?, ?> function, boolean isDescending) {
-        Type<Object> type = LazyType.resultOf(function).type();
+        Type<Object> type = LazyType.resultOf(function).sorted().type();
         Key key = new Key(Erasure.erase(function), type.asKey()::encode, isDescending, TypeSignature.of(type));
         return new SortOrder<>(Stream.concat(keys.stream(), Stream.of(key)).toList());
     }

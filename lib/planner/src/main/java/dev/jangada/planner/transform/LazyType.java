@@ -3,6 +3,7 @@ package dev.jangada.planner.transform;
 import dev.jangada.api.error.JobDefinitionException;
 import dev.jangada.api.internal.EngineAccess;
 import dev.jangada.api.internal.ErasedType;
+import dev.jangada.api.internal.RecordComparisons;
 import dev.jangada.api.type.RecordType;
 import dev.jangada.api.type.Type;
 import dev.jangada.planner.types.Signatures;
@@ -99,6 +100,12 @@ public final class LazyType {
     /** Returns whether the values are encoded together with their classes. */
     public boolean isErased() {
         return type() instanceof ErasedType;
+    }
+
+    /** Returns this type for values that are sorted. It refuses a record that has another order of its own. */
+    public LazyType sorted() {
+        RecordComparisons.check(type(), true);
+        return this;
     }
 
     /** Returns the type of the same values as keys; see {@link Type#asKey}. */

@@ -3,6 +3,7 @@ package dev.jangada.planner.transform;
 import dev.jangada.api.error.JobDefinitionException;
 import java.io.PrintWriter;
 import java.io.Writer;
+import java.util.stream.Stream;
 
 /**
  * Describes exceptions from user code. The exception class is user code too, so any of its methods may throw.
@@ -14,6 +15,10 @@ public final class Throwables {
 
     /** Leaves room for the root cause in a failure message, which is truncated at 2,000 characters. */
     private static final int MAX_WRAPPER_LENGTH = 600;
+
+    private static final String UNMODIFIABLE =
+            ": lists and maps in records are unmodifiable after the engine has read or stored them."
+                    + " Change a copy, such as new ArrayList<>(list)";
 
     private Throwables() {}
 
@@ -27,7 +32,13 @@ public final class Throwables {
         String text = String.valueOf(outer.toString());
         String rootText = String.valueOf(root.toString());
         String head = text.length() <= MAX_WRAPPER_LENGTH ? text : text.substring(0, MAX_WRAPPER_LENGTH) + "...";
-        return text.equals(rootText) || head.contains(rootText) ? text : head + "; caused by " + rootText;
+        boolean isUnmodifiable = root.getClass() == UnsupportedOperationException.class
+                && root.getMessage() == null
+                && Stream.of(root.getStackTrace())
+                        .limit(1)
+                        .anyMatch(call -> call.getClassName().startsWith("java.util."));
+        return (text.equals(rootText) || head.contains(rootText) ? text : head + "; caused by " + rootText)
+                + (isUnmodifiable ? UNMODIFIABLE : "");
     }
 
     /** Returns the exception if it and its causes can be printed, or else a substitute with its class name and stack trace. */

@@ -1,0 +1,156 @@
+package dev.jangada.api.internal;
+
+import dev.jangada.api.error.JobDefinitionException;
+import dev.jangada.api.text.Utf8;
+import dev.jangada.api.type.RecordType;
+import dev.jangada.api.type.Type;
+import java.io.IOException;
+import java.io.InputStream;
+import java.lang.invoke.MethodType;
+import java.lang.reflect.ParameterizedType;
+import java.math.BigDecimal;
+import java.nio.charset.StandardCharsets;
+import java.time.LocalDateTime;
+import java.time.ZoneOffset;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Random;
+import java.util.TreeMap;
+import java.util.UUID;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/**
+ * Refuses a record whose own {@code equals} or {@code compareTo} disagrees with its encoding, which is all that the engine
+ * compares. It calls these methods on examples, so a method that agrees is never refused. Thread-safe.
+ */
+public final class RecordComparisons {
+    /** Bounds the pairs that are compared. */
+    private static final int MAX_EXAMPLES = 300;
+
+    private static final List<Object> SCALARS = Stream.concat(
+                    Stream.of("a", "A", " a", "B", "9", "10", "a@b.org", "A@b.org", false, true, 1.0000001),
+                    IntStream.of(1, 2, -1, 100).boxed().flatMap(RecordComparisons::scalars))
+            .toList();
+
+    private RecordComparisons() {}
+
+    private static Stream<Object> scalars(int n) {
+        LocalDateTime time =
+                LocalDateTime.of(2000, 1, 1, 12, 0).plusDays(n / 2 * 10L).plusMinutes(n);
+        return Stream.concat(
+                Stream.of(
+                        n,
+                        (long) n,
+                        (short) n,
+                        (byte) n,
+                        (double) n,
+                        (float) n,
+                        BigDecimal.valueOf(n),
+                        Utf8.of("" + n)),
+                Stream.of(
+                        new byte[] {(byte) Math.abs(n)},
+                        new UUID(0, Math.abs(n)),
+                        time,
+                        time.toLocalDate(),
+                        time.toLocalTime(),
+                        time.toInstant(ZoneOffset.UTC)));
+    }
+
+    /** Checks the records in the values of a type, which are sorted or only grouped. */
+    public static void check(Type<?> values, boolean isSorted) {
+        if (values instanceof RecordType<?> records) {
+            check(records.recordClass(), isSorted);
+        }
+    }
+
+    @SuppressWarnings("unchecked") // A record is only compared with others of its class.
+    static void check(java.lang.reflect.Type type, boolean isSorted) {
+        if (type instanceof ParameterizedType generic) {
+            Stream.of(generic.getActualTypeArguments()).forEach(part -> check(part, isSorted));
+        }
+        if (!(type instanceof Class<?> record) || !record.isRecord()) {
+            return;
+        }
+        Stream.of(record.getRecordComponents()).forEach(part -> check(part.getGenericType(), isSorted));
+        boolean isSuspect = isSorted ? Comparable.class.isAssignableFrom(record) : mayOverrideEquals(record);
+        List<?> all = isSuspect ? examples(record) : List.of();
+        for (int i = 0; i < all.size(); i++) {
+            for (Object later : all.subList(i + 1, all.size())) {
+                boolean differs;
+                try {
+                    differs = isSorted
+                            ? ((Comparable<Object>) all.get(i)).compareTo(later) > 0
+                            : all.get(i).equals(later);
+                } catch (RuntimeException unsuitable) {
+                    continue;
+                }
+                if (differs) {
+                    throw new JobDefinitionException(
+                            "record " + record.getName()
+                                    + (isSorted
+                                            ? " has its own compareTo, but Jangada orders records by their components, from the first to the last: sort by"
+                                                    + " the components, as in orderBy(by -> by.desc(...).asc(...)) or top(n, key)"
+                                            : " has its own equals, but Jangada compares keys by all their components: use what equals compares as"
+                                                    + " the key, as in keyBy(User::id).first(), or normalize the components in the constructor"));
+                }
+            }
+        }
+    }
+
+    /** Reflection cannot tell the compiler's {@code equals} from another. Only the former needs this descriptor. */
+    private static boolean mayOverrideEquals(Class<?> record) {
+        String name = record.getName().replace('.', '/');
+        try (InputStream in = record.getResourceAsStream("/" + name + ".class")) {
+            return in == null
+                    || !new String(in.readAllBytes(), StandardCharsets.UTF_8)
+                            .contains("(L" + name + ";Ljava/lang/Object;)Z");
+        } catch (IOException e) {
+            return true;
+        }
+    }
+
+    /** Returns values of a type. Records have different encodings, and are in their order. */
+    private static List<?> examples(java.lang.reflect.Type type) {
+        if (type instanceof ParameterizedType generic) {
+            Stream<?> parts = examples(generic.getActualTypeArguments()[0]).stream();
+            return generic.getRawType() == Map.class
+                    ? List.of(Map.of())
+                    : parts.map(part -> generic.getRawType() == List.class ? List.of(part) : Optional.of(part))
+                            .toList();
+        }
+        Class<?> plain = MethodType.methodType((Class<?>) type).wrap().returnType();
+        if (!plain.isRecord()) {
+            return plain.isEnum()
+                    ? List.of(plain.getEnumConstants())
+                    : SCALARS.stream().filter(plain::isInstance).toList();
+        }
+        @SuppressWarnings("unchecked") // It only encodes what it has constructed.
+        RecordType<Record> records = Type.record((Class<Record>) plain);
+        List<? extends List<?>> parts = Stream.of(plain.getRecordComponents())
+                .map(part -> examples(part.getGenericType()))
+                .toList();
+        Map<Utf8, Object> sorted = new TreeMap<>();
+        Random random = new Random(0);
+        Object[] values = new Object[parts.size()];
+        // Each example differs from an earlier one in one component.
+        for (int i = 0; i < MAX_EXAMPLES && !parts.contains(List.of()); i++) {
+            Object[] next = values.clone();
+            for (int part = 0; part < next.length; part++) {
+                if (sorted.isEmpty() || part == i % next.length) {
+                    next[part] =
+                            parts.get(part).get(random.nextInt(parts.get(part).size()));
+                }
+            }
+            try {
+                Record example = records.construct(next);
+                sorted.put(Encoding.encode(records.asKey(), example), example);
+                values = next;
+            } catch (RuntimeException | AssertionError invalid) {
+                // The constructor accepts only some values.
+            }
+        }
+        return List.copyOf(sorted.values());
+    }
+}
