@@ -3,7 +3,9 @@ package dev.jangada.master.leader;
 import dev.jangada.core.AttemptId;
 import dev.jangada.core.JobId;
 import dev.jangada.core.StepId;
+import dev.jangada.core.TaskId;
 import dev.jangada.core.TaskKind;
+import dev.jangada.core.TypeSwitch;
 import dev.jangada.core.WorkerId;
 import dev.jangada.core.WorkerRef;
 import dev.jangada.core.command.Failure;
@@ -17,7 +19,79 @@ import java.util.Set;
  * Collects the jobs, workers and attempts that the events of one batch affect, so that the leader notifies only the
  * sessions and watchers concerned. An instance is used once, on the leader loop.
  */
-final class AffectedEntities implements Event.Visitor {
+final class AffectedEntities {
+    private static final TypeSwitch.Statement<AffectedEntities, Event> ADD = new TypeSwitch.Statement<
+                    AffectedEntities, Event>(Event.class)
+            // Workers and clients discover the leader by connecting to it.
+            .ignore(Event.TermBegan.class)
+            // This affects only masters.
+            .ignore(Event.FormatRaised.class)
+            // The incarnation is sent with the descriptions of later jobs.
+            .ignore(Event.IncarnationBegan.class)
+            .on(Event.JobSubmitted.class, (all, event) -> all.jobs.add(event.job()))
+            .on(Event.JobStateChanged.class, (all, event) -> all.moved(event.job()))
+            .on(Event.PriorityChanged.class, (all, event) -> all.jobs.add(event.job()))
+            .on(Event.OfSuspension.class, (all, event) -> all.moved(event.job()))
+            // Workers and watches are done with a job that has ended.
+            .ignore(Event.JobSummarized.class)
+            // This affects no worker and no job.
+            .ignore(Event.TimeRecorded.class)
+            .on(Event.JobForgotten.class, (all, event) -> all.moved(event.job()))
+            // Splits are not needed until the plan is committed.
+            .ignore(Event.SplitsAdded.class)
+            .on(Event.StepPlanned.class, (all, event) -> all.changed(event.step()))
+            .on(Event.ReducesSized.class, (all, event) -> all.changed(event.step()))
+            .on(Event.StageReady.class, (all, event) -> all.changed(event.step()))
+            .on(Event.StageBlocked.class, (all, event) -> all.changed(event.step()))
+            .on(Event.TasksDropped.class, AffectedEntities::tasksDropped)
+            .on(Event.CleanupQueued.class, (all, event) -> all.jobs.add(event.job()))
+            .on(Event.CleanupSkipped.class, (all, event) -> all.jobs.add(event.job()))
+            .on(Event.AttemptAssigned.class, AffectedEntities::attemptAssigned)
+            .on(Event.AttemptStarted.class, (all, event) -> all.changed(event.attempt()))
+            .on(
+                    Event.CommitGranted.class,
+                    (all, event) -> all.workers.add(event.worker().worker()))
+            .on(Event.AttemptCommitted.class, AffectedEntities::attemptCommitted)
+            .on(Event.AttemptFailed.class, AffectedEntities::attemptFailed)
+            .on(Event.AttemptLost.class, (all, event) -> all.ended(event.attempt()))
+            .on(Event.AttemptStopped.class, AffectedEntities::attemptStopped)
+            .on(Event.TaskRequeued.class, (all, event) -> all.changed(event.task()))
+            .on(Event.TaskFailed.class, (all, event) -> all.changed(event.task()))
+            .on(Event.MapOutputsLost.class, AffectedEntities::mapOutputsLost)
+            .on(Event.ReduceOutputsLost.class, (all, event) -> all.changed(event.step()))
+            .on(
+                    Event.StepBegan.class,
+                    (all, event) -> all.jobs.add(event.step().id().job()))
+            .on(Event.StepEnded.class, AffectedEntities::stepEnded)
+            .on(Event.StepsUndone.class, (all, event) -> all.jobs.add(event.job()))
+            .on(Event.OutputStored.class, (all, event) -> all.changed(event.output()))
+            .on(Event.UploadFailed.class, (all, event) -> all.changed(event.output()))
+            .on(Event.ResultAwaited.class, AffectedEntities::resultAwaited)
+            .on(Event.CheckpointWritten.class, (all, event) -> all.jobs.add(event.job()))
+            .on(Event.CheckpointAbandoned.class, (all, event) -> all.jobs.add(event.job()))
+            .on(Event.CheckpointLost.class, (all, event) -> all.jobs.add(event.job()))
+            .on(Event.ResultReleased.class, (all, event) -> all.known.add(event.step()))
+            .on(Event.AttemptSuspected.class, (all, event) -> all.ended(event.attempt()))
+            .on(Event.RecordSkipped.class, (all, event) -> all.changed(event.task()))
+            // Any consequences arrive as separate events.
+            .ignore(Event.HolderUnreachable.class)
+            .on(Event.ReduceVoided.class, (all, event) -> all.changed(event.attempt()))
+            .on(Event.WorkerRegistered.class, AffectedEntities::workerRegistered)
+            .on(Event.WorkerProfileChanged.class, (all, event) -> all.workers.add(event.worker()))
+            .on(Event.WorkerDraining.class, (all, event) -> all.workers.add(event.worker()))
+            .on(Event.WorkerSuspected.class, AffectedEntities::workerSuspected)
+            .on(Event.WorkerReturned.class, AffectedEntities::workerReturned)
+            .on(Event.OfRecovery.class, AffectedEntities::recoveryChanged)
+            .on(Event.WorkerFenced.class, AffectedEntities::workerFenced)
+            .on(Event.WorkerRetired.class, AffectedEntities::workerRetired)
+            .on(Event.WorkerForgotten.class, AffectedEntities::workerForgotten)
+            .on(Event.WorkerResumed.class, (all, event) -> all.workers.add(event.worker()))
+            // This affects no worker and no job.
+            .ignore(Event.EventRecorded.class)
+            // Authorization reads revocations from the state.
+            .ignore(Event.Revoked.class)
+            .exhaustive();
+
     private final Set<WorkerId> workers = new HashSet<>();
     private final Set<WorkerRef> fenced = new HashSet<>();
     private final Set<WorkerRef> joined = new HashSet<>();
@@ -31,6 +105,10 @@ final class AffectedEntities implements Event.Visitor {
     private int assigned;
     private boolean isResultAwaited;
     private boolean haveSuspicionsChanged;
+
+    void add(Event event) {
+        ADD.run(this, event);
+    }
 
     /** Returns the workers that received attempts or changed state. */
     Set<WorkerId> workers() {
@@ -97,276 +175,91 @@ final class AffectedEntities implements Event.Visitor {
         return isResultAwaited;
     }
 
+    private void changed(StepId step) {
+        jobs.add(step.job());
+    }
+
+    private void changed(TaskId task) {
+        jobs.add(task.job());
+    }
+
+    private void changed(AttemptId attempt) {
+        jobs.add(attempt.task().job());
+    }
+
+    private void moved(JobId job) {
+        jobs.add(job);
+        moved.add(job);
+        known.add(StepId.first(job));
+    }
+
     private void ended(AttemptId attempt) {
         jobs.add(attempt.task().job());
         ended.add(attempt);
     }
 
-    @Override
-    public void termBegan(Event.TermBegan event) {
-        // Workers and clients discover the leader by connecting to it.
-    }
-
-    @Override
-    public void formatRaised(Event.FormatRaised event) {
-        // This affects only masters.
-    }
-
-    @Override
-    public void incarnationBegan(Event.IncarnationBegan event) {
-        // The incarnation is sent with the descriptions of later jobs.
-    }
-
-    @Override
-    public void jobSubmitted(Event.JobSubmitted event) {
-        jobs.add(event.job());
-    }
-
-    @Override
-    public void jobStateChanged(Event.JobStateChanged event) {
-        jobs.add(event.job());
-        moved.add(event.job());
-        known.add(StepId.first(event.job()));
-    }
-
-    @Override
-    public void priorityChanged(Event.PriorityChanged event) {
-        jobs.add(event.job());
-    }
-
-    @Override
-    public void suspensionChanged(Event.OfSuspension event) {
-        jobs.add(event.job());
-        moved.add(event.job());
-        known.add(StepId.first(event.job()));
-    }
-
-    @Override
-    public void jobSummarized(Event.JobSummarized event) {
-        // Workers and watches are done with a job that has ended.
-    }
-
-    @Override
-    public void timeRecorded(Event.TimeRecorded event) {
-        // This affects no worker and no job.
-    }
-
-    @Override
-    public void jobForgotten(Event.JobForgotten event) {
-        jobs.add(event.job());
-        moved.add(event.job());
-        known.add(StepId.first(event.job()));
-    }
-
-    @Override
-    public void splitsAdded(Event.SplitsAdded event) {
-        // Splits are not needed until the plan is committed.
-    }
-
-    @Override
-    public void stepPlanned(Event.StepPlanned event) {
-        jobs.add(event.step().job());
-    }
-
-    @Override
-    public void reducesSized(Event.ReducesSized event) {
-        jobs.add(event.step().job());
-    }
-
-    @Override
-    public void stageReady(Event.StageReady event) {
-        jobs.add(event.step().job());
-    }
-
-    @Override
-    public void stageBlocked(Event.StageBlocked event) {
-        jobs.add(event.step().job());
-    }
-
-    @Override
-    public void tasksDropped(Event.TasksDropped event) {
+    private void tasksDropped(Event.TasksDropped event) {
         jobs.add(event.job());
         known.add(StepId.first(event.job()));
     }
 
-    @Override
-    public void cleanupQueued(Event.CleanupQueued event) {
-        jobs.add(event.job());
-    }
-
-    @Override
-    public void cleanupSkipped(Event.CleanupSkipped event) {
-        jobs.add(event.job());
-    }
-
-    @Override
-    public void attemptAssigned(Event.AttemptAssigned event) {
+    private void attemptAssigned(Event.AttemptAssigned event) {
         jobs.add(event.attempt().task().job());
         workers.add(event.worker().worker());
         assigned++;
     }
 
-    @Override
-    public void attemptStarted(Event.AttemptStarted event) {
-        jobs.add(event.attempt().task().job());
-    }
-
-    @Override
-    public void commitGranted(Event.CommitGranted event) {
-        workers.add(event.worker().worker());
-    }
-
-    @Override
-    public void attemptCommitted(Event.AttemptCommitted event) {
+    private void attemptCommitted(Event.AttemptCommitted event) {
         ended(event.attempt());
         if (event.attempt().task().kind() == TaskKind.MAP) {
             mapped.add(event.attempt().task().step());
         }
     }
 
-    @Override
-    public void attemptFailed(Event.AttemptFailed event) {
+    private void attemptFailed(Event.AttemptFailed event) {
         ended(event.attempt());
         if (event.failure().kind() == Failure.Kind.TIMED_OUT) { // the worker reported any other failure itself
             known.add(event.attempt().task().step());
         }
     }
 
-    @Override
-    public void attemptLost(Event.AttemptLost event) {
-        ended(event.attempt());
-    }
-
-    @Override
-    public void attemptStopped(Event.AttemptStopped event) {
+    private void attemptStopped(Event.AttemptStopped event) {
         ended(event.attempt());
         known.add(event.attempt().task().step());
     }
 
-    @Override
-    public void taskRequeued(Event.TaskRequeued event) {
-        jobs.add(event.task().job());
-    }
-
-    @Override
-    public void taskFailed(Event.TaskFailed event) {
-        jobs.add(event.task().job());
-    }
-
-    @Override
-    public void mapOutputsLost(Event.MapOutputsLost event) {
+    private void mapOutputsLost(Event.MapOutputsLost event) {
         jobs.add(event.step().job());
         known.add(event.step());
     }
 
-    @Override
-    public void reduceOutputsLost(Event.ReduceOutputsLost event) {
-        jobs.add(event.step().job());
-    }
-
-    @Override
-    public void stepBegan(Event.StepBegan event) {
-        jobs.add(event.step().id().job());
-    }
-
-    @Override
-    public void stepEnded(Event.StepEnded event) {
+    private void stepEnded(Event.StepEnded event) {
         jobs.add(event.step().job());
 
         known.add(event.step());
     }
 
-    @Override
-    public void stepsUndone(Event.StepsUndone event) {
-        jobs.add(event.job());
-    }
-
-    @Override
-    public void outputStored(Event.OutputStored event) {
-        jobs.add(event.output().task().job());
-    }
-
-    @Override
-    public void uploadFailed(Event.UploadFailed event) {
-        jobs.add(event.output().task().job());
-    }
-
-    @Override
-    public void resultAwaited(Event.ResultAwaited event) {
+    private void resultAwaited(Event.ResultAwaited event) {
         isResultAwaited = true;
     }
 
-    @Override
-    public void checkpointWritten(Event.CheckpointWritten event) {
-        jobs.add(event.job());
-    }
-
-    @Override
-    public void checkpointAbandoned(Event.CheckpointAbandoned event) {
-        jobs.add(event.job());
-    }
-
-    @Override
-    public void checkpointLost(Event.CheckpointLost event) {
-        jobs.add(event.job());
-    }
-
-    @Override
-    public void resultReleased(Event.ResultReleased event) {
-        known.add(event.step());
-    }
-
-    @Override
-    public void attemptSuspected(Event.AttemptSuspected event) {
-        ended(event.attempt());
-    }
-
-    @Override
-    public void recordSkipped(Event.RecordSkipped event) {
-        jobs.add(event.task().job());
-    }
-
-    @Override
-    public void holderUnreachable(Event.HolderUnreachable event) {
-        // Any consequences arrive as separate events.
-    }
-
-    @Override
-    public void reduceVoided(Event.ReduceVoided event) {
-        jobs.add(event.attempt().task().job());
-    }
-
-    @Override
-    public void workerRegistered(Event.WorkerRegistered event) {
+    private void workerRegistered(Event.WorkerRegistered event) {
         joined.add(event.worker());
         workers.add(event.worker().worker());
     }
 
-    @Override
-    public void workerProfileChanged(Event.WorkerProfileChanged event) {
-        workers.add(event.worker());
-    }
-
-    @Override
-    public void workerDraining(Event.WorkerDraining event) {
-        workers.add(event.worker());
-    }
-
-    @Override
-    public void workerSuspected(Event.WorkerSuspected event) {
+    private void workerSuspected(Event.WorkerSuspected event) {
         suspected.add(event.worker());
         haveSuspicionsChanged = true;
     }
 
-    @Override
-    public void workerReturned(Event.WorkerReturned event) {
+    private void workerReturned(Event.WorkerReturned event) {
         joined.add(event.worker());
         workers.add(event.worker().worker());
         haveSuspicionsChanged = true;
     }
 
-    @Override
-    public void recoveryChanged(Event.OfRecovery event) {
+    private void recoveryChanged(Event.OfRecovery event) {
         jobs.add(event.job());
         if (event instanceof Event.UndoneStepsReleased released) {
             known.addAll(released.steps());
@@ -375,35 +268,17 @@ final class AffectedEntities implements Event.Visitor {
         }
     }
 
-    @Override
-    public void workerFenced(Event.WorkerFenced event) {
+    private void workerFenced(Event.WorkerFenced event) {
         haveSuspicionsChanged = true;
         fenced.add(event.worker());
     }
 
-    @Override
-    public void workerRetired(Event.WorkerRetired event) {
+    private void workerRetired(Event.WorkerRetired event) {
         retired.add(event.worker());
         workers.add(event.worker());
     }
 
-    @Override
-    public void workerForgotten(Event.WorkerForgotten event) {
+    private void workerForgotten(Event.WorkerForgotten event) {
         fenced.add(event.worker()); // a drained worker may have a session, and must register again
-    }
-
-    @Override
-    public void workerResumed(Event.WorkerResumed event) {
-        workers.add(event.worker());
-    }
-
-    @Override
-    public void eventRecorded(Event.EventRecorded event) {
-        // This affects no worker and no job.
-    }
-
-    @Override
-    public void revoked(Event.Revoked event) {
-        // Authorization reads revocations from the state.
     }
 }

@@ -8,89 +8,27 @@ import java.util.concurrent.CompletableFuture;
 
 /** An input to the leader loop, from a client, a worker or the Raft log. */
 public sealed interface LeaderEvent {
-    /** Calls the method of {@code handler} for this kind of event. */
-    void accept(Handler handler);
-
     /** A client or operator submitted a command. */
-    record CommandSubmitted(Command command, CompletableFuture<CommandResult> answer) implements LeaderEvent {
-        @Override
-        public void accept(Handler handler) {
-            handler.commandSubmitted(this);
-        }
-    }
+    record CommandSubmitted(Command command, CompletableFuture<CommandResult> answer) implements LeaderEvent {}
 
     /** A worker sent Hello on a stream. */
-    record HelloReceived(WorkerChannel channel, Hello hello) implements LeaderEvent {
-        @Override
-        public void accept(Handler handler) {
-            handler.helloReceived(this);
-        }
-    }
+    record HelloReceived(WorkerChannel channel, Hello hello) implements LeaderEvent {}
 
     /** A worker sent a report. */
-    record ReportReceived(WorkerChannel channel, Report report) implements LeaderEvent {
-        @Override
-        public void accept(Handler handler) {
-            handler.reportReceived(this);
-        }
-    }
+    record ReportReceived(WorkerChannel channel, Report report) implements LeaderEvent {}
 
     /** A worker's stream can accept messages again. */
-    record Writable(WorkerChannel channel) implements LeaderEvent {
-        @Override
-        public void accept(Handler handler) {
-            handler.writable(this);
-        }
-    }
+    record Writable(WorkerChannel channel) implements LeaderEvent {}
 
     /** A worker's stream was closed. */
-    record StreamClosed(WorkerChannel channel) implements LeaderEvent {
-        @Override
-        public void accept(Handler handler) {
-            handler.streamClosed(this);
-        }
-    }
+    record StreamClosed(WorkerChannel channel) implements LeaderEvent {}
 
     /** A batch was applied. */
-    record BatchApplied(CommandBatcher.Batch batch, AppliedBatch applied) implements LeaderEvent {
-        @Override
-        public void accept(Handler handler) {
-            handler.batchApplied(this);
-        }
-    }
+    record BatchApplied(CommandBatcher.Batch batch, AppliedBatch applied) implements LeaderEvent {}
 
     /** The result of a batch is unknown, so the term must end. */
-    record BatchUnknown(Throwable cause) implements LeaderEvent {
-        @Override
-        public void accept(Handler handler) {
-            handler.batchUnknown(this);
-        }
-    }
+    record BatchUnknown(Throwable cause) implements LeaderEvent {}
 
     /** The term has ended. */
-    record TermEnded(String why) implements LeaderEvent {
-        @Override
-        public void accept(Handler handler) {
-            handler.termEnded(this);
-        }
-    }
-
-    /** Handles each kind of event. */
-    interface Handler {
-        void commandSubmitted(CommandSubmitted event);
-
-        void helloReceived(HelloReceived event);
-
-        void reportReceived(ReportReceived event);
-
-        void writable(Writable event);
-
-        void streamClosed(StreamClosed event);
-
-        void batchApplied(BatchApplied event);
-
-        void batchUnknown(BatchUnknown event);
-
-        void termEnded(TermEnded event);
-    }
+    record TermEnded(String why) implements LeaderEvent {}
 }

@@ -1,5 +1,6 @@
 package dev.jangada.master.leader;
 
+import dev.jangada.core.TypeSwitch;
 import dev.jangada.core.WorkerId;
 import dev.jangada.core.WorkerRef;
 import dev.jangada.core.command.Command;
@@ -104,7 +105,7 @@ public final class LeaderTerm {
 
     /** Processes one event. Call {@link #act} after all available events have been processed. */
     public void take(LeaderEvent event) {
-        event.accept(events);
+        EventHandler.HANDLE.run(events, event);
     }
 
     /** Runs the policies that are due, proposes queued commands, and sends directives to workers. */
@@ -279,9 +280,20 @@ public final class LeaderTerm {
     }
 
     /** Processes each kind of event. */
-    private final class EventHandler implements LeaderEvent.Handler {
-        @Override
-        public void commandSubmitted(LeaderEvent.CommandSubmitted event) {
+    private final class EventHandler {
+        private static final TypeSwitch.Statement<EventHandler, LeaderEvent> HANDLE = new TypeSwitch.Statement<
+                        EventHandler, LeaderEvent>(LeaderEvent.class)
+                .on(LeaderEvent.CommandSubmitted.class, EventHandler::commandSubmitted)
+                .on(LeaderEvent.HelloReceived.class, EventHandler::helloReceived)
+                .on(LeaderEvent.ReportReceived.class, EventHandler::reportReceived)
+                .on(LeaderEvent.Writable.class, EventHandler::writable)
+                .on(LeaderEvent.StreamClosed.class, EventHandler::streamClosed)
+                .on(LeaderEvent.BatchApplied.class, EventHandler::batchApplied)
+                .on(LeaderEvent.BatchUnknown.class, EventHandler::batchUnknown)
+                .on(LeaderEvent.TermEnded.class, EventHandler::termEnded)
+                .exhaustive();
+
+        private void commandSubmitted(LeaderEvent.CommandSubmitted event) {
             proposals.add(event.command(), new CommandBatcher.Callback() {
                 @Override
                 public void decided(Decision decision, AppliedBatch applied) {
@@ -295,8 +307,7 @@ public final class LeaderTerm {
             });
         }
 
-        @Override
-        public void helloReceived(LeaderEvent.HelloReceived event) {
+        private void helloReceived(LeaderEvent.HelloReceived event) {
             scheduler.heardWorker();
             try {
                 register(WorkerSession.fromHello(event.channel(), event.hello()));
@@ -306,8 +317,7 @@ public final class LeaderTerm {
             }
         }
 
-        @Override
-        public void reportReceived(LeaderEvent.ReportReceived event) {
+        private void reportReceived(LeaderEvent.ReportReceived event) {
             scheduler.heardWorker();
             WorkerSession session = sessions.on(event.channel()).orElse(null);
             if (session == null) {
@@ -333,18 +343,15 @@ public final class LeaderTerm {
                     ErrorCode.INVALID, why.getMessage() + ": the worker and the master disagree about the protocol"));
         }
 
-        @Override
-        public void writable(LeaderEvent.Writable event) {
+        private void writable(LeaderEvent.Writable event) {
             // The next round checks all sessions with pending directives.
         }
 
-        @Override
-        public void streamClosed(LeaderEvent.StreamClosed event) {
+        private void streamClosed(LeaderEvent.StreamClosed event) {
             drop(event.channel());
         }
 
-        @Override
-        public void batchApplied(LeaderEvent.BatchApplied event) {
+        private void batchApplied(LeaderEvent.BatchApplied event) {
             proposals.applied(event.batch(), event.applied(), this::learn);
         }
 
@@ -353,7 +360,7 @@ public final class LeaderTerm {
             for (Decision decision : applied.decisions()) {
                 mayPlace |= decision.reply() instanceof Reply.Refused;
                 for (Event fact : decision.events()) {
-                    fact.accept(touched);
+                    touched.add(fact);
                     mayPlace |= !isPlannedWith(fact);
                     log(fact);
                 }
@@ -401,8 +408,7 @@ public final class LeaderTerm {
             }
         }
 
-        @Override
-        public void batchUnknown(LeaderEvent.BatchUnknown event) {
+        private void batchUnknown(LeaderEvent.BatchUnknown event) {
             Throwable cause = event.cause();
             LOG.info("term={} is over: {}", term, cause.getMessage());
             stop(
@@ -411,8 +417,7 @@ public final class LeaderTerm {
                             : new NotLeadingException("this master lost its leadership: " + cause.getMessage()));
         }
 
-        @Override
-        public void termEnded(LeaderEvent.TermEnded event) {
+        private void termEnded(LeaderEvent.TermEnded event) {
             LOG.info("term={} is over: {}", term, event.why());
             stop(new NotLeadingException(event.why()));
         }

@@ -1,13 +1,35 @@
 package dev.jangada.console.view.explain;
 
 import dev.jangada.console.view.Phrases;
+import dev.jangada.core.TypeSwitch;
 import dev.jangada.core.event.JobHistoryEvent;
 import dev.jangada.core.event.RetryReason;
 import dev.jangada.protocol.v1.HistoryEntry;
 
 /** Converts the entries of a job's history to readable text. */
-public final class HistoryText implements JobHistoryEvent.Visitor<HistoryText.Line> {
+public final class HistoryText {
     private static final HistoryText TEXT = new HistoryText();
+
+    private static final TypeSwitch.Expression<HistoryText, JobHistoryEvent, Line> LINES = new TypeSwitch.Expression<
+                    HistoryText, JobHistoryEvent, Line>(JobHistoryEvent.class)
+            .on(JobHistoryEvent.JobStateChanged.class, HistoryText::jobStateChanged)
+            .on(JobHistoryEvent.LeaderChanged.class, HistoryText::leaderChanged)
+            .on(JobHistoryEvent.SpeculationStarted.class, HistoryText::speculationStarted)
+            .on(JobHistoryEvent.AttemptEnded.class, HistoryText::attemptEnded)
+            .on(JobHistoryEvent.OutputsLost.class, HistoryText::outputsLost)
+            .on(JobHistoryEvent.TaskRequeued.class, HistoryText::taskRequeued)
+            .on(JobHistoryEvent.RecordSkipped.class, HistoryText::recordSkipped)
+            .on(JobHistoryEvent.SuspensionChanged.class, HistoryText::suspensionChanged)
+            .on(JobHistoryEvent.PriorityChanged.class, HistoryText::priorityChanged)
+            .on(JobHistoryEvent.CleanupSkipped.class, HistoryText::cleanupSkipped)
+            .on(JobHistoryEvent.StepBegan.class, HistoryText::stepBegan)
+            .on(JobHistoryEvent.StepsUndone.class, HistoryText::stepsUndone)
+            .on(JobHistoryEvent.OutputsRestored.class, HistoryText::outputsRestored)
+            .on(JobHistoryEvent.CheckpointWritten.class, HistoryText::checkpointWritten)
+            .on(JobHistoryEvent.UploadFailed.class, HistoryText::uploadFailed)
+            .on(JobHistoryEvent.JoinSplit.class, HistoryText::joinSplit)
+            .on(JobHistoryEvent.CheckpointAbandoned.class, HistoryText::checkpointAbandoned)
+            .exhaustive();
 
     private HistoryText() {}
 
@@ -16,7 +38,7 @@ public final class HistoryText implements JobHistoryEvent.Visitor<HistoryText.Li
 
     /** Returns the entry as clients receive it. The cost check of the chaos module parses these texts. */
     public static HistoryEntry of(dev.jangada.core.event.HistoryEntry entry) {
-        Line line = entry.event().accept(TEXT);
+        Line line = LINES.apply(TEXT, entry.event());
         return HistoryEntry.newBuilder()
                 .setAtMillis(entry.timeMillis())
                 .setTerm(entry.term())
@@ -26,30 +48,26 @@ public final class HistoryText implements JobHistoryEvent.Visitor<HistoryText.Li
                 .build();
     }
 
-    @Override
-    public Line jobStateChanged(JobHistoryEvent.JobStateChanged event) {
+    private Line jobStateChanged(JobHistoryEvent.JobStateChanged event) {
         String because = event.reason().isEmpty() ? "" : ": " + event.reason();
         return new Line("JOB_STATE", "The job is " + event.to() + because + ".");
     }
 
-    @Override
-    public Line leaderChanged(JobHistoryEvent.LeaderChanged event) {
+    private Line leaderChanged(JobHistoryEvent.LeaderChanged event) {
         return new Line(
                 "FAILOVER",
                 "Master " + event.leader() + " became the leader; there was no leader for "
                         + Phrases.outage(event.outageMillis()) + ".");
     }
 
-    @Override
-    public Line speculationStarted(JobHistoryEvent.SpeculationStarted event) {
+    private Line speculationStarted(JobHistoryEvent.SpeculationStarted event) {
         return new Line(
                 "SPECULATION",
                 "Speculative attempt " + event.attempt() + " started on " + event.worker() + ": " + event.reason()
                         + ".");
     }
 
-    @Override
-    public Line attemptEnded(JobHistoryEvent.AttemptEnded event) {
+    private Line attemptEnded(JobHistoryEvent.AttemptEnded event) {
         String kind = event.failure().map(failure -> " (" + failure + ")").orElse("");
         return new Line(
                 "ATTEMPT_" + event.state(),
@@ -57,8 +75,7 @@ public final class HistoryText implements JobHistoryEvent.Visitor<HistoryText.Li
                         + Phrases.sentence(event.reason()));
     }
 
-    @Override
-    public Line outputsLost(JobHistoryEvent.OutputsLost event) {
+    private Line outputsLost(JobHistoryEvent.OutputsLost event) {
         return new Line(
                 "OUTPUT_LOST",
                 Phrases.count(event.count(), "finished map output") + " on " + event.holder()
@@ -67,36 +84,30 @@ public final class HistoryText implements JobHistoryEvent.Visitor<HistoryText.Li
                         + (event.step().isFirst() ? "" : " of " + event.step()) + ".");
     }
 
-    @Override
-    public Line taskRequeued(JobHistoryEvent.TaskRequeued event) {
+    private Line taskRequeued(JobHistoryEvent.TaskRequeued event) {
         return new Line("TASK_REQUEUED", Phrases.task(event.task()) + " will run again: " + why(event.reason()) + ".");
     }
 
-    @Override
-    public Line recordSkipped(JobHistoryEvent.RecordSkipped event) {
+    private Line recordSkipped(JobHistoryEvent.RecordSkipped event) {
         return new Line(
                 "RECORD_SKIPPED",
                 Phrases.task(event.task()) + " skips the record at " + event.where() + ": two attempts failed there.");
     }
 
-    @Override
-    public Line suspensionChanged(JobHistoryEvent.SuspensionChanged event) {
+    private Line suspensionChanged(JobHistoryEvent.SuspensionChanged event) {
         return new Line("JOB_STATE", "The job " + event.text() + ".");
     }
 
-    @Override
-    public Line priorityChanged(JobHistoryEvent.PriorityChanged event) {
+    private Line priorityChanged(JobHistoryEvent.PriorityChanged event) {
         return new Line("PRIORITY", "The job's priority was changed to " + event.priority() + ".");
     }
 
-    @Override
-    public Line cleanupSkipped(JobHistoryEvent.CleanupSkipped event) {
+    private Line cleanupSkipped(JobHistoryEvent.CleanupSkipped event) {
         return new Line(
                 "CLEANUP_SKIPPED", "The job's temporary output files were not removed: " + event.reason() + ".");
     }
 
-    @Override
-    public Line stepBegan(JobHistoryEvent.StepBegan event) {
+    private Line stepBegan(JobHistoryEvent.StepBegan event) {
         String done = event.done()
                 .map(label -> label.operator() + (label.iteration() == 0 ? "" : " of iteration " + label.iteration())
                         + " is done. ")
@@ -104,16 +115,14 @@ public final class HistoryText implements JobHistoryEvent.Visitor<HistoryText.Li
         return new Line("STEP", done + "The next step starts: " + event.step() + ".");
     }
 
-    @Override
-    public Line stepsUndone(JobHistoryEvent.StepsUndone event) {
+    private Line stepsUndone(JobHistoryEvent.StepsUndone event) {
         return new Line(
                 "STEPS_UNDONE",
                 "The job rolled back to " + CheckpointFindings.target(event).orElse("its beginning")
                         + ", because a result that it needs was lost: " + event.cause() + ".");
     }
 
-    @Override
-    public Line outputsRestored(JobHistoryEvent.OutputsRestored event) {
+    private Line outputsRestored(JobHistoryEvent.OutputsRestored event) {
         return new Line("OUTPUTS_RESTORED", restored(event));
     }
 
@@ -125,24 +134,21 @@ public final class HistoryText implements JobHistoryEvent.Visitor<HistoryText.Li
                         : Phrases.count(event.tasks(), "task") + " did not have to run again.");
     }
 
-    @Override
-    public Line checkpointWritten(JobHistoryEvent.CheckpointWritten event) {
+    private Line checkpointWritten(JobHistoryEvent.CheckpointWritten event) {
         return new Line(
                 "CHECKPOINT",
                 "A checkpoint was written " + CheckpointFindings.place(event.steps(), event.iteration())
                         + "; that took " + Phrases.seconds(event.tookMillis()) + ".");
     }
 
-    @Override
-    public Line uploadFailed(JobHistoryEvent.UploadFailed event) {
+    private Line uploadFailed(JobHistoryEvent.UploadFailed event) {
         return new Line(
                 "UPLOAD_FAILED",
                 "Worker " + event.worker().worker() + " could not store the output of " + event.output() + ": "
                         + event.cause());
     }
 
-    @Override
-    public Line joinSplit(JobHistoryEvent.JoinSplit event) {
+    private Line joinSplit(JobHistoryEvent.JoinSplit event) {
         return new Line(
                 "JOIN_SPLIT",
                 "The join in " + event.step() + " has hot keys, so the input of "
@@ -150,8 +156,7 @@ public final class HistoryText implements JobHistoryEvent.Visitor<HistoryText.Li
                         + " was split across " + event.tasks() + " tasks.");
     }
 
-    @Override
-    public Line checkpointAbandoned(JobHistoryEvent.CheckpointAbandoned event) {
+    private Line checkpointAbandoned(JobHistoryEvent.CheckpointAbandoned event) {
         return new Line(
                 "CHECKPOINT_ABANDONED",
                 "A checkpoint could not be written, and the job continued without it: " + event.reason() + ".");

@@ -16,16 +16,8 @@ import java.util.List;
  * <p>A command that cannot be executed gets a {@link Reply.Refused}. No command may cause an exception.
  */
 public sealed interface Command {
-    /** Calls the visitor method for this command type. */
-    <R> R accept(Visitor<R> visitor);
-
     /** Submits a job. Sent by a client. It is idempotent: the same token and spec always give the same job. */
-    record SubmitJob(String token, JobSpec spec) implements Command {
-        @Override
-        public <R> R accept(Visitor<R> visitor) {
-            return visitor.submitJob(this);
-        }
-    }
+    record SubmitJob(String token, JobSpec spec) implements Command {}
 
     /**
      * Cancels a job. Sent by a client. It is also accepted if the job is already cancelling or cancelled.
@@ -36,11 +28,6 @@ public sealed interface Command {
         /** Creates a cancellation that waits for the cleanup. */
         public CancelJob(JobId job, String reason) {
             this(job, reason, false);
-        }
-
-        @Override
-        public <R> R accept(Visitor<R> visitor) {
-            return visitor.cancelJob(this);
         }
     }
 
@@ -65,20 +52,10 @@ public sealed interface Command {
         public RegisterWorker(WorkerId worker, String incarnation, WorkerProfile profile) {
             this(worker, incarnation, profile, 0, List.of());
         }
-
-        @Override
-        public <R> R accept(Visitor<R> visitor) {
-            return visitor.registerWorker(this);
-        }
     }
 
     /** Stops assigning tasks to a worker. Sent by an operator. The worker is retired once no job needs it. */
-    record DrainWorker(WorkerId worker) implements Command {
-        @Override
-        public <R> R accept(Visitor<R> visitor) {
-            return visitor.drainWorker(this);
-        }
-    }
+    record DrainWorker(WorkerId worker) implements Command {}
 
     /**
      * Records that a worker's lease has expired. Sent by the leader's liveness policy. The worker's live attempts are
@@ -95,77 +72,37 @@ public sealed interface Command {
         public SuspectWorker(WorkerRef worker, String reason) {
             this(worker, reason, List.of());
         }
-
-        @Override
-        public <R> R accept(Visitor<R> visitor) {
-            return visitor.suspectWorker(this);
-        }
     }
 
     /**
      * Makes a job stop waiting for a suspected worker, and compute that worker's outputs again. Sent by the leader. If
      * the worker returns first, its outputs are used after all.
      */
-    record GiveUpOutputs(JobId job, WorkerRef worker) implements Command {
-        @Override
-        public <R> R accept(Visitor<R> visitor) {
-            return visitor.giveUpOutputs(this);
-        }
-    }
+    record GiveUpOutputs(JobId job, WorkerRef worker) implements Command {}
 
     /** Ends a worker's epoch. Sent by the leader once the worker has been suspected for long. Its outputs are lost. */
-    record FenceWorker(WorkerRef worker, String reason) implements Command {
-        @Override
-        public <R> R accept(Visitor<R> visitor) {
-            return visitor.fenceWorker(this);
-        }
-    }
+    record FenceWorker(WorkerRef worker, String reason) implements Command {}
 
     /** Makes a draining or drained worker eligible for tasks again. Sent by an operator. */
-    record ResumeWorker(WorkerId worker) implements Command {
-        @Override
-        public <R> R accept(Visitor<R> visitor) {
-            return visitor.resumeWorker(this);
-        }
-    }
+    record ResumeWorker(WorkerId worker) implements Command {}
 
     /**
      * Revokes all certificates of a subject, such as {@code user/ana}, that were issued before the given time. Sent by
      * an operator.
      */
-    record Revoke(String subject, long issuedBeforeMillis) implements Command {
-        @Override
-        public <R> R accept(Visitor<R> visitor) {
-            return visitor.revoke(this);
-        }
-    }
+    record Revoke(String subject, long issuedBeforeMillis) implements Command {}
 
     /**
      * Adds an event to the journal. The leader sends it for observations outside the replicated state, such as a full
      * disk.
      */
-    record RecordEvent(ClusterEvent event) implements Command {
-        @Override
-        public <R> R accept(Visitor<R> visitor) {
-            return visitor.recordEvent(this);
-        }
-    }
+    record RecordEvent(ClusterEvent event) implements Command {}
 
     /** Retires a worker that has finished draining or is fenced. Sent by the leader. */
-    record RetireWorker(WorkerId worker) implements Command {
-        @Override
-        public <R> R accept(Visitor<R> visitor) {
-            return visitor.retireWorker(this);
-        }
-    }
+    record RetireWorker(WorkerId worker) implements Command {}
 
     /** Removes a fenced or retired worker from the state, if it still has the given epoch. Sent by the leader. */
-    record ForgetWorker(WorkerRef worker) implements Command {
-        @Override
-        public <R> R accept(Visitor<R> visitor) {
-            return visitor.forgetWorker(this);
-        }
-    }
+    record ForgetWorker(WorkerRef worker) implements Command {}
 
     /**
      * Assigns a new attempt of a task to a worker. Sent by the leader's placement, speculation and preemption policies.
@@ -188,31 +125,16 @@ public sealed interface Command {
         public AssignAttempt(TaskId task, WorkerRef worker, String reason) {
             this(task, worker, reason, false);
         }
-
-        @Override
-        public <R> R accept(Visitor<R> visitor) {
-            return visitor.assignAttempt(this);
-        }
     }
 
     /** Reports that an attempt has started. Sent by a worker, which may omit it for short tasks. */
-    record StartAttempt(AttemptId attempt, WorkerRef worker) implements Command {
-        @Override
-        public <R> R accept(Visitor<R> visitor) {
-            return visitor.startAttempt(this);
-        }
-    }
+    record StartAttempt(AttemptId attempt, WorkerRef worker) implements Command {}
 
     /**
      * Asks for the right to commit. Sent by a worker before a MAP, REDUCE or PUBLISH attempt makes a change that is
      * visible outside the cluster. It is idempotent.
      */
-    record RequestCommit(AttemptId attempt, WorkerRef worker) implements Command {
-        @Override
-        public <R> R accept(Visitor<R> visitor) {
-            return visitor.requestCommit(this);
-        }
-    }
+    record RequestCommit(AttemptId attempt, WorkerRef worker) implements Command {}
 
     /**
      * Adds splits to a job. A worker sends it before it commits a PLAN attempt. It is idempotent. {@code firstIndex} is
@@ -221,11 +143,6 @@ public sealed interface Command {
     record AddSplits(AttemptId attempt, WorkerRef worker, int firstIndex, List<Blob> splits) implements Command {
         public AddSplits {
             splits = List.copyOf(splits);
-        }
-
-        @Override
-        public <R> R accept(Visitor<R> visitor) {
-            return visitor.addSplits(this);
         }
     }
 
@@ -236,20 +153,10 @@ public sealed interface Command {
         public CommitAttempt(AttemptId attempt, WorkerRef worker, AttemptResult result) {
             this(attempt, worker, result, AttemptStatistics.NONE);
         }
-
-        @Override
-        public <R> R accept(Visitor<R> visitor) {
-            return visitor.commitAttempt(this);
-        }
     }
 
     /** Reports that an attempt has failed. Sent by a worker. */
-    record FailAttempt(AttemptId attempt, WorkerRef worker, Failure failure) implements Command {
-        @Override
-        public <R> R accept(Visitor<R> visitor) {
-            return visitor.failAttempt(this);
-        }
-    }
+    record FailAttempt(AttemptId attempt, WorkerRef worker, Failure failure) implements Command {}
 
     /**
      * Fails an attempt that makes no progress. Sent by the leader.
@@ -257,44 +164,19 @@ public sealed interface Command {
      * @param silentMillis how long the attempt has made no progress
      * @param logTail the last output of the attempt that the leader has received
      */
-    record TimeOutAttempt(AttemptId attempt, WorkerRef worker, long silentMillis, String logTail) implements Command {
-        @Override
-        public <R> R accept(Visitor<R> visitor) {
-            return visitor.timeOutAttempt(this);
-        }
-    }
+    record TimeOutAttempt(AttemptId attempt, WorkerRef worker, long silentMillis, String logTail) implements Command {}
 
     /** Stops a job's attempts and assigns no new ones until it is resumed. Sent by a client. */
-    record PauseJob(JobId job) implements Command {
-        @Override
-        public <R> R accept(Visitor<R> visitor) {
-            return visitor.pauseJob(this);
-        }
-    }
+    record PauseJob(JobId job) implements Command {}
 
     /** Changes the priority of a job that has not ended. Sent by a client. It is idempotent. */
-    record SetPriority(JobId job, Priority priority) implements Command {
-        @Override
-        public <R> R accept(Visitor<R> visitor) {
-            return visitor.setPriority(this);
-        }
-    }
+    record SetPriority(JobId job, Priority priority) implements Command {}
 
     /** Resumes a paused or held job. Sent by a client. It is idempotent. */
-    record ResumeJob(JobId job, ResumeRequest request) implements Command {
-        @Override
-        public <R> R accept(Visitor<R> visitor) {
-            return visitor.resumeJob(this);
-        }
-    }
+    record ResumeJob(JobId job, ResumeRequest request) implements Command {}
 
     /** Fails a job that has exceeded its deadline or its hold time. Sent by the leader. */
-    record ExpireJob(JobId job) implements Command {
-        @Override
-        public <R> R accept(Visitor<R> visitor) {
-            return visitor.expireJob(this);
-        }
-    }
+    record ExpireJob(JobId job) implements Command {}
 
     /**
      * Returns an unfinished attempt so that its task can run elsewhere. A worker sends it when it was told to stop the
@@ -307,11 +189,6 @@ public sealed interface Command {
         public ReleaseAttempt(AttemptId attempt, WorkerRef worker, String reason) {
             this(attempt, worker, reason, false);
         }
-
-        @Override
-        public <R> R accept(Visitor<R> visitor) {
-            return visitor.releaseAttempt(this);
-        }
     }
 
     /**
@@ -319,24 +196,14 @@ public sealed interface Command {
      * the reader's worker.
      */
     record ReportOutputLost(AttemptId reader, WorkerRef worker, AttemptId lost, FetchErrorKind errorKind, String cause)
-            implements Command {
-        @Override
-        public <R> R accept(Visitor<R> visitor) {
-            return visitor.reportOutputLost(this);
-        }
-    }
+            implements Command {}
 
     /**
      * Reports the end of an upload of a committed attempt's output. Sent by the worker that holds it.
      *
      * @param cause the error; empty if the output is stored
      */
-    record ReportUpload(AttemptId output, WorkerRef worker, UploadResult result, String cause) implements Command {
-        @Override
-        public <R> R accept(Visitor<R> visitor) {
-            return visitor.reportUpload(this);
-        }
-    }
+    record ReportUpload(AttemptId output, WorkerRef worker, UploadResult result, String cause) implements Command {}
 
     /**
      * Records a new leader. It is the first command that a leader proposes in its term.
@@ -344,23 +211,13 @@ public sealed interface Command {
      * @param leader the master's id
      * @param outageMillis the time since this master last heard from the previous leader; 0 at the first start
      */
-    record BeginTerm(String leader, long outageMillis) implements Command {
-        @Override
-        public <R> R accept(Visitor<R> visitor) {
-            return visitor.beginTerm(this);
-        }
-    }
+    record BeginTerm(String leader, long outageMillis) implements Command {}
 
     /**
      * Switches the log to a newer {@link LogFormat}. The leader sends it once every master supports that format. It
      * cannot be undone.
      */
-    record RaiseFormat(int format) implements Command {
-        @Override
-        public <R> R accept(Visitor<R> visitor) {
-            return visitor.raiseFormat(this);
-        }
-    }
+    record RaiseFormat(int format) implements Command {}
 
     /**
      * Names the current incarnation of the cluster. The first leader sends it after the cluster is bootstrapped or
@@ -368,28 +225,13 @@ public sealed interface Command {
      *
      * @param name a random, unique name
      */
-    record BeginIncarnation(String name) implements Command {
-        @Override
-        public <R> R accept(Visitor<R> visitor) {
-            return visitor.beginIncarnation(this);
-        }
-    }
+    record BeginIncarnation(String name) implements Command {}
 
     /** Removes a finished job from the state. Sent by the leader's retention policy. The job's token stays reserved. */
-    record ForgetJob(JobId job) implements Command {
-        @Override
-        public <R> R accept(Visitor<R> visitor) {
-            return visitor.forgetJob(this);
-        }
-    }
+    record ForgetJob(JobId job) implements Command {}
 
     /** Drops the details of a finished job, and keeps its summary. Sent by the leader's retention policy. */
-    record SummarizeJob(JobId job) implements Command {
-        @Override
-        public <R> R accept(Visitor<R> visitor) {
-            return visitor.summarizeJob(this);
-        }
-    }
+    record SummarizeJob(JobId job) implements Command {}
 
     /**
      * Advances the time of the state to that of this entry, and corrects the dates that are shown. Sent by the leader.
@@ -397,77 +239,5 @@ public sealed interface Command {
      * @param dateOffsetMillis the date minus the log time
      * @param sinceMillis the log time from which that offset applies, if it differs from the current one
      */
-    record RecordTime(long dateOffsetMillis, long sinceMillis) implements Command {
-        @Override
-        public <R> R accept(Visitor<R> visitor) {
-            return visitor.recordTime(this);
-        }
-    }
-
-    /** Has one method for each command type, so that the compiler finds every place that must handle a new command. */
-    interface Visitor<R> {
-        R submitJob(SubmitJob command);
-
-        R cancelJob(CancelJob command);
-
-        R registerWorker(RegisterWorker command);
-
-        R drainWorker(DrainWorker command);
-
-        R resumeWorker(ResumeWorker command);
-
-        R recordEvent(RecordEvent command);
-
-        R revoke(Revoke command);
-
-        R suspectWorker(SuspectWorker command);
-
-        R giveUpOutputs(GiveUpOutputs command);
-
-        R fenceWorker(FenceWorker command);
-
-        R retireWorker(RetireWorker command);
-
-        R forgetWorker(ForgetWorker command);
-
-        R assignAttempt(AssignAttempt command);
-
-        R startAttempt(StartAttempt command);
-
-        R requestCommit(RequestCommit command);
-
-        R addSplits(AddSplits command);
-
-        R commitAttempt(CommitAttempt command);
-
-        R failAttempt(FailAttempt command);
-
-        R timeOutAttempt(TimeOutAttempt command);
-
-        R pauseJob(PauseJob command);
-
-        R setPriority(SetPriority command);
-
-        R resumeJob(ResumeJob command);
-
-        R expireJob(ExpireJob command);
-
-        R releaseAttempt(ReleaseAttempt command);
-
-        R reportOutputLost(ReportOutputLost command);
-
-        R reportUpload(ReportUpload command);
-
-        R beginTerm(BeginTerm command);
-
-        R raiseFormat(RaiseFormat command);
-
-        R beginIncarnation(BeginIncarnation command);
-
-        R forgetJob(ForgetJob command);
-
-        R summarizeJob(SummarizeJob command);
-
-        R recordTime(RecordTime command);
-    }
+    record RecordTime(long dateOffsetMillis, long sinceMillis) implements Command {}
 }

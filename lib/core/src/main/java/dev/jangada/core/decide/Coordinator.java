@@ -2,6 +2,7 @@ package dev.jangada.core.decide;
 
 import dev.jangada.core.EntryPosition;
 import dev.jangada.core.InvariantViolation;
+import dev.jangada.core.TypeSwitch;
 import dev.jangada.core.command.Command;
 import dev.jangada.core.command.Refusal;
 import dev.jangada.core.command.Reply;
@@ -16,6 +17,43 @@ import java.util.List;
  * thread-safe: only the thread that applies the log may use it.
  */
 public final class Coordinator {
+    /** Routes each command type to the class that decides it. */
+    private static final TypeSwitch.Expression<CommandContext, Command, Reply> DECISIONS = new TypeSwitch.Expression<
+                    CommandContext, Command, Reply>(Command.class)
+            .on(Command.AssignAttempt.class, AttemptDecisions::assign)
+            .on(Command.StartAttempt.class, AttemptDecisions::start)
+            .on(Command.FailAttempt.class, AttemptDecisions::fail)
+            .on(Command.TimeOutAttempt.class, AttemptDecisions::timeOut)
+            .on(Command.ReleaseAttempt.class, AttemptDecisions::release)
+            .on(Command.RecordTime.class, ClusterDecisions::recordTime)
+            .on(Command.RecordEvent.class, ClusterDecisions::record)
+            .on(Command.Revoke.class, ClusterDecisions::revoke)
+            .on(Command.BeginTerm.class, ClusterDecisions::beginTerm)
+            .on(Command.RaiseFormat.class, ClusterDecisions::raiseFormat)
+            .on(Command.BeginIncarnation.class, ClusterDecisions::beginIncarnation)
+            .on(Command.RequestCommit.class, CommitDecisions::requestCommit)
+            .on(Command.AddSplits.class, CommitDecisions::addSplits)
+            .on(Command.CommitAttempt.class, CommitDecisions::commit)
+            .on(Command.ReportOutputLost.class, FetchFailureDecisions::report)
+            .on(Command.SubmitJob.class, JobDecisions::submit)
+            .on(Command.CancelJob.class, JobDecisions::cancel)
+            .on(Command.SummarizeJob.class, JobDecisions::summarize)
+            .on(Command.ForgetJob.class, JobDecisions::forget)
+            .on(Command.ExpireJob.class, JobDecisions::expire)
+            .on(Command.SetPriority.class, PreemptionDecisions::setPriority)
+            .on(Command.GiveUpOutputs.class, RecoveryDecisions::giveUp)
+            .on(Command.ResumeJob.class, ResumeDecisions::resume)
+            .on(Command.PauseJob.class, SuspensionDecisions::pause)
+            .on(Command.ReportUpload.class, UploadDecisions::report)
+            .on(Command.RegisterWorker.class, WorkerDecisions::register)
+            .on(Command.DrainWorker.class, WorkerDecisions::drain)
+            .on(Command.ResumeWorker.class, WorkerDecisions::resume)
+            .on(Command.SuspectWorker.class, WorkerDecisions::suspect)
+            .on(Command.FenceWorker.class, WorkerDecisions::fence)
+            .on(Command.RetireWorker.class, WorkerDecisions::retire)
+            .on(Command.ForgetWorker.class, WorkerDecisions::forget)
+            .exhaustive();
+
     private final ClusterState state;
 
     /** Creates a coordinator that becomes the only writer of {@code state}. */
@@ -48,7 +86,7 @@ public final class Coordinator {
         int format = Math.max(state.format(), position.format());
         CommandContext context =
                 new CommandContext(state, new EntryPosition(position.term(), position.index(), time, format));
-        Reply reply = command.accept(new Dispatch(context));
+        Reply reply = DECISIONS.apply(context, command);
         if (reply instanceof Reply.Refused && !context.events().isEmpty()) {
             throw new InvariantViolation("a refused command emitted events: " + command);
         }
@@ -71,168 +109,5 @@ public final class Coordinator {
             replies.add(refusal);
         }
         return replies;
-    }
-
-    /** Routes each command type to the class that decides it. */
-    private record Dispatch(CommandContext context) implements Command.Visitor<Reply> {
-        @Override
-        public Reply submitJob(Command.SubmitJob command) {
-            return JobDecisions.submit(context, command);
-        }
-
-        @Override
-        public Reply cancelJob(Command.CancelJob command) {
-            return JobDecisions.cancel(context, command);
-        }
-
-        @Override
-        public Reply summarizeJob(Command.SummarizeJob command) {
-            return JobDecisions.summarize(context, command);
-        }
-
-        @Override
-        public Reply recordTime(Command.RecordTime command) {
-            return ClusterDecisions.recordTime(context, command);
-        }
-
-        @Override
-        public Reply forgetJob(Command.ForgetJob command) {
-            return JobDecisions.forget(context, command);
-        }
-
-        @Override
-        public Reply registerWorker(Command.RegisterWorker command) {
-            return WorkerDecisions.register(context, command);
-        }
-
-        @Override
-        public Reply drainWorker(Command.DrainWorker command) {
-            return WorkerDecisions.drain(context, command);
-        }
-
-        @Override
-        public Reply resumeWorker(Command.ResumeWorker command) {
-            return WorkerDecisions.resume(context, command);
-        }
-
-        @Override
-        public Reply recordEvent(Command.RecordEvent command) {
-            return ClusterDecisions.record(context, command);
-        }
-
-        @Override
-        public Reply revoke(Command.Revoke command) {
-            return ClusterDecisions.revoke(context, command);
-        }
-
-        @Override
-        public Reply suspectWorker(Command.SuspectWorker command) {
-            return WorkerDecisions.suspect(context, command);
-        }
-
-        @Override
-        public Reply giveUpOutputs(Command.GiveUpOutputs command) {
-            return RecoveryDecisions.giveUp(context, command);
-        }
-
-        @Override
-        public Reply fenceWorker(Command.FenceWorker command) {
-            return WorkerDecisions.fence(context, command);
-        }
-
-        @Override
-        public Reply retireWorker(Command.RetireWorker command) {
-            return WorkerDecisions.retire(context, command);
-        }
-
-        @Override
-        public Reply forgetWorker(Command.ForgetWorker command) {
-            return WorkerDecisions.forget(context, command);
-        }
-
-        @Override
-        public Reply assignAttempt(Command.AssignAttempt command) {
-            return AttemptDecisions.assign(context, command);
-        }
-
-        @Override
-        public Reply startAttempt(Command.StartAttempt command) {
-            return AttemptDecisions.start(context, command);
-        }
-
-        @Override
-        public Reply requestCommit(Command.RequestCommit command) {
-            return CommitDecisions.requestCommit(context, command);
-        }
-
-        @Override
-        public Reply addSplits(Command.AddSplits command) {
-            return CommitDecisions.addSplits(context, command);
-        }
-
-        @Override
-        public Reply commitAttempt(Command.CommitAttempt command) {
-            return CommitDecisions.commit(context, command);
-        }
-
-        @Override
-        public Reply failAttempt(Command.FailAttempt command) {
-            return AttemptDecisions.fail(context, command);
-        }
-
-        @Override
-        public Reply timeOutAttempt(Command.TimeOutAttempt command) {
-            return AttemptDecisions.timeOut(context, command);
-        }
-
-        @Override
-        public Reply pauseJob(Command.PauseJob command) {
-            return SuspensionDecisions.pause(context, command);
-        }
-
-        @Override
-        public Reply setPriority(Command.SetPriority command) {
-            return PreemptionDecisions.setPriority(context, command);
-        }
-
-        @Override
-        public Reply resumeJob(Command.ResumeJob command) {
-            return ResumeDecisions.resume(context, command);
-        }
-
-        @Override
-        public Reply expireJob(Command.ExpireJob command) {
-            return JobDecisions.expire(context, command);
-        }
-
-        @Override
-        public Reply releaseAttempt(Command.ReleaseAttempt command) {
-            return AttemptDecisions.release(context, command);
-        }
-
-        @Override
-        public Reply reportOutputLost(Command.ReportOutputLost command) {
-            return FetchFailureDecisions.report(context, command);
-        }
-
-        @Override
-        public Reply reportUpload(Command.ReportUpload command) {
-            return UploadDecisions.report(context, command);
-        }
-
-        @Override
-        public Reply beginTerm(Command.BeginTerm command) {
-            return ClusterDecisions.beginTerm(context, command);
-        }
-
-        @Override
-        public Reply raiseFormat(Command.RaiseFormat command) {
-            return ClusterDecisions.raiseFormat(context, command);
-        }
-
-        @Override
-        public Reply beginIncarnation(Command.BeginIncarnation command) {
-            return ClusterDecisions.beginIncarnation(context, command);
-        }
     }
 }

@@ -36,62 +36,28 @@ import java.util.Optional;
  * state. Unlike a command, an event cannot be refused.
  */
 public sealed interface Event {
-    /** Calls the visitor method for this event type. */
-    void accept(Visitor visitor);
-
     /** A new leader is ready. */
-    record TermBegan(String leader, long outageMillis) implements Event {
-        @Override
-        public void accept(Visitor visitor) {
-            visitor.termBegan(this);
-        }
-    }
+    record TermBegan(String leader, long outageMillis) implements Event {}
 
     /** The log format was raised. */
-    record FormatRaised(int format) implements Event {
-        @Override
-        public void accept(Visitor visitor) {
-            visitor.formatRaised(this);
-        }
-    }
+    record FormatRaised(int format) implements Event {}
 
     /** A new {@link Incarnation} began. Jobs submitted from now on belong to it. */
-    record IncarnationBegan(String name) implements Event {
-        @Override
-        public void accept(Visitor visitor) {
-            visitor.incarnationBegan(this);
-        }
-    }
+    record IncarnationBegan(String name) implements Event {}
 
     /** A job was created, with its first step. */
-    record JobSubmitted(JobId job, String token, JobSpec spec) implements Event {
-        @Override
-        public void accept(Visitor visitor) {
-            visitor.jobSubmitted(this);
-        }
-    }
+    record JobSubmitted(JobId job, String token, JobSpec spec) implements Event {}
 
     /**
      * A job changed its state.
      *
      * @param failureCause the cause, if the job starts to fail or is being cancelled
      */
-    record JobStateChanged(JobId job, JobState to, Optional<FailureCause> failureCause) implements Event {
-        @Override
-        public void accept(Visitor visitor) {
-            visitor.jobStateChanged(this);
-        }
-    }
+    record JobStateChanged(JobId job, JobState to, Optional<FailureCause> failureCause) implements Event {}
 
     /** An event in the suspension or resumption of a job. */
     sealed interface OfSuspension extends Event {
-
         JobId job();
-
-        @Override
-        default void accept(Visitor visitor) {
-            visitor.suspensionChanged(this);
-        }
     }
 
     /** A job was held after {@code failure}, or paused if there is none. */
@@ -116,38 +82,18 @@ public sealed interface Event {
     record JobResumed(JobId job, String token, String kept) implements OfSuspension {}
 
     /** The details of a finished job were dropped. */
-    record JobSummarized(JobId job) implements Event {
-        @Override
-        public void accept(Visitor visitor) {
-            visitor.jobSummarized(this);
-        }
-    }
+    record JobSummarized(JobId job) implements Event {}
 
     /** A job got a different priority. */
-    record PriorityChanged(JobId job, Priority priority) implements Event {
-        @Override
-        public void accept(Visitor visitor) {
-            visitor.priorityChanged(this);
-        }
-    }
+    record PriorityChanged(JobId job, Priority priority) implements Event {}
 
     /** A finished job was removed from the state. */
-    record JobForgotten(JobId job) implements Event {
-        @Override
-        public void accept(Visitor visitor) {
-            visitor.jobForgotten(this);
-        }
-    }
+    record JobForgotten(JobId job) implements Event {}
 
     /** A PLAN attempt added splits to its step. */
     record SplitsAdded(AttemptId attempt, int firstIndex, List<Blob> splits) implements Event {
         public SplitsAdded {
             splits = List.copyOf(splits);
-        }
-
-        @Override
-        public void accept(Visitor visitor) {
-            visitor.splitsAdded(this);
         }
     }
 
@@ -157,149 +103,65 @@ public sealed interface Event {
      *
      * @param next the step that follows, if any
      */
-    record StepPlanned(StepId step, PlanSummary plan, Optional<NextStep> next) implements Event {
-        @Override
-        public void accept(Visitor visitor) {
-            visitor.stepPlanned(this);
-        }
-    }
+    record StepPlanned(StepId step, PlanSummary plan, Optional<NextStep> next) implements Event {}
 
     /** All blocked tasks of a stage became ready. */
-    record StageReady(StepId step, TaskKind stage) implements Event {
-        @Override
-        public void accept(Visitor visitor) {
-            visitor.stageReady(this);
-        }
-    }
+    record StageReady(StepId step, TaskKind stage) implements Event {}
 
     /** All maps of a step are committed for the first time, and their measured size determines the reduce tasks. */
-    record ReducesSized(StepId step, ShuffleSize input, ReduceLayout layout) implements Event {
-        @Override
-        public void accept(Visitor visitor) {
-            visitor.reducesSized(this);
-        }
-    }
+    record ReducesSized(StepId step, ShuffleSize input, ReduceLayout layout) implements Event {}
 
     /** All ready tasks of a stage became blocked. */
-    record StageBlocked(StepId step, TaskKind stage) implements Event {
-        @Override
-        public void accept(Visitor visitor) {
-            visitor.stageBlocked(this);
-        }
-    }
+    record StageBlocked(StepId step, TaskKind stage) implements Event {}
 
     /** All tasks of a job that are neither committed nor failed were dropped. */
-    record TasksDropped(JobId job) implements Event {
-        @Override
-        public void accept(Visitor visitor) {
-            visitor.tasksDropped(this);
-        }
-    }
+    record TasksDropped(JobId job) implements Event {}
 
     /** A ready ABORT task was added to a job. */
-    record CleanupQueued(JobId job) implements Event {
-        @Override
-        public void accept(Visitor visitor) {
-            visitor.cleanupQueued(this);
-        }
-    }
+    record CleanupQueued(JobId job) implements Event {}
 
     /**
      * A job's staged files will not be removed, because its ABORT task failed permanently or the job was ended by
      * force.
      */
-    record CleanupSkipped(JobId job, String reason) implements Event {
-        @Override
-        public void accept(Visitor visitor) {
-            visitor.cleanupSkipped(this);
-        }
-    }
+    record CleanupSkipped(JobId job, String reason) implements Event {}
 
     /**
      * A new attempt was assigned to a worker.
      *
      * @param isSpeculative whether the task already has a live attempt
      */
-    record AttemptAssigned(AttemptId attempt, WorkerRef worker, String reason, boolean isSpeculative) implements Event {
-        @Override
-        public void accept(Visitor visitor) {
-            visitor.attemptAssigned(this);
-        }
-    }
+    record AttemptAssigned(AttemptId attempt, WorkerRef worker, String reason, boolean isSpeculative)
+            implements Event {}
 
     /** An attempt started running. */
-    record AttemptStarted(AttemptId attempt) implements Event {
-        @Override
-        public void accept(Visitor visitor) {
-            visitor.attemptStarted(this);
-        }
-    }
+    record AttemptStarted(AttemptId attempt) implements Event {}
 
     /** An attempt got the right to commit. It holds the right until it ends. */
-    record CommitGranted(AttemptId attempt, WorkerRef worker) implements Event {
-        @Override
-        public void accept(Visitor visitor) {
-            visitor.commitGranted(this);
-        }
-    }
+    record CommitGranted(AttemptId attempt, WorkerRef worker) implements Event {}
 
     /** An attempt committed its task. */
-    record AttemptCommitted(AttemptId attempt, AttemptResult result, AttemptStatistics statistics) implements Event {
-        @Override
-        public void accept(Visitor visitor) {
-            visitor.attemptCommitted(this);
-        }
-    }
+    record AttemptCommitted(AttemptId attempt, AttemptResult result, AttemptStatistics statistics) implements Event {}
 
     /** An attempt failed. A fetch failure counts against the loss budget, any other against the failure budget. */
-    record AttemptFailed(AttemptId attempt, Failure failure) implements Event {
-        @Override
-        public void accept(Visitor visitor) {
-            visitor.attemptFailed(this);
-        }
-    }
+    record AttemptFailed(AttemptId attempt, Failure failure) implements Event {}
 
     /** An attempt was lost with its worker. It counts against the loss budget. */
-    record AttemptLost(AttemptId attempt, String reason, String logTail) implements Event {
-        @Override
-        public void accept(Visitor visitor) {
-            visitor.attemptLost(this);
-        }
-    }
+    record AttemptLost(AttemptId attempt, String reason, String logTail) implements Event {}
 
     /** An attempt was stopped or released. */
-    record AttemptStopped(AttemptId attempt, StopCause cause, String reason) implements Event {
-        @Override
-        public void accept(Visitor visitor) {
-            visitor.attemptStopped(this);
-        }
-    }
+    record AttemptStopped(AttemptId attempt, StopCause cause, String reason) implements Event {}
 
     /** A task without a live attempt became READY or BLOCKED, to be run again. */
-    record TaskRequeued(TaskId task, TaskState to, RetryReason reason) implements Event {
-        @Override
-        public void accept(Visitor visitor) {
-            visitor.taskRequeued(this);
-        }
-    }
+    record TaskRequeued(TaskId task, TaskState to, RetryReason reason) implements Event {}
 
     /** A task exhausted a budget or failed permanently. */
-    record TaskFailed(TaskId task) implements Event {
-        @Override
-        public void accept(Visitor visitor) {
-            visitor.taskFailed(this);
-        }
-    }
+    record TaskFailed(TaskId task) implements Event {}
 
     /** Committed map outputs were lost. Their tasks become ready, and the loss counts against their loss budgets. */
     record MapOutputsLost(StepId step, WorkerRef holder, List<Integer> maps, String cause) implements Event {
         public MapOutputsLost {
             maps = List.copyOf(maps);
-        }
-
-        @Override
-        public void accept(Visitor visitor) {
-            visitor.mapOutputsLost(this);
         }
     }
 
@@ -311,213 +173,88 @@ public sealed interface Event {
         public ReduceOutputsLost {
             reduces = List.copyOf(reduces);
         }
-
-        @Override
-        public void accept(Visitor visitor) {
-            visitor.reduceOutputsLost(this);
-        }
     }
 
     /** The next step of a job was created, with a ready PLAN task. It replaces a step that was discarded. */
-    record StepBegan(StepSpec step) implements Event {
-        @Override
-        public void accept(Visitor visitor) {
-            visitor.stepBegan(this);
-        }
-    }
+    record StepBegan(StepSpec step) implements Event {}
 
     /** A step ended. It has no live attempts, and its unfinished tasks are dropped. */
-    record StepEnded(StepId step, StepState state) implements Event {
-        @Override
-        public void accept(Visitor visitor) {
-            visitor.stepEnded(this);
-        }
-    }
+    record StepEnded(StepId step, StepState state) implements Event {}
 
     /** A job was rolled back to its checkpoint or its beginning, because a needed result was lost. */
-    record StepsUndone(JobId job, String cause) implements Event {
-        @Override
-        public void accept(Visitor visitor) {
-            visitor.stepsUndone(this);
-        }
-    }
+    record StepsUndone(JobId job, String cause) implements Event {}
 
     /** A committed attempt's output is in the job's storage, and no longer depends on its worker. */
-    record OutputStored(AttemptId output) implements Event {
-        @Override
-        public void accept(Visitor visitor) {
-            visitor.outputStored(this);
-        }
-    }
+    record OutputStored(AttemptId output) implements Event {}
 
     /** An output could not be stored. {@code failures} is its new count of failed uploads. */
-    record UploadFailed(AttemptId output, int failures, String cause) implements Event {
-        @Override
-        public void accept(Visitor visitor) {
-            visitor.uploadFailed(this);
-        }
-    }
+    record UploadFailed(AttemptId output, int failures, String cause) implements Event {}
 
     /** All tasks of a step are committed, and the step waits until its result is stored or a suspected worker returns. */
-    record ResultAwaited(StepId step) implements Event {
-        @Override
-        public void accept(Visitor visitor) {
-            visitor.resultAwaited(this);
-        }
-    }
+    record ResultAwaited(StepId step) implements Event {}
 
     /** A checkpoint was completed and replaces the previous one. */
-    record CheckpointWritten(JobId job, Checkpoint checkpoint) implements Event {
-        @Override
-        public void accept(Visitor visitor) {
-            visitor.checkpointWritten(this);
-        }
-    }
+    record CheckpointWritten(JobId job, Checkpoint checkpoint) implements Event {}
 
     /** A checkpoint could not be written. The previous one remains valid. */
-    record CheckpointAbandoned(JobId job, String reason) implements Event {
-        @Override
-        public void accept(Visitor visitor) {
-            visitor.checkpointAbandoned(this);
-        }
-    }
+    record CheckpointAbandoned(JobId job, String reason) implements Event {}
 
     /** A job's checkpoint could not be read and was discarded. */
-    record CheckpointLost(JobId job) implements Event {
-        @Override
-        public void accept(Visitor visitor) {
-            visitor.checkpointLost(this);
-        }
-    }
+    record CheckpointLost(JobId job) implements Event {}
 
     /**
      * A step's result is no longer needed, so workers may delete it. The step is removed too, unless it is
      * the first.
      */
-    record ResultReleased(StepId step) implements Event {
-        @Override
-        public void accept(Visitor visitor) {
-            visitor.resultReleased(this);
-        }
-    }
+    record ResultReleased(StepId step) implements Event {}
 
     /** An attempt on {@code reader} could not reach {@code holder}, which stores outputs that the step reads. */
-    record HolderUnreachable(StepId step, WorkerRef reader, WorkerRef holder) implements Event {
-        @Override
-        public void accept(Visitor visitor) {
-            visitor.holderUnreachable(this);
-        }
-    }
+    record HolderUnreachable(StepId step, WorkerRef reader, WorkerRef holder) implements Event {}
 
     /** An attempt was lost with its executor and may have caused the crash. It counts against the loss budget. */
-    record AttemptSuspected(AttemptId attempt, Failure failure) implements Event {
-        @Override
-        public void accept(Visitor visitor) {
-            visitor.attemptSuspected(this);
-        }
-    }
+    record AttemptSuspected(AttemptId attempt, Failure failure) implements Event {}
 
     /**
      * Future attempts of a task will skip a record.
      *
      * @param forgiven the number of failures on that record that no longer count
      */
-    record RecordSkipped(TaskId task, PoisonRecord record, int forgiven) implements Event {
-        @Override
-        public void accept(Visitor visitor) {
-            visitor.recordSkipped(this);
-        }
-    }
+    record RecordSkipped(TaskId task, PoisonRecord record, int forgiven) implements Event {}
 
     /** A committed reduce attempt was invalidated, because it read a nondeterministic map output that is now lost. */
-    record ReduceVoided(AttemptId attempt) implements Event {
-        @Override
-        public void accept(Visitor visitor) {
-            visitor.reduceVoided(this);
-        }
-    }
+    record ReduceVoided(AttemptId attempt) implements Event {}
 
     /** A worker process became active in a new epoch. */
-    record WorkerRegistered(WorkerRef worker, String incarnation, WorkerProfile profile) implements Event {
-        @Override
-        public void accept(Visitor visitor) {
-            visitor.workerRegistered(this);
-        }
-    }
+    record WorkerRegistered(WorkerRef worker, String incarnation, WorkerProfile profile) implements Event {}
 
     /** A registered worker process reported a different profile. */
-    record WorkerProfileChanged(WorkerId worker, WorkerProfile profile) implements Event {
-        @Override
-        public void accept(Visitor visitor) {
-            visitor.workerProfileChanged(this);
-        }
-    }
+    record WorkerProfileChanged(WorkerId worker, WorkerProfile profile) implements Event {}
 
     /** A worker started draining and gets no new attempts. */
-    record WorkerDraining(WorkerId worker) implements Event {
-        @Override
-        public void accept(Visitor visitor) {
-            visitor.workerDraining(this);
-        }
-    }
+    record WorkerDraining(WorkerId worker) implements Event {}
 
     /** A worker became active again in its existing epoch. */
-    record WorkerResumed(WorkerId worker) implements Event {
-        @Override
-        public void accept(Visitor visitor) {
-            visitor.workerResumed(this);
-        }
-    }
+    record WorkerResumed(WorkerId worker) implements Event {}
 
     /** Time has passed. From {@code sinceMillis} on, the date is the log time plus {@code dateOffsetMillis}. */
-    record TimeRecorded(long dateOffsetMillis, long sinceMillis) implements Event {
-        @Override
-        public void accept(Visitor visitor) {
-            visitor.timeRecorded(this);
-        }
-    }
+    record TimeRecorded(long dateOffsetMillis, long sinceMillis) implements Event {}
 
     /** Certificates of a subject were revoked. */
-    record Revoked(String subject, long issuedBeforeMillis) implements Event {
-        @Override
-        public void accept(Visitor visitor) {
-            visitor.revoked(this);
-        }
-    }
+    record Revoked(String subject, long issuedBeforeMillis) implements Event {}
 
     /** An entry was added to the journal. */
-    record EventRecorded(ClusterEvent event) implements Event {
-        @Override
-        public void accept(Visitor visitor) {
-            visitor.eventRecorded(this);
-        }
-    }
+    record EventRecorded(ClusterEvent event) implements Event {}
 
     /** A worker's lease expired, or its process restarted. It gets no attempts, and its outputs are kept. */
-    record WorkerSuspected(WorkerRef worker, String reason) implements Event {
-        @Override
-        public void accept(Visitor visitor) {
-            visitor.workerSuspected(this);
-        }
-    }
+    record WorkerSuspected(WorkerRef worker, String reason) implements Event {}
 
     /** A suspected worker became active again in its epoch, as the same process or as a new one. */
-    record WorkerReturned(WorkerRef worker, String incarnation, WorkerProfile profile) implements Event {
-        @Override
-        public void accept(Visitor visitor) {
-            visitor.workerReturned(this);
-        }
-    }
+    record WorkerReturned(WorkerRef worker, String incarnation, WorkerProfile profile) implements Event {}
 
     /** An event that lets a job use the outputs of a worker that it has stopped waiting for. */
     sealed interface OfRecovery extends Event {
         /** Returns the job. */
         JobId job();
-
-        @Override
-        default void accept(Visitor visitor) {
-            visitor.recoveryChanged(this);
-        }
     }
 
     /**
@@ -544,139 +281,11 @@ public sealed interface Event {
     record RolledForward(JobId job, StepId step, WorkerRef holder) implements OfRecovery {}
 
     /** A worker was fenced. Its attempts and outputs of this epoch are invalid. */
-    record WorkerFenced(WorkerRef worker, String reason, boolean wasSuspected) implements Event {
-        @Override
-        public void accept(Visitor visitor) {
-            visitor.workerFenced(this);
-        }
-    }
+    record WorkerFenced(WorkerRef worker, String reason, boolean wasSuspected) implements Event {}
 
     /** A worker was retired. */
-    record WorkerRetired(WorkerId worker) implements Event {
-        @Override
-        public void accept(Visitor visitor) {
-            visitor.workerRetired(this);
-        }
-    }
+    record WorkerRetired(WorkerId worker) implements Event {}
 
     /** A fenced or retired worker was removed from the state. Its epochs are never reused. */
-    record WorkerForgotten(WorkerRef worker) implements Event {
-        @Override
-        public void accept(Visitor visitor) {
-            visitor.workerForgotten(this);
-        }
-    }
-
-    /** Has one method for each event type, so that the compiler finds every place that must handle a new event. */
-    interface Visitor {
-        void termBegan(TermBegan event);
-
-        void formatRaised(FormatRaised event);
-
-        void incarnationBegan(IncarnationBegan event);
-
-        void jobSubmitted(JobSubmitted event);
-
-        void jobStateChanged(JobStateChanged event);
-
-        void suspensionChanged(OfSuspension event);
-
-        void jobSummarized(JobSummarized event);
-
-        void priorityChanged(PriorityChanged event);
-
-        void jobForgotten(JobForgotten event);
-
-        void splitsAdded(SplitsAdded event);
-
-        void stepPlanned(StepPlanned event);
-
-        void stageReady(StageReady event);
-
-        void reducesSized(ReducesSized event);
-
-        void stageBlocked(StageBlocked event);
-
-        void tasksDropped(TasksDropped event);
-
-        void cleanupQueued(CleanupQueued event);
-
-        void cleanupSkipped(CleanupSkipped event);
-
-        void attemptAssigned(AttemptAssigned event);
-
-        void attemptStarted(AttemptStarted event);
-
-        void commitGranted(CommitGranted event);
-
-        void attemptCommitted(AttemptCommitted event);
-
-        void attemptFailed(AttemptFailed event);
-
-        void attemptLost(AttemptLost event);
-
-        void attemptStopped(AttemptStopped event);
-
-        void taskRequeued(TaskRequeued event);
-
-        void taskFailed(TaskFailed event);
-
-        void mapOutputsLost(MapOutputsLost event);
-
-        void reduceOutputsLost(ReduceOutputsLost event);
-
-        void stepBegan(StepBegan event);
-
-        void stepEnded(StepEnded event);
-
-        void stepsUndone(StepsUndone event);
-
-        void outputStored(OutputStored event);
-
-        void uploadFailed(UploadFailed event);
-
-        void resultAwaited(ResultAwaited event);
-
-        void checkpointWritten(CheckpointWritten event);
-
-        void checkpointAbandoned(CheckpointAbandoned event);
-
-        void checkpointLost(CheckpointLost event);
-
-        void resultReleased(ResultReleased event);
-
-        void attemptSuspected(AttemptSuspected event);
-
-        void recordSkipped(RecordSkipped event);
-
-        void holderUnreachable(HolderUnreachable event);
-
-        void reduceVoided(ReduceVoided event);
-
-        void workerRegistered(WorkerRegistered event);
-
-        void workerProfileChanged(WorkerProfileChanged event);
-
-        void workerDraining(WorkerDraining event);
-
-        void workerResumed(WorkerResumed event);
-
-        void eventRecorded(EventRecorded event);
-
-        void timeRecorded(TimeRecorded event);
-
-        void revoked(Revoked event);
-
-        void workerSuspected(WorkerSuspected event);
-
-        void workerReturned(WorkerReturned event);
-
-        void recoveryChanged(OfRecovery event);
-
-        void workerFenced(WorkerFenced event);
-
-        void workerRetired(WorkerRetired event);
-
-        void workerForgotten(WorkerForgotten event);
-    }
+    record WorkerForgotten(WorkerRef worker) implements Event {}
 }

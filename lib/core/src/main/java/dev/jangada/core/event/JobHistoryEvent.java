@@ -14,36 +14,18 @@ import java.util.Optional;
 
 /** An event in a job's history, as shown to users. Texts are truncated to 500 characters. */
 public sealed interface JobHistoryEvent {
-    /** Calls the visitor method for this event type. */
-    <R> R accept(Visitor<R> visitor);
-
     /**
      * The job changed its state.
      *
      * @param reason why the job is failing or being cancelled; otherwise empty
      */
-    record JobStateChanged(JobState to, String reason) implements JobHistoryEvent {
-        @Override
-        public <R> R accept(Visitor<R> visitor) {
-            return visitor.jobStateChanged(this);
-        }
-    }
+    record JobStateChanged(JobState to, String reason) implements JobHistoryEvent {}
 
     /** The leader changed while the job was live. */
-    record LeaderChanged(String leader, long outageMillis) implements JobHistoryEvent {
-        @Override
-        public <R> R accept(Visitor<R> visitor) {
-            return visitor.leaderChanged(this);
-        }
-    }
+    record LeaderChanged(String leader, long outageMillis) implements JobHistoryEvent {}
 
     /** A running task got a speculative attempt. */
-    record SpeculationStarted(AttemptId attempt, WorkerRef worker, String reason) implements JobHistoryEvent {
-        @Override
-        public <R> R accept(Visitor<R> visitor) {
-            return visitor.speculationStarted(this);
-        }
-    }
+    record SpeculationStarted(AttemptId attempt, WorkerRef worker, String reason) implements JobHistoryEvent {}
 
     /**
      * An attempt ended without a result.
@@ -53,12 +35,7 @@ public sealed interface JobHistoryEvent {
      */
     record AttemptEnded(
             AttemptId attempt, WorkerRef worker, AttemptState state, Optional<Failure.Kind> failure, String reason)
-            implements JobHistoryEvent {
-        @Override
-        public <R> R accept(Visitor<R> visitor) {
-            return visitor.attemptEnded(this);
-        }
-    }
+            implements JobHistoryEvent {}
 
     /**
      * Committed map outputs were lost.
@@ -72,64 +49,29 @@ public sealed interface JobHistoryEvent {
         public OutputsLost {
             maps = List.copyOf(maps);
         }
-
-        @Override
-        public <R> R accept(Visitor<R> visitor) {
-            return visitor.outputsLost(this);
-        }
     }
 
     /** A task will be run again. Lost map outputs are recorded as {@link OutputsLost} instead. */
-    record TaskRequeued(TaskId task, RetryReason reason) implements JobHistoryEvent {
-        @Override
-        public <R> R accept(Visitor<R> visitor) {
-            return visitor.taskRequeued(this);
-        }
-    }
+    record TaskRequeued(TaskId task, RetryReason reason) implements JobHistoryEvent {}
 
     /** Future attempts of a task will skip a record on which two attempts failed. */
-    record RecordSkipped(TaskId task, String where) implements JobHistoryEvent {
-        @Override
-        public <R> R accept(Visitor<R> visitor) {
-            return visitor.recordSkipped(this);
-        }
-    }
+    record RecordSkipped(TaskId task, String where) implements JobHistoryEvent {}
 
     /** The job was paused, held or resumed. {@code text} continues a sentence that starts with the job. */
-    record SuspensionChanged(String text) implements JobHistoryEvent {
-        @Override
-        public <R> R accept(Visitor<R> visitor) {
-            return visitor.suspensionChanged(this);
-        }
-    }
+    record SuspensionChanged(String text) implements JobHistoryEvent {}
 
     /** The job got a different priority. */
-    record PriorityChanged(Priority priority) implements JobHistoryEvent {
-        @Override
-        public <R> R accept(Visitor<R> visitor) {
-            return visitor.priorityChanged(this);
-        }
-    }
+    record PriorityChanged(Priority priority) implements JobHistoryEvent {}
 
     /** The job's staged files were not removed. */
-    record CleanupSkipped(String reason) implements JobHistoryEvent {
-        @Override
-        public <R> R accept(Visitor<R> visitor) {
-            return visitor.cleanupSkipped(this);
-        }
-    }
+    record CleanupSkipped(String reason) implements JobHistoryEvent {}
 
     /**
      * The job's next step began.
      *
      * @param done the label of the previous step; empty after a rollback or if unknown
      */
-    record StepBegan(StepId step, Optional<StepLabel> done) implements JobHistoryEvent {
-        @Override
-        public <R> R accept(Visitor<R> visitor) {
-            return visitor.stepBegan(this);
-        }
-    }
+    record StepBegan(StepId step, Optional<StepLabel> done) implements JobHistoryEvent {}
 
     /**
      * A checkpoint was completed.
@@ -138,36 +80,16 @@ public sealed interface JobHistoryEvent {
      * @param iteration the loop iteration of the last of those steps; 0 outside a loop
      * @param tookMillis how long writing it delayed the job
      */
-    record CheckpointWritten(int steps, int iteration, long tookMillis) implements JobHistoryEvent {
-        @Override
-        public <R> R accept(Visitor<R> visitor) {
-            return visitor.checkpointWritten(this);
-        }
-    }
+    record CheckpointWritten(int steps, int iteration, long tookMillis) implements JobHistoryEvent {}
 
     /** The hot keys of a join overloaded {@code ranges} reduce tasks, which were replaced by {@code tasks} tasks. */
-    record JoinSplit(StepId step, int ranges, int tasks) implements JobHistoryEvent {
-        @Override
-        public <R> R accept(Visitor<R> visitor) {
-            return visitor.joinSplit(this);
-        }
-    }
+    record JoinSplit(StepId step, int ranges, int tasks) implements JobHistoryEvent {}
 
     /** A checkpoint could not be written, and the job continued without it. */
-    record CheckpointAbandoned(String reason) implements JobHistoryEvent {
-        @Override
-        public <R> R accept(Visitor<R> visitor) {
-            return visitor.checkpointAbandoned(this);
-        }
-    }
+    record CheckpointAbandoned(String reason) implements JobHistoryEvent {}
 
     /** An output could not be stored. Only the first failure of each output is recorded. */
-    record UploadFailed(AttemptId output, WorkerRef worker, String cause) implements JobHistoryEvent {
-        @Override
-        public <R> R accept(Visitor<R> visitor) {
-            return visitor.uploadFailed(this);
-        }
-    }
+    record UploadFailed(AttemptId output, WorkerRef worker, String cause) implements JobHistoryEvent {}
 
     /**
      * The extent of a rollback.
@@ -183,12 +105,7 @@ public sealed interface JobHistoryEvent {
      *
      * @param rollback empty if the job has never started a checkpoint and therefore restarts from its beginning
      */
-    record StepsUndone(String cause, Optional<Rollback> rollback) implements JobHistoryEvent {
-        @Override
-        public <R> R accept(Visitor<R> visitor) {
-            return visitor.stepsUndone(this);
-        }
-    }
+    record StepsUndone(String cause, Optional<Rollback> rollback) implements JobHistoryEvent {}
 
     /**
      * A worker returned with outputs that the job had given up.
@@ -196,47 +113,5 @@ public sealed interface JobHistoryEvent {
      * @param tasks the number of tasks that need not run again; 0 if the job rolled forward
      * @param position the step to which the job rolled forward, as users count steps; 0 if it did not
      */
-    record OutputsRestored(WorkerRef holder, int tasks, int position) implements JobHistoryEvent {
-        @Override
-        public <R> R accept(Visitor<R> visitor) {
-            return visitor.outputsRestored(this);
-        }
-    }
-
-    /** Has one method for each event type. */
-    interface Visitor<R> {
-        R jobStateChanged(JobStateChanged event);
-
-        R leaderChanged(LeaderChanged event);
-
-        R speculationStarted(SpeculationStarted event);
-
-        R attemptEnded(AttemptEnded event);
-
-        R outputsLost(OutputsLost event);
-
-        R taskRequeued(TaskRequeued event);
-
-        R recordSkipped(RecordSkipped event);
-
-        R suspensionChanged(SuspensionChanged event);
-
-        R priorityChanged(PriorityChanged event);
-
-        R cleanupSkipped(CleanupSkipped event);
-
-        R stepBegan(StepBegan event);
-
-        R stepsUndone(StepsUndone event);
-
-        R outputsRestored(OutputsRestored event);
-
-        R uploadFailed(UploadFailed event);
-
-        R joinSplit(JoinSplit event);
-
-        R checkpointWritten(CheckpointWritten event);
-
-        R checkpointAbandoned(CheckpointAbandoned event);
-    }
+    record OutputsRestored(WorkerRef holder, int tasks, int position) implements JobHistoryEvent {}
 }

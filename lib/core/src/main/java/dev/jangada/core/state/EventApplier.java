@@ -9,6 +9,7 @@ import dev.jangada.core.LogFormat;
 import dev.jangada.core.StepId;
 import dev.jangada.core.TaskId;
 import dev.jangada.core.TaskKind;
+import dev.jangada.core.TypeSwitch;
 import dev.jangada.core.WorkerId;
 import dev.jangada.core.WorkerRef;
 import dev.jangada.core.command.Failure;
@@ -46,8 +47,67 @@ import org.jspecify.annotations.Nullable;
  * <p>Every lifecycle change is checked against {@link Transitions}. An event that does not fit the state causes an
  * {@link InvariantViolation}.
  */
-final class EventApplier implements Event.Visitor {
+final class EventApplier {
     private static final int MAX_MAPS_IN_HISTORY = 100;
+
+    private static final TypeSwitch.Statement<EventApplier, Event> APPLY = new TypeSwitch.Statement<
+                    EventApplier, Event>(Event.class)
+            .on(Event.TermBegan.class, EventApplier::termBegan)
+            .on(Event.FormatRaised.class, EventApplier::formatRaised)
+            .on(Event.IncarnationBegan.class, EventApplier::incarnationBegan)
+            .on(Event.JobSubmitted.class, EventApplier::jobSubmitted)
+            .on(Event.JobStateChanged.class, EventApplier::jobStateChanged)
+            .on(Event.OfSuspension.class, EventApplier::suspensionChanged)
+            .on(Event.JobSummarized.class, EventApplier::jobSummarized)
+            .on(Event.PriorityChanged.class, EventApplier::priorityChanged)
+            .on(Event.OfRecovery.class, EventApplier::recoveryChanged)
+            .on(Event.JobForgotten.class, EventApplier::jobForgotten)
+            .on(Event.SplitsAdded.class, EventApplier::splitsAdded)
+            .on(Event.StepPlanned.class, EventApplier::stepPlanned)
+            .on(Event.ReducesSized.class, EventApplier::reducesSized)
+            .on(Event.StageReady.class, EventApplier::stageReady)
+            .on(Event.StageBlocked.class, EventApplier::stageBlocked)
+            .on(Event.TasksDropped.class, EventApplier::tasksDropped)
+            .on(Event.CleanupQueued.class, EventApplier::cleanupQueued)
+            .on(Event.CleanupSkipped.class, EventApplier::cleanupSkipped)
+            .on(Event.AttemptAssigned.class, EventApplier::attemptAssigned)
+            .on(Event.AttemptStarted.class, EventApplier::attemptStarted)
+            .on(Event.CommitGranted.class, EventApplier::commitGranted)
+            .on(Event.AttemptCommitted.class, EventApplier::attemptCommitted)
+            .on(Event.AttemptFailed.class, EventApplier::attemptFailed)
+            .on(Event.AttemptSuspected.class, EventApplier::attemptSuspected)
+            .on(Event.RecordSkipped.class, EventApplier::recordSkipped)
+            .on(Event.AttemptLost.class, EventApplier::attemptLost)
+            .on(Event.AttemptStopped.class, EventApplier::attemptStopped)
+            .on(Event.TaskRequeued.class, EventApplier::taskRequeued)
+            .on(Event.TaskFailed.class, EventApplier::taskFailed)
+            .on(Event.MapOutputsLost.class, EventApplier::mapOutputsLost)
+            .on(Event.ReduceOutputsLost.class, EventApplier::reduceOutputsLost)
+            .on(Event.OutputStored.class, EventApplier::outputStored)
+            .on(Event.UploadFailed.class, EventApplier::uploadFailed)
+            .on(Event.ResultAwaited.class, EventApplier::resultAwaited)
+            .on(Event.StepBegan.class, EventApplier::stepBegan)
+            .on(Event.StepEnded.class, EventApplier::stepEnded)
+            .on(Event.StepsUndone.class, EventApplier::stepsUndone)
+            .on(Event.CheckpointWritten.class, EventApplier::checkpointWritten)
+            .on(Event.CheckpointAbandoned.class, EventApplier::checkpointAbandoned)
+            .on(Event.CheckpointLost.class, EventApplier::checkpointLost)
+            .on(Event.ResultReleased.class, EventApplier::resultReleased)
+            .on(Event.HolderUnreachable.class, EventApplier::holderUnreachable)
+            .on(Event.ReduceVoided.class, EventApplier::reduceVoided)
+            .on(Event.WorkerRegistered.class, EventApplier::workerRegistered)
+            .on(Event.WorkerResumed.class, EventApplier::workerResumed)
+            .on(Event.EventRecorded.class, EventApplier::eventRecorded)
+            .on(Event.TimeRecorded.class, EventApplier::timeRecorded)
+            .on(Event.Revoked.class, EventApplier::revoked)
+            .on(Event.WorkerProfileChanged.class, EventApplier::workerProfileChanged)
+            .on(Event.WorkerDraining.class, EventApplier::workerDraining)
+            .on(Event.WorkerSuspected.class, EventApplier::workerSuspected)
+            .on(Event.WorkerReturned.class, EventApplier::workerReturned)
+            .on(Event.WorkerFenced.class, EventApplier::workerFenced)
+            .on(Event.WorkerRetired.class, EventApplier::workerRetired)
+            .on(Event.WorkerForgotten.class, EventApplier::workerForgotten)
+            .exhaustive();
 
     private final ClusterState cluster;
     private final TransitionListener listener;
@@ -60,12 +120,11 @@ final class EventApplier implements Event.Visitor {
 
     void apply(EntryPosition position, Event event) {
         now = position;
-        event.accept(this);
+        APPLY.run(this, event);
         JournalApplier.apply(cluster, position, event);
     }
 
-    @Override
-    public void termBegan(Event.TermBegan event) {
+    private void termBegan(Event.TermBegan event) {
         cluster.begin(new TermRecord(now.term(), event.leader(), now.timeMillis(), event.outageMillis(), 0));
         for (Job job : cluster.liveJobs()) {
             job.countFailover();
@@ -73,8 +132,7 @@ final class EventApplier implements Event.Visitor {
         }
     }
 
-    @Override
-    public void formatRaised(Event.FormatRaised event) {
+    private void formatRaised(Event.FormatRaised event) {
         if (event.format() <= cluster.format()) {
             throw new InvariantViolation(
                     "the log format cannot be raised from " + cluster.format() + " to " + event.format());
@@ -82,13 +140,11 @@ final class EventApplier implements Event.Visitor {
         cluster.raiseFormat(event.format());
     }
 
-    @Override
-    public void incarnationBegan(Event.IncarnationBegan event) {
+    private void incarnationBegan(Event.IncarnationBegan event) {
         cluster.begin(new Incarnation(event.name(), now.term()));
     }
 
-    @Override
-    public void jobSubmitted(Event.JobSubmitted event) {
+    private void jobSubmitted(Event.JobSubmitted event) {
         Job job = new Job(
                 event.job(),
                 event.token(),
@@ -99,8 +155,7 @@ final class EventApplier implements Event.Visitor {
         addHistory(job, new JobHistoryEvent.JobStateChanged(JobState.SUBMITTED, ""));
     }
 
-    @Override
-    public void jobStateChanged(Event.JobStateChanged event) {
+    private void jobStateChanged(Event.JobStateChanged event) {
         Job job = job(event.job());
         listener.onTransition(Transitions.JOB.edge(job.state(), event.to(), job));
         job.transitionTo(event.to(), event.failureCause().orElse(null), now.timeMillis());
@@ -112,39 +167,33 @@ final class EventApplier implements Event.Visitor {
         addHistory(job, new JobHistoryEvent.JobStateChanged(event.to(), Limits.truncate(reason, Limits.REASON_LENGTH)));
     }
 
-    @Override
-    public void suspensionChanged(Event.OfSuspension event) {
+    private void suspensionChanged(Event.OfSuspension event) {
         new SuspensionApplier(cluster, job(event.job()), now, listener).apply(event);
     }
 
-    @Override
-    public void jobSummarized(Event.JobSummarized event) {
+    private void jobSummarized(Event.JobSummarized event) {
         Job job = job(event.job());
         require(job.isEnded(), job, "is summarized in state " + job.state());
         job.summarize();
     }
 
-    @Override
-    public void priorityChanged(Event.PriorityChanged event) {
+    private void priorityChanged(Event.PriorityChanged event) {
         Job job = job(event.job());
         job.setPriority(event.priority());
         addHistory(job, new JobHistoryEvent.PriorityChanged(event.priority()));
     }
 
-    @Override
-    public void recoveryChanged(Event.OfRecovery event) {
+    private void recoveryChanged(Event.OfRecovery event) {
         new RecoveryApplier(cluster, job(event.job()), now, listener).apply(event);
     }
 
-    @Override
-    public void jobForgotten(Event.JobForgotten event) {
+    private void jobForgotten(Event.JobForgotten event) {
         Job job = job(event.job());
         require(job.isEnded(), job, "is forgotten in state " + job.state());
         cluster.forget(job);
     }
 
-    @Override
-    public void splitsAdded(Event.SplitsAdded event) {
+    private void splitsAdded(Event.SplitsAdded event) {
         Step step = step(event.attempt().task().step());
         require(
                 event.firstIndex() == step.splits().size(),
@@ -153,8 +202,7 @@ final class EventApplier implements Event.Visitor {
         event.splits().forEach(step::addSplit);
     }
 
-    @Override
-    public void stepPlanned(Event.StepPlanned event) {
+    private void stepPlanned(Event.StepPlanned event) {
         Step step = step(event.step());
         listener.onTransition(Transitions.STEP.edge(step.state(), StepState.RUNNING, step));
         step.planned(event.plan(), event.next().orElse(null));
@@ -163,8 +211,7 @@ final class EventApplier implements Event.Visitor {
         }
     }
 
-    @Override
-    public void reducesSized(Event.ReducesSized event) {
+    private void reducesSized(Event.ReducesSized event) {
         Step step = step(event.step());
         require(step.shuffle().layout().isEmpty(), step, "gets its reduce tasks twice");
         ReduceLayout layout = event.layout();
@@ -176,37 +223,31 @@ final class EventApplier implements Event.Visitor {
         }
     }
 
-    @Override
-    public void stageReady(Event.StageReady event) {
+    private void stageReady(Event.StageReady event) {
         stage(event.step(), event.stage()).moveAll(TaskState.BLOCKED, TaskState.READY, listener);
     }
 
-    @Override
-    public void stageBlocked(Event.StageBlocked event) {
+    private void stageBlocked(Event.StageBlocked event) {
         stage(event.step(), event.stage()).moveAll(TaskState.READY, TaskState.BLOCKED, listener);
     }
 
-    @Override
-    public void tasksDropped(Event.TasksDropped event) {
+    private void tasksDropped(Event.TasksDropped event) {
         job(event.job()).stages().forEach(stage -> stage.dropUnfinished(listener));
     }
 
-    @Override
-    public void cleanupQueued(Event.CleanupQueued event) {
+    private void cleanupQueued(Event.CleanupQueued event) {
         Job job = job(event.job());
         require(job.stage(TaskKind.ABORT).isEmpty(), job, "is cleaned up twice");
         job.addStage(TaskKind.ABORT, 1, TaskState.READY);
     }
 
-    @Override
-    public void cleanupSkipped(Event.CleanupSkipped event) {
+    private void cleanupSkipped(Event.CleanupSkipped event) {
         addHistory(
                 job(event.job()),
                 new JobHistoryEvent.CleanupSkipped(Limits.truncate(event.reason(), Limits.REASON_LENGTH)));
     }
 
-    @Override
-    public void attemptAssigned(Event.AttemptAssigned event) {
+    private void attemptAssigned(Event.AttemptAssigned event) {
         TaskId id = event.attempt().task();
         Job job = job(id.job());
         Stage stage = stage(id.step(), id.kind());
@@ -231,22 +272,19 @@ final class EventApplier implements Event.Visitor {
         }
     }
 
-    @Override
-    public void attemptStarted(Event.AttemptStarted event) {
+    private void attemptStarted(Event.AttemptStarted event) {
         Attempt attempt = attempt(event.attempt());
         listener.onTransition(Transitions.ATTEMPT.edge(attempt.state(), AttemptState.RUNNING, attempt));
         attempt.start(now.timeMillis());
     }
 
-    @Override
-    public void commitGranted(Event.CommitGranted event) {
+    private void commitGranted(Event.CommitGranted event) {
         Attempt attempt = attempt(event.attempt());
         require(attempt.isLive(), attempt, "gets the right to commit, but is not live");
         attempt.grantCommit();
     }
 
-    @Override
-    public void attemptCommitted(Event.AttemptCommitted event) {
+    private void attemptCommitted(Event.AttemptCommitted event) {
         Attempt attempt = attempt(event.attempt());
         Task task = attempt.task();
         Step step = step(event.attempt().task().step());
@@ -295,8 +333,7 @@ final class EventApplier implements Event.Visitor {
         }
     }
 
-    @Override
-    public void attemptFailed(Event.AttemptFailed event) {
+    private void attemptFailed(Event.AttemptFailed event) {
         Attempt attempt = attempt(event.attempt());
         Failure failure = event.failure();
         if (failure.kind() == Failure.Kind.FETCH || failure.kind() == Failure.Kind.UNSHARED) {
@@ -314,8 +351,7 @@ final class EventApplier implements Event.Visitor {
         recordFailure(event.attempt(), attempt.worker(), failure);
     }
 
-    @Override
-    public void attemptSuspected(Event.AttemptSuspected event) {
+    private void attemptSuspected(Event.AttemptSuspected event) {
         Attempt attempt = attempt(event.attempt());
         Failure failure = event.failure();
         attempt.task().countLoss();
@@ -324,8 +360,7 @@ final class EventApplier implements Event.Visitor {
         recordFailure(event.attempt(), attempt.worker(), failure);
     }
 
-    @Override
-    public void recordSkipped(Event.RecordSkipped event) {
+    private void recordSkipped(Event.RecordSkipped event) {
         Job job = job(event.task().job());
         Task task = job.task(event.task())
                 .orElseThrow(() -> new InvariantViolation(event.task() + " skips a record, but never ran"));
@@ -337,8 +372,7 @@ final class EventApplier implements Event.Visitor {
                 new JobHistoryEvent.RecordSkipped(event.task(), event.record().where()));
     }
 
-    @Override
-    public void attemptLost(Event.AttemptLost event) {
+    private void attemptLost(Event.AttemptLost event) {
         Attempt attempt = attempt(event.attempt());
         attempt.task().countLoss();
         end(attempt, AttemptState.LOST, null, event.reason());
@@ -348,8 +382,7 @@ final class EventApplier implements Event.Visitor {
         }
     }
 
-    @Override
-    public void attemptStopped(Event.AttemptStopped event) {
+    private void attemptStopped(Event.AttemptStopped event) {
         Attempt attempt = attempt(event.attempt());
         if (event.cause() == StopCause.RELEASED) {
             attempt.task().countRelease();
@@ -372,8 +405,7 @@ final class EventApplier implements Event.Visitor {
         addHistory(job, new JobHistoryEvent.AttemptEnded(id, attempt.worker(), to, Optional.ofNullable(kind), reason));
     }
 
-    @Override
-    public void taskRequeued(Event.TaskRequeued event) {
+    private void taskRequeued(Event.TaskRequeued event) {
         TaskId id = event.task();
         Step step = step(id.step());
         boolean needed = step.needsMapOutputs();
@@ -384,14 +416,12 @@ final class EventApplier implements Event.Visitor {
         addHistory(job(id.job()), new JobHistoryEvent.TaskRequeued(id, event.reason()));
     }
 
-    @Override
-    public void taskFailed(Event.TaskFailed event) {
+    private void taskFailed(Event.TaskFailed event) {
         TaskId id = event.task();
         stage(id.step(), id.kind()).move(id.index(), TaskState.FAILED, listener);
     }
 
-    @Override
-    public void mapOutputsLost(Event.MapOutputsLost event) {
+    private void mapOutputsLost(Event.MapOutputsLost event) {
         Step step = step(event.step());
         Stage maps = stage(event.step(), TaskKind.MAP);
         for (int map : event.maps()) {
@@ -409,8 +439,7 @@ final class EventApplier implements Event.Visitor {
                         step.id(), event.holder(), event.maps().size(), listed, event.cause()));
     }
 
-    @Override
-    public void reduceOutputsLost(Event.ReduceOutputsLost event) {
+    private void reduceOutputsLost(Event.ReduceOutputsLost event) {
         Step step = step(event.step());
         Stage reduces = stage(event.step(), TaskKind.REDUCE);
         for (int reduce : event.reduces()) {
@@ -445,8 +474,7 @@ final class EventApplier implements Event.Visitor {
         }
     }
 
-    @Override
-    public void outputStored(Event.OutputStored event) {
+    private void outputStored(Event.OutputStored event) {
         Attempt output = attempt(event.output());
         Step step = step(event.output().task().step());
         require(output.keepsRunFile() && !output.isStored(), output, "has no output to store");
@@ -457,8 +485,7 @@ final class EventApplier implements Event.Visitor {
         job.setCheckpoints(job.checkpoints().storedIn(job.taken().last()));
     }
 
-    @Override
-    public void uploadFailed(Event.UploadFailed event) {
+    private void uploadFailed(Event.UploadFailed event) {
         Attempt output = attempt(event.output());
         if (output.uploadFailures() == 0) {
             addHistory(
@@ -468,13 +495,11 @@ final class EventApplier implements Event.Visitor {
         output.setUploadFailures(event.failures());
     }
 
-    @Override
-    public void resultAwaited(Event.ResultAwaited event) {
+    private void resultAwaited(Event.ResultAwaited event) {
         require(StoredOutputs.isWaiting(step(event.step())), event.step(), "waits for its result too early");
     }
 
-    @Override
-    public void stepBegan(Event.StepBegan event) {
+    private void stepBegan(Event.StepBegan event) {
         StepId id = event.step().id();
         Job job = job(id.job());
         require(id.number() > job.taken().last(), id, "begins, but its step number was already used");
@@ -490,8 +515,7 @@ final class EventApplier implements Event.Visitor {
         addHistory(job, new JobHistoryEvent.StepBegan(id, done));
     }
 
-    @Override
-    public void stepEnded(Event.StepEnded event) {
+    private void stepEnded(Event.StepEnded event) {
         Step step = step(event.step());
         listener.onTransition(Transitions.STEP.edge(step.state(), event.state(), step));
         step.stages().forEach(stage -> stage.dropUnfinished(listener));
@@ -503,8 +527,7 @@ final class EventApplier implements Event.Visitor {
         }
     }
 
-    @Override
-    public void stepsUndone(Event.StepsUndone event) {
+    private void stepsUndone(Event.StepsUndone event) {
         Job job = job(event.job());
         addHistory(
                 job,
@@ -523,8 +546,7 @@ final class EventApplier implements Event.Visitor {
         return Optional.of(new JobHistoryEvent.Rollback(kept, iteration, finished - kept));
     }
 
-    @Override
-    public void checkpointWritten(Event.CheckpointWritten event) {
+    private void checkpointWritten(Event.CheckpointWritten event) {
         Job job = job(event.job());
         Checkpoint written = event.checkpoint();
 
@@ -537,34 +559,29 @@ final class EventApplier implements Event.Visitor {
         addHistory(job, new JobHistoryEvent.CheckpointWritten(written.steps(), written.iteration(), took));
     }
 
-    @Override
-    public void checkpointAbandoned(Event.CheckpointAbandoned event) {
+    private void checkpointAbandoned(Event.CheckpointAbandoned event) {
         Job job = job(event.job());
         job.setCheckpoints(job.checkpoints().since(now.timeMillis()));
         addHistory(job, new JobHistoryEvent.CheckpointAbandoned(Limits.truncate(event.reason(), Limits.REASON_LENGTH)));
     }
 
-    @Override
-    public void checkpointLost(Event.CheckpointLost event) {
+    private void checkpointLost(Event.CheckpointLost event) {
         Job job = job(event.job());
         job.setCheckpoints(job.checkpoints().withoutLatest());
     }
 
-    @Override
-    public void resultReleased(Event.ResultReleased event) {
+    private void resultReleased(Event.ResultReleased event) {
         Step step = step(event.step());
         step.setResultNeeded(false);
         releaseOutputs(step);
         step.job().remove(step);
     }
 
-    @Override
-    public void holderUnreachable(Event.HolderUnreachable event) {
+    private void holderUnreachable(Event.HolderUnreachable event) {
         step(event.step()).fetchFailureLog().add(new FetchFailure(event.reader(), event.holder()));
     }
 
-    @Override
-    public void reduceVoided(Event.ReduceVoided event) {
+    private void reduceVoided(Event.ReduceVoided event) {
         Attempt attempt = attempt(event.attempt());
         Step step = step(event.attempt().task().step());
         listener.onTransition(Transitions.ATTEMPT.edge(attempt.state(), AttemptState.VOIDED, attempt));
@@ -575,8 +592,7 @@ final class EventApplier implements Event.Visitor {
         attempt.uncommit(AttemptState.VOIDED, "it read a map output that is lost and that may come out different");
     }
 
-    @Override
-    public void workerRegistered(Event.WorkerRegistered event) {
+    private void workerRegistered(Event.WorkerRegistered event) {
         Worker worker = cluster.workerOrNull(event.worker().worker());
         if (worker == null) {
             cluster.add(new Worker(event.worker(), event.incarnation(), event.profile(), now.timeMillis()));
@@ -590,66 +606,55 @@ final class EventApplier implements Event.Visitor {
         move(worker, WorkerState.ACTIVE, "");
     }
 
-    @Override
-    public void workerResumed(Event.WorkerResumed event) {
+    private void workerResumed(Event.WorkerResumed event) {
         Worker worker = worker(event.worker());
         require(worker.isTrusted() || worker.isDrained(), worker, "is resumed in an invalid epoch");
         move(worker, WorkerState.ACTIVE, "");
     }
 
-    @Override
-    public void eventRecorded(Event.EventRecorded event) {
+    private void eventRecorded(Event.EventRecorded event) {
         cluster.journal().add(now.timeMillis(), event.event());
     }
 
-    @Override
-    public void timeRecorded(Event.TimeRecorded event) {
+    private void timeRecorded(Event.TimeRecorded event) {
         cluster.changeDates(new DateOffsets.Change(event.sinceMillis(), event.dateOffsetMillis()));
     }
 
-    @Override
-    public void revoked(Event.Revoked event) {
+    private void revoked(Event.Revoked event) {
         cluster.revoke(event.subject(), event.issuedBeforeMillis());
     }
 
-    @Override
-    public void workerProfileChanged(Event.WorkerProfileChanged event) {
+    private void workerProfileChanged(Event.WorkerProfileChanged event) {
         worker(event.worker()).changeProfile(event.profile());
     }
 
-    @Override
-    public void workerDraining(Event.WorkerDraining event) {
+    private void workerDraining(Event.WorkerDraining event) {
         move(worker(event.worker()), WorkerState.DRAINING, "");
     }
 
-    @Override
-    public void workerSuspected(Event.WorkerSuspected event) {
+    private void workerSuspected(Event.WorkerSuspected event) {
         cluster.liveJobs().forEach(job -> job.currentStep().fetchFailureLog().forget(event.worker()));
         move(worker(event.worker()), WorkerState.SUSPECTED, event.reason());
     }
 
-    @Override
-    public void workerReturned(Event.WorkerReturned event) {
+    private void workerReturned(Event.WorkerReturned event) {
         Worker worker = worker(event.worker());
         require(worker.isSuspected(), worker, "returns, but is not suspected");
         worker.register(event.worker(), event.incarnation(), event.profile());
         move(worker, WorkerState.ACTIVE, "");
     }
 
-    @Override
-    public void workerFenced(Event.WorkerFenced event) {
+    private void workerFenced(Event.WorkerFenced event) {
         cluster.liveJobs().forEach(job -> job.currentStep().fetchFailureLog().forget(event.worker()));
         move(worker(event.worker()), WorkerState.FENCED, event.reason());
     }
 
-    @Override
-    public void workerRetired(Event.WorkerRetired event) {
+    private void workerRetired(Event.WorkerRetired event) {
         Worker worker = worker(event.worker());
         move(worker, WorkerState.GONE, worker.reason());
     }
 
-    @Override
-    public void workerForgotten(Event.WorkerForgotten event) {
+    private void workerForgotten(Event.WorkerForgotten event) {
         Worker worker = worker(event.worker());
         require(!worker.state().keepsOutputs(), worker, "is forgotten while its epoch is valid");
         cluster.forget(worker);
