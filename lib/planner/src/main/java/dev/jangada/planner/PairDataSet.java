@@ -315,6 +315,7 @@ final class PairDataSet<K, V> implements KeyedDataSet<K, V> {
     private <R> KeyedDataSet<K, R> aggregated(String method, Node pairs, Aggregation ofValues, LazyType result) {
         options.requireNoOrder(method);
         job.use(this);
+        RecordComparisons.check(keyType.type(), false);
         Aggregation aggregation = hasKeyForms() ? ofValues.keepingKeyForms(keyType.type()) : ofValues;
         // With forms, the results are not stored in the encoding by which they were partitioned.
         Reduction reduction = new Reduction.Aggregate(
