@@ -97,7 +97,7 @@ async function submit(plan, settings, {sources = {}, context = null, files = [],
     const resultFile = path.join(directory, 'result');
     const status = JSON.parse(await launch([
       'run', '--json', `--plan=${write('plan.json', planText)}`,
-      `--file=${write('job.json', values.stringify({sources, context, rowsHash}))}#${SHIPPED}/job.json`,
+      `--file=${write('job.json', values.stringify({sources, context, rowsHash, isChecked: !flags.non_deterministic}))}#${SHIPPED}/job.json`,
       ...['package.json', 'values.js', 'worker.js'].map((name) => `--file=${path.join(__dirname, name)}#${SHIPPED}/${name}`),
       ...files.map((file) => `--file=${file}`),
       ...['masters', 'warehouse', 'priority'].filter((name) => settings[name]).map((name) => `--${name}=${settings[name]}`),

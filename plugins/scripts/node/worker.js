@@ -11,6 +11,11 @@ const MAX_BATCH_RECORDS = 1000;
 const MAX_BATCH_LENGTH = 64 << 10;
 // The table of compact is emptied when it has this many values.
 const MAX_COMPACT_VALUES = 200000;
+const MAX_CHECKED_VALUES = 5;
+const CHECKS_PER_SIZE = 8;
+// A function that draws random numbers does not repeat a disagreement this often.
+const REPETITIONS = 32;
+const ROUNDING = 1e-5;
 const PROGRESS_MILLIS = 500;
 const MAX_UNAWAITED_MILLIS = 1000;
 
@@ -104,6 +109,53 @@ function emitAll(pairs, start, next) {
   return undefined;
 }
 
+/** Returns the numbers in the values of some pairs and in their texts, in ascending order. */
+function numbersOf(all) {
+  return (JSON.stringify(all).match(/-?\d+(\.\d+)?(e[-+]?\d+\b)?/g) ?? []).map(Number).sort((a, b) => a - b);
+}
+
+/** Returns whether two results have the same numbers, apart from order and rounding. */
+function agree(one, other, inputs) {
+  const [left, right, given] = [one, other, inputs].map(numbersOf);
+  const isFraction = (number) => !Number.isSafeInteger(number);
+  const error = ROUNDING * [...left, ...right, ...given].filter(isFraction).reduce((sum, number) => sum + Math.abs(number), 0);
+  const unit = (number) => 10 ** -(String(number).split('.')[1]?.length ?? 0);
+  const allowed = (a, b) => error + (given.some(isFraction) ? Math.min(unit(a), unit(b)) : 0);
+  return one.length === other.length && left.length === right.length &&
+      left.every((number, i) => !(Math.abs(number - right[i]) > allowed(number, right[i])));
+}
+
+/** Fails if reduce gives other numbers for some values of a key when compact gets them in other groups. */
+async function checkCompact(isolated, identity, all) {
+  const run = async (name, some) => {
+    const pairs = [];
+    if (some.length > 0) await call(name, isolated[name], JSON.parse(identity), some, {accept: (pair) => void pairs.push(pair)});
+    return name === 'compact' ? pairs.map(([, value]) => value) : pairs;
+  };
+  const outcomes = new Set();
+  try {
+    for (let i = 0; i < REPETITIONS; i++) {
+      // The engine compacts each value once, so reduce may rely on the form of its results. The tasks decide on the groups.
+      const result = async (groups) => {
+        const compacted = [];
+        for (const group of groups) compacted.push(...await run('compact', group));
+        return run('reduce', compacted);
+      };
+      const single = (some) => result(some.map((value) => [value]));
+      const plain = await single(all);
+      const changed = [await result([all]), await result([all.slice(0, -1), all.slice(-1)])].find((each) => !agree(plain, each, all));
+      if (!changed || outcomes.add(`${values.describe(numbersOf(plain))} or ${values.describe(numbersOf(changed))}`).size > 1) return;
+      for (let start = 1; start < all.length; start++) { // compact may reorder values, and thus break a tie in another way.
+        if (!agree(plain, await single([...all.slice(start), ...all.slice(0, start)]), all)) return;
+      }
+    }
+  } catch {
+    return; // The job itself does not make these calls, so their failure proves nothing.
+  }
+  throw new TypeError(`compact changes the result of reduce, which then depends on the splits: the values ${values.describe(all)}` +
+      ` of the key ${identity} give the numbers ${[...outcomes][0]}; remove compact, or let it merge sums and counts`);
+}
+
 /** Creates the stage for each kind of function. A stage has accept(record) and finish(), which may return a promise. */
 const STAGES = {
   map: (functions, next) => ({
@@ -114,11 +166,17 @@ const STAGES = {
   compact(functions, next) {
     let table = new Map();
     let count = 0;
+    const checks = Array(MAX_CHECKED_VALUES + 1).fill(0);
     const flush = async () => {
       const full = table;
       table = new Map();
       count = 0;
-      for (const [key, all] of full) await call('compact', functions.compact, JSON.parse(key), all, next);
+      for (const [key, all] of full) {
+        if (functions.isolated && all.length > 1 && checks[Math.min(all.length, MAX_CHECKED_VALUES)]++ < CHECKS_PER_SIZE) {
+          await checkCompact(functions.isolated, key, all.slice(0, MAX_CHECKED_VALUES));
+        }
+        await call('compact', functions.compact, JSON.parse(key), all, next);
+      }
     };
     return {
       accept([key, value]) {
@@ -158,15 +216,25 @@ const STAGES = {
 };
 
 /** Turns the source text of a function into a function. The text of a method is not an expression, so it needs an object. */
-function compile(name, source, scope) {
+function compile(name, source, scope, parsingContext) {
   const evaluate = (expression) =>
-    vm.compileFunction(`return ${expression}`, Object.keys(scope), {filename: name})(...Object.values(scope));
+    vm.compileFunction(`return ${expression}`, Object.keys(scope), {filename: name, parsingContext})(...Object.values(scope));
   try {
     return evaluate(`(${source}\n)`);
   } catch (error) {
     if (!(error instanceof SyntaxError)) throw error;
     return Object.values(evaluate(`({${source}\n})`))[0];
   }
+}
+
+/** Returns copies of compact and reduce that can have no effect, because they see no module and none of Node's globals. */
+function isolate(job) {
+  const realm = vm.createContext();
+  const copy = (value) => value === undefined ? value : JSON.parse(JSON.stringify(value));
+  return Object.fromEntries(['compact', 'reduce'].map((name) => {
+    const fn = compile(name, job.sources[name], {context: copy(job.context), count: () => {}}, realm);
+    return [name, async (key, all) => copy(await fn(key, copy(all)))];
+  }));
 }
 
 const state = {record: -1, key: undefined, isBusy: false, counters: new Map()};
@@ -183,6 +251,7 @@ function load(header) {
   const job = JSON.parse(fs.readFileSync(path.join(__dirname, 'job.json'), 'utf8'));
   const scope = {require: createRequire(path.resolve('job.js')), context: job.context, count};
   const functions = Object.fromEntries(Object.entries(job.sources).map(([name, text]) => [name, compile(name, text, scope)]));
+  if (job.isChecked && header.functions.some((id) => header.context[id] === 'compact')) functions.isolated = isolate(job);
   const output = new Output();
   return [header.functions.reduceRight((next, id) => STAGES[header.context[id]](functions, next), output), output];
 }
@@ -245,5 +314,6 @@ function fail(error) {
 }
 
 process.on('uncaughtException', fail);
+process.on('unhandledRejection', (error, promise) => promise instanceof Promise && fail(error)); // Others are isolated.
 process.on('beforeExit', () => onIdle());
 main().then(end, fail);

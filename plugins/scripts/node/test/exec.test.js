@@ -64,3 +64,15 @@ test('mistakes in functions fail the job', async () => {
   await assert.rejects(books.mr.exec(average), /compact must return a value for its key/);
   await assert.rejects(books.store.put('key', {a: 1}), /call put\(value, key\)/);
 });
+
+test('compact must not change the result, and reduce has no effect while it is checked', async () => {
+  const map = () => [1, 20, 300].map((number) => ['k', number]);
+  const mean = (key, all) => all.reduce((a, b) => a + b) / all.length;
+  const sum = (key, all) => all.reduce((a, b) => a + b);
+  await assert.rejects(books.mr.exec({map, compact: mean, reduce: mean}), /compact changes the result/);
+  await assert.rejects(books.mr.exec({map, compact: sum, reduce: (key, all) => all.length}), /compact changes the result/);
+  const log = path.join(warehouse, 'log');
+  const reduce = (key, all) => require('node:fs').appendFileSync(context, `${all.reduce((a, b) => a + b)};`);
+  await books.mr.exec({map, compact: sum, reduce, context: log});
+  assert.equal(fs.readFileSync(log, 'utf8'), '642;');
+});

@@ -13,7 +13,7 @@ from typing import Any, Callable, Iterable, Iterator, NamedTuple
 from . import _copies, _functions, _values
 from ._errors import DefinitionError
 
-_STATE_RECORDS = 3
+_STATE_RECORDS = 8
 _MAX_RESULTS = 100
 _MERGE_RECORDS = 1000
 _MERGE_TRIALS = 16
@@ -70,6 +70,13 @@ def several(results: Iterable[Any]) -> list:
     return list(itertools.islice(results, _MAX_RESULTS))
 
 
+def state_of_groups(function: Any, outcome: Callable = lambda result: result) -> Callable:
+    """Like `state`, for a function of a key and its values. The copy gets the first values of a group."""
+    return state(
+        lambda key, values, *sides: function(key, iter(values), *sides), lambda group: (group[0], group[1].peek()), outcome
+    )
+
+
 def state(function: Any, arguments: Callable = lambda record: (record,), outcome: Callable = lambda result: result) -> Callable:
     """Returns a check that fails a task if a function has changed its variables, and gives two results for one record.
 
@@ -95,26 +102,32 @@ def state(function: Any, arguments: Callable = lambda record: (record,), outcome
                 yield record
 
         def result(sample: tuple) -> Any:
-            return _copies.data(outcome(copy(*_copies.data(sample), *side_copies)))
+            return _copies.data(outcome(copy(*before.fork().copy(sample), *side_copies)))
 
         def tail() -> Iterator[Any]:
-            for sample in samples if _has_changed(before, (function, tuple(sides)), context) else ():
-                try:
-                    first, second = result(sample), result(sample)
-                    differs = first != second and repr(first) != repr(second)  # NaN is not equal to itself.
-                except Exception:
-                    return
-                if differs:
-                    raise DefinitionError(
-                        f"the function of {context.call} remembers earlier records, so its result depends on the splits: the"
-                        f" same record gives {_values.describe(first)} and then {_values.describe(second)}; use distinct,"
-                        " map_groups or map_partitions, or job.non_deterministic() if this is intended"
-                    )
+            try:
+                changed = samples if _has_changed(before, (function, tuple(sides)), context) else ()
+                results = ((result(sample), result(sample)) for sample in changed)
+                found = next((pair for pair in results if _differ(*pair)), None)
+            except Exception:
+                return
+            if found:
+                raise DefinitionError(
+                    f"the function of {context.call} remembers earlier records, so its result depends on the splits: the"
+                    f" same record gives {_values.describe(found[0])} and then {_values.describe(found[1])}; use distinct,"
+                    " map_groups or map_partitions, or job.non_deterministic() if this is intended"
+                )
             yield from ()
 
         return itertools.chain(head(), records, tail()) if before.has_state else records
 
     return watch
+
+
+def _differ(first: Any, second: Any) -> bool:
+    """Compares two results. NaN is not equal to itself, and a plain object is equal only to itself."""
+    one, other = _copies.Copier(None), _copies.Copier(None)
+    return one.copy(first) != other.copy(second) and repr(one.contents) != repr(other.contents)
 
 
 def _has_changed(before: _copies.Copier, original: Any, context: Context) -> bool:

@@ -14,6 +14,7 @@ Stage = Callable[..., Iterable[Any]]
 #: The table of `merge_early` is emptied when it has this many keys, or after this many pairs.
 _MAX_KEYS = 100_000
 _MAX_PAIRS = 2_000_000
+_PEEKED_VALUES = 100
 
 
 class Function(NamedTuple):
@@ -68,9 +69,10 @@ _READERS: dict[str, Callable[[Iterator[Any]], Iterator[Any]]] = {"records": iter
 class _Group:
     """The values of one key. A second loop over them would silently find nothing, so it is refused."""
 
-    __slots__ = ("_current", "_continues", "_pieces", "_is_spent")
+    __slots__ = ("_first", "_current", "_continues", "_pieces", "_is_spent")
 
     def __init__(self, first: list, continues: bool, pieces: Iterator[Any]) -> None:
+        self._first = first
         self._current = iter(first)
         self._continues = continues
         self._pieces = pieces
@@ -93,6 +95,10 @@ class _Group:
 
     def __next__(self) -> Any:
         return next(self._rest())
+
+    def peek(self) -> list:
+        """Returns the first values without reading them."""
+        return self._first[:_PEEKED_VALUES]
 
     def __len__(self) -> int:
         raise TypeError("the values of a key are an iterator and have no length: use list(values)")

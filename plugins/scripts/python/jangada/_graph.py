@@ -405,7 +405,7 @@ class DataSet(_Elements, Generic[T]):
     def key_by(self, key: Callable[..., K], *broadcasts: Broadcast[Any]) -> KeyedDataSet[K, T]:
         """Gives each record a key, and keeps the record as the value."""
         _check(key)
-        return self._pairs(lambda records, *sides: ((key(r, *sides), r) for r in records), broadcasts)
+        return self._pairs(lambda records, *sides: ((key(r, *sides), r) for r in records), broadcasts)._watched(_checks.state(key))
 
     def as_pairs(self: DataSet[tuple[K, V]]) -> KeyedDataSet[K, V]:
         """Takes each record, which must be a tuple of two elements, as a key and a value."""
@@ -657,6 +657,7 @@ class KeyedDataSet(_Elements, Generic[K, V]):
             return (*(key if type(key) is tuple else (key,)), *[_aggregates.finish(*each) for each in zip(kinds, totals)])
 
         starts = self.map_values(lambda value: [_aggregates.start(kind, f(value)) for kind, f in zip(kinds, functions)])
+        starts._watched(_checks.state(lambda value: [f(value) for f in functions], lambda pair: (pair[1],)))
         partial = starts._pairs(_functions.merge_early(merge))
         if is_total:
             partial = partial.union(self._job.of([((), [None] * len(kinds))]).as_pairs())
@@ -677,7 +678,8 @@ class KeyedDataSet(_Elements, Generic[K, V]):
         The values are an iterator, so they need not fit in memory. They can be read once, during the call.
         """
         _check(function)
-        return self._grouped(lambda groups, *sides: ((k, function(k, v, *sides)) for k, v in groups), broadcasts)._marked()
+        result = self._grouped(lambda groups, *sides: ((k, function(k, v, *sides)) for k, v in groups), broadcasts)
+        return result._watched(_checks.state_of_groups(function))._marked()
 
     def flat_map_groups(self, function: Callable[..., Iterable[R]], *broadcasts: Broadcast[Any]) -> KeyedDataSet[K, R]:
         """Like `map_groups`, but the function returns or yields any number of values for the key."""
@@ -688,7 +690,7 @@ class KeyedDataSet(_Elements, Generic[K, V]):
                 for result in _functions.several("flat_map_groups", function(key, values, *sides)):
                     yield key, result
 
-        return self._grouped(stage, broadcasts)
+        return self._grouped(stage, broadcasts)._watched(_checks.state_of_groups(function, _checks.several))
 
     def reduce_groups(self, function: Callable[..., Iterable[tuple[U, R]]], *broadcasts: Broadcast[Any]) -> KeyedDataSet[U, R]:
         """Like `map_groups`, but the function returns or yields any number of tuples of a new key and a value."""
@@ -791,7 +793,7 @@ class KeyedJoined(Generic[K, V, W]):
                 for result in _functions.several("flat_map", function(*match, *sides)):
                     yield key, result
 
-        return self._matches._pairs(stage, broadcasts)
+        return self._matches._pairs(stage, broadcasts)._watched(_checks.state(function, lambda match: tuple(match[1]), _checks.several))
 
 
 class Joined(Generic[T, U]):

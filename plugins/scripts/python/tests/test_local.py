@@ -1,6 +1,7 @@
 """Tests of the package that need no Java."""
 
 import collections
+import dataclasses
 import functools
 import itertools
 import operator
@@ -172,6 +173,57 @@ class StateCheckTest(unittest.TestCase):
         ]):
             with self.subTest(index), self.assertRaisesRegex(DefinitionError, "remembers earlier records"):
                 lines(function, [str(number) for number in range(9000)])
+
+    def test_other_functions_and_plain_objects_are_checked(self):
+        class Seen:
+            def __init__(self):
+                self._all = set()
+
+            def __call__(self, line):
+                return line not in self._all and not self._all.add(line)
+
+        @dataclasses.dataclass(frozen=True)
+        class Line:
+            text: str
+
+        numbers, large, named = itertools.count(), set(range(3000)), collections.namedtuple("Named", "text")
+        for index, function in enumerate([
+            lambda text: text.key_by(lambda line: next(numbers)),
+            lambda text: text.aggregate(lambda all: all.sum(lambda line: next(numbers))),
+            lambda text: text.key_by(len).map_groups(lambda key, values: next(numbers) + len(next(values))),
+            lambda text: text.key_by(len).flat_map_groups(lambda key, values: [next(numbers)]),
+            lambda text: text.join(text, str, str).flat_map(lambda left, right: [next(numbers)]),
+            lambda text: text.filter(Seen()),
+            lambda text: text.map(Line).filter(Seen()).map(lambda line: line.text),
+            lambda text: text.map(named).map(lambda line: named(line.text + str(next(numbers))).text),
+            lambda text: text.filter(lambda line: line not in large and not large.add(line)),
+        ]):
+            with self.subTest(index), self.assertRaisesRegex(DefinitionError, "remembers earlier records"):
+                lines(function, "a\nb")
+
+    def test_plain_objects_may_cache_and_have_effects(self):
+        class Box:
+            def __init__(self, text):
+                self.text = text
+
+        class Log:
+            def __init__(self, path):
+                self.path, self.calls = path, 0
+
+            def write(self, line):
+                self.calls += 1
+                with open(self.path, "a") as file:
+                    return file.write(line)
+
+        calls = []
+        self.assertEqual(lines(lambda text: text.map(lambda x: calls.append(x) or Box(x)).map(lambda box: box.text)), ["a"])
+        self.assertEqual(len(lines(lambda text: text.map(lambda x: calls.append(x) or str(Box(x))))), 1)
+        self.assertEqual(lines(lambda text: text.key_by(len).map_groups(lambda k, all: calls.append(k) or list(all))), ["1\ta"])
+        with tempfile.TemporaryDirectory() as root:
+            log = Log(os.path.join(root, "log"))
+            lines(lambda text: text.map(log.write), "a\nb")
+            lines(lambda text: text.map(lambda line: log).map(lambda each: calls.append(1) or each.write("x")))
+            self.assertEqual(os.path.getsize(log.path), 3)
 
     def test_caches_and_buffers_pass(self):
         cache, row, calls = {}, [], []
