@@ -257,6 +257,10 @@ final class GraphBuilder implements JobBuilder {
         return deterministic;
     }
 
+    Captures captures() {
+        return captures;
+    }
+
     NodeTable nodes() {
         return nodes;
     }

@@ -106,6 +106,7 @@ final class IterationBuilder implements Iteration {
                     CallSite.current() + " is given a value from the body of an earlier loop, which is no"
                             + " longer available: compute it from the result of that loop");
         }
+        job.captures().check(condition, CallSite.current());
         conditions.add(new Node.StopCondition(Erasure.erase(value), Erasure.erase(condition)));
     }
 }

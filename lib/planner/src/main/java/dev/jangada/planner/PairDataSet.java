@@ -33,7 +33,7 @@ import dev.jangada.planner.aggregate.AggregateColumn;
 import dev.jangada.planner.aggregate.AggregateList;
 import dev.jangada.planner.aggregate.Aggregation;
 import dev.jangada.planner.check.CheckedMerge;
-import dev.jangada.planner.check.FirstCallCheck;
+import dev.jangada.planner.check.StateCheck;
 import dev.jangada.planner.graph.BroadcastValue;
 import dev.jangada.planner.graph.CallSite;
 import dev.jangada.planner.graph.GroupingOptions;
@@ -489,7 +489,7 @@ final class PairDataSet<K, V> implements KeyedDataSet<K, V> {
                 options,
                 valueType.type(),
                 new Reduction.ByFunction(
-                        key, value, FirstCallCheck.around(erase(function), key, value, job::isDeterministic), false),
+                        key, value, StateCheck.around(erase(function), key, value, job::isDeterministic), false),
                 key,
                 value);
     }
@@ -537,7 +537,7 @@ final class PairDataSet<K, V> implements KeyedDataSet<K, V> {
 
     /** Adds the check for remembered records to the function of a group or a join. */
     BiMapFunction<Object, Object, Object> checked(BiMapFunction<Object, Object, Object> function) {
-        return FirstCallCheck.around(function, job::isDeterministic);
+        return StateCheck.around(function, job::isDeterministic);
     }
 
     LazyType valueType() {

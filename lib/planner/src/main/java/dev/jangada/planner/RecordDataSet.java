@@ -27,6 +27,7 @@ import dev.jangada.api.text.Utf8;
 import dev.jangada.api.type.Type;
 import dev.jangada.formats.StandardFormats;
 import dev.jangada.formats.TextWriteFormat;
+import dev.jangada.planner.check.StateCheck;
 import dev.jangada.planner.graph.BroadcastValue;
 import dev.jangada.planner.graph.CallSite;
 import dev.jangada.planner.graph.Lineage;
@@ -195,7 +196,9 @@ final class RecordDataSet<T> implements DataSet<T> {
     @Override
     public <K, V> KeyedDataSet<K, V> flatMapToPairs(
             Type<K> keyType, Type<V> valueType, PairFlatMapFunction<? super T, K, V> function) {
-        return pairs(erase(function), LazyType.of(keyType), LazyType.of(valueType));
+        LazyType keys = LazyType.of(keyType);
+        LazyType values = LazyType.of(valueType);
+        return pairs(StateCheck.aroundPairs(erase(function), keys, values, job::isDeterministic), keys, values);
     }
 
     @Override

@@ -13,7 +13,7 @@ import dev.jangada.api.Text;
 import dev.jangada.api.text.Utf8;
 import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.Collections;
+import java.util.BitSet;
 import java.util.HashSet;
 import java.util.Iterator;
 import java.util.List;
@@ -37,7 +37,7 @@ class MistakesTest {
         return StreamSupport.stream(values.spliterator(), false).toList().toString();
     }
 
-    /** Halves the distance to each further value. The engine's own check covers only {@code reduce(merge)}. */
+    /** Halves the distance to each further value. The engine's own check passes a function that depends on the order. */
     private static double mean(Iterable<? extends Number> values) {
         return StreamSupport.stream(values.spliterator(), false)
                 .mapToDouble(Number::doubleValue)
@@ -132,8 +132,13 @@ class MistakesTest {
     void stateThatIsKeptBetweenRecordsFails() {
         assertFails(
                 job -> {
-                    Set<String> seen = Collections.synchronizedSet(new HashSet<>()); // Hidden from the engine's check.
-                    job.readText().filter(line -> seen.add(line.toString())).writeText();
+                    BitSet seen = new BitSet(); // The engine's check does not copy it.
+                    job.readText()
+                            .filter(line -> {
+                                seen.flip(line.charAt(0));
+                                return seen.get(line.charAt(0));
+                            })
+                            .writeText();
                 },
                 "a\nb\na",
                 "'a' is written more often in one run than in another",

@@ -54,8 +54,10 @@ public final class AggregateCheck {
 
     private void check(List<Object> values) throws IllegalAccessException {
         int last = values.size() - 1;
-        List<Number> inputs = CheckedMerge.numbers(values).stream()
-                .<Number>map(Number::doubleValue)
+        List<Number> inputs = Copies.contents(values).orElse(List.of()).stream()
+                .map(Copies.Part::value)
+                .filter(Number.class::isInstance)
+                .<Number>map(number -> ((Number) number).doubleValue())
                 .toList();
         Trial.disagreement(
                         () -> List.of(
@@ -79,7 +81,7 @@ public final class AggregateCheck {
     private Object added(List<Object> values) throws Exception {
         Object accumulator = function.create();
         for (Object value : values) {
-            accumulator = function.add(accumulator, new Copies().of(value).orElseThrow());
+            accumulator = function.add(accumulator, Copies.copy(value));
         }
         return CheckedMerge.copy(type, accumulator);
     }

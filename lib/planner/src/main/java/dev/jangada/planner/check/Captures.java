@@ -4,34 +4,37 @@ import dev.jangada.api.error.JobDefinitionException;
 import dev.jangada.planner.graph.CallSite;
 import dev.jangada.planner.graph.Node;
 import dev.jangada.planner.graph.NodeTable;
-import java.lang.reflect.Array;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.HashSet;
 import java.util.IdentityHashMap;
 import java.util.List;
-import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Refuses a definition in which two functions capture one array or collection with different contents. Both would see the last
- * contents, because they run after {@code define}. Owned by the thread that calls {@code define}.
+ * Refuses a definition in which two functions capture one {@linkplain Copies container} with different contents. Both
+ * would see the last contents, because they run after {@code define}. Owned by the thread that calls {@code define}.
  */
 public final class Captures {
-    private static final int MAX_DEPTH = 8;
+    private static final int MAX_DEPTH = 12;
     private static final Pattern OURS =
             Pattern.compile("dev\\.jangada\\.(planner|api|formats|tables|scripts|exec)\\..*");
 
-    /** A concurrent collection is left out, because a running task may share it. */
-    private static final Pattern COLLECTIONS =
-            Pattern.compile("java\\.util\\.(ArrayList|ArrayDeque|LinkedList|(Hash|LinkedHash|Tree)(Set|Map))");
+    /** The classes in which we keep functions, apart from records and lambdas. */
+    private static final Pattern HOLDERS = Pattern.compile(".*\\.planner\\.(aggregate|check)\\..*|java.util.Optional");
+
+    private static final int MAX_SHARED = 100_000;
+
+    /** The identity hashes of the thread-safe containers that definitions in this JVM have captured. */
+    private static final Set<Integer> CAPTURED = ConcurrentHashMap.newKeySet();
 
     private final IdentityHashMap<Object, Capture> latest = new IdentityHashMap<>();
+    private final Set<Object> visited = Collections.newSetFromMap(new IdentityHashMap<>());
     private int checkedNodes;
 
     /** {@code constants} are the function's other variables, which may select its own entry of a table. */
@@ -42,27 +45,37 @@ public final class Captures {
         for (; checkedNodes < nodes.all().size(); checkedNodes++) {
             Node node = nodes.all().get(checkedNodes);
             if (node instanceof Node.Transformed step) {
-                visit(step.transform(), nodes.callSite(node), 0);
+                check(step.transform(), nodes.callSite(node));
             } else if (node instanceof Node.Grouping grouping) {
-                visit(grouping.reduction(), nodes.callSite(node), 0);
+                check(List.of(grouping.reduction(), grouping.spec()), nodes.callSite(node));
             }
         }
     }
 
+    /** Checks a function, or the functions that an object of the planner holds. */
+    public void check(Object function, CallSite call) {
+        visited.clear();
+        visit(function, call, 0);
+    }
+
     private void visit(@Nullable Object value, CallSite call, int depth) {
-        if (value == null || value instanceof Node || depth > MAX_DEPTH) {
+        if (value == null || value instanceof Node || depth > MAX_DEPTH || !visited.add(value)) {
             return;
         }
-        Class<?> type = value.getClass();
-        boolean isFunction = type.isHidden() || type.isAnonymousClass();
-        boolean isOurs = OURS.matcher(type.getName()).matches();
+        String name = value.getClass().getName();
+        boolean isOurs = OURS.matcher(name).matches() || value instanceof Optional<?>;
         try {
-            if (isFunction || (isOurs && value instanceof Record)) {
+            if (value instanceof List<?> all) {
+                all.stream().limit(Copies.MAX_ELEMENTS).forEach(each -> visit(each, call, depth + 1));
+            } else if (isFunction(value)
+                    || (isOurs && value instanceof Record)
+                    || HOLDERS.matcher(name).matches()) {
                 for (Object field : Copies.fields(value)) {
-                    if (!isOurs && field != null) {
+                    if (isOurs || field == null || isFunction(field)) {
+                        visit(field, call, depth + 1);
+                    } else {
                         note(value, field, call);
                     }
-                    visit(field, call, depth + 1);
                 }
             }
         } catch (JobDefinitionException e) {
@@ -72,18 +85,35 @@ public final class Captures {
         }
     }
 
+    private static boolean isFunction(Object value) {
+        return value.getClass().isHidden() || value.getClass().isAnonymousClass();
+    }
+
+    /** Returns whether the running tasks of an earlier definition may be changing a container. */
+    private static boolean isShared(Object container) {
+        if (CAPTURED.size() > MAX_SHARED) {
+            CAPTURED.clear();
+        }
+        return container.getClass().getName().startsWith("java.util.concurrent.")
+                && !CAPTURED.add(System.identityHashCode(container));
+    }
+
     private void note(Object function, Object captured, CallSite call) throws IllegalAccessException {
-        Optional<Set<?>> contents = contents(captured);
-        if (contents.isEmpty()) {
+        Copies copies = new Copies();
+        if (copies.of(captured).isEmpty()
+                || !copies.isMutable
+                || (!latest.containsKey(captured)
+                        && copies.containers.keySet().stream().anyMatch(Captures::isShared))) {
             return;
         }
         List<@Nullable Object> constants = new ArrayList<>();
         for (Object field : Copies.fields(function)) {
             if (field != captured) {
-                constants.add(Copies.isConstant(field) ? field : System.identityHashCode(field));
+                constants.add(
+                        Copies.isConstant(field) || field instanceof Record ? field : System.identityHashCode(field));
             }
         }
-        Capture now = new Capture(function, constants, contents.get(), call);
+        Capture now = new Capture(function, constants, new HashSet<>(copies.parts), call);
         Capture before = latest.put(captured, now);
         if (before != null && !before.contents().equals(now.contents()) && !isFilled(captured, before, now)) {
             throw new JobDefinitionException("the functions of " + before.call() + " and " + call + " capture the same "
@@ -99,34 +129,5 @@ public final class Captures {
                 && (before.function() == now.function()
                         || !before.constants().equals(now.constants())
                         || (isOtherCode && (before.contents().isEmpty() || !(table instanceof Collection<?>))));
-    }
-
-    /** Returns the entries of a small table of constants. Arrays of bytes and characters are taken for buffers. */
-    private static Optional<Set<?>> contents(Object table) throws IllegalAccessException {
-        List<List<?>> entries = new ArrayList<>();
-        boolean isKnown = COLLECTIONS.matcher(table.getClass().getName()).matches();
-        if (isKnown && table instanceof Map<?, ?> map && map.size() <= Copies.MAX_LENGTH) {
-            map.forEach((key, value) -> entries.add(Arrays.asList(key, value)));
-        } else if (isKnown && table instanceof Collection<?> all && all.size() <= Copies.MAX_LENGTH) {
-            all.forEach(element -> entries.add(Arrays.asList(0, element)));
-        } else if (table.getClass().isArray()
-                && !(table instanceof byte[] || table instanceof char[])
-                && Array.getLength(table) <= Copies.MAX_LENGTH) {
-            Object unset = Array.get(Array.newInstance(table.getClass().getComponentType(), 1), 0);
-            for (int i = 0; i < Array.getLength(table); i++) {
-                // An array of one element stands for a variable, whose first value counts even if it is zero.
-                if (Array.getLength(table) == 1 || !Objects.equals(unset, Array.get(table, i))) {
-                    entries.add(Arrays.asList(i, Array.get(table, i)));
-                }
-            }
-        } else {
-            return Optional.empty();
-        }
-        for (List<?> entry : entries) {
-            if (!Copies.isConstant(entry.get(0)) || !Copies.isConstant(entry.get(1))) {
-                return Optional.empty();
-            }
-        }
-        return Optional.of(new HashSet<>(entries));
     }
 }
