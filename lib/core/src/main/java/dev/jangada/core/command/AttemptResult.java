@@ -17,9 +17,6 @@ public sealed interface AttemptResult {
         return ShuffleSize.NONE;
     }
 
-    /** Calls the visitor method for this result type. */
-    <R> R accept(Visitor<R> visitor);
-
     /**
      * The result of a PLAN task. The splits are sent beforehand with {@link Command.AddSplits}.
      *
@@ -34,11 +31,6 @@ public sealed interface AttemptResult {
         /** Creates the result of a job's last step, without counters. */
         public Planned(PlanSummary plan) {
             this(plan, Optional.empty());
-        }
-
-        @Override
-        public <R> R accept(Visitor<R> visitor) {
-            return visitor.planned(this);
         }
     }
 
@@ -56,11 +48,6 @@ public sealed interface AttemptResult {
         public Mapped(CounterSet counters, long outputBytes, Optional<PartMetadata> part) {
             this(counters, outputBytes, part, ShuffleSize.NONE, 0);
         }
-
-        @Override
-        public <R> R accept(Visitor<R> visitor) {
-            return visitor.mapped(this);
-        }
     }
 
     /**
@@ -68,12 +55,7 @@ public sealed interface AttemptResult {
      *
      * @param consumedVersion the version of the map outputs that the attempt read
      */
-    record Reduced(CounterSet counters, PartMetadata part, long consumedVersion) implements AttemptResult {
-        @Override
-        public <R> R accept(Visitor<R> visitor) {
-            return visitor.reduced(this);
-        }
-    }
+    record Reduced(CounterSet counters, PartMetadata part, long consumedVersion) implements AttemptResult {}
 
     /**
      * The result of a REDUCE task in an intermediate step. The worker keeps it as a run file for later steps. The task
@@ -88,11 +70,6 @@ public sealed interface AttemptResult {
         public Intermediate(CounterSet counters, long outputBytes, long consumedVersion) {
             this(counters, outputBytes, consumedVersion, ShuffleSize.NONE);
         }
-
-        @Override
-        public <R> R accept(Visitor<R> visitor) {
-            return visitor.kept(this);
-        }
     }
 
     /**
@@ -100,23 +77,13 @@ public sealed interface AttemptResult {
      *
      * @param isPublished whether a PUBLISH attempt had already published the output
      */
-    record Cleaned(boolean isPublished) implements AttemptResult {
-        @Override
-        public <R> R accept(Visitor<R> visitor) {
-            return visitor.cleaned(this);
-        }
-    }
+    record Cleaned(boolean isPublished) implements AttemptResult {}
 
     /**
      * The result of a PUBLISH task. It is also the result of an ABORT task that cannot tell whether the job has
      * published, as in a runtime job without an output.
      */
-    record Done() implements AttemptResult {
-        @Override
-        public <R> R accept(Visitor<R> visitor) {
-            return visitor.done(this);
-        }
-    }
+    record Done() implements AttemptResult {}
 
     /**
      * The result of a CHECK task, from which the core decides what a resumed job keeps.
@@ -142,27 +109,5 @@ public sealed interface AttemptResult {
          * @param reason a clause, such as "the code of map (Report.java:12) has changed"
          */
         public record Change(int step, boolean isOfReduces, boolean isIncompatible, String reason) {}
-
-        @Override
-        public <R> R accept(Visitor<R> visitor) {
-            return visitor.checked(this);
-        }
-    }
-
-    /** Has one method for each result type. */
-    interface Visitor<R> {
-        R planned(Planned result);
-
-        R mapped(Mapped result);
-
-        R reduced(Reduced result);
-
-        R kept(Intermediate result);
-
-        R cleaned(Cleaned result);
-
-        R checked(Checked result);
-
-        R done(Done result);
     }
 }

@@ -4,6 +4,7 @@ import dev.jangada.core.AttemptId;
 import dev.jangada.core.CounterSet;
 import dev.jangada.core.Limits;
 import dev.jangada.core.TaskKind;
+import dev.jangada.core.TypeSwitch;
 import dev.jangada.core.command.AttemptResult;
 import dev.jangada.core.command.PartMetadata;
 import dev.jangada.core.command.PlanSummary;
@@ -22,8 +23,19 @@ import java.util.stream.LongStream;
  * <p>A reduce of a nondeterministic step must have read the current version of the map outputs. Otherwise it could
  * commit pairs from a map output that has since been lost, while other reduces read the different pairs of the rerun.
  */
-final class AttemptResultValidator implements AttemptResult.Visitor<Optional<String>> {
+final class AttemptResultValidator {
     private static final int NAME_LENGTH = 200;
+
+    private static final TypeSwitch.Expression<AttemptResultValidator, AttemptResult, Optional<String>> PROBLEM =
+            new TypeSwitch.Expression<AttemptResultValidator, AttemptResult, Optional<String>>(AttemptResult.class)
+                    .on(AttemptResult.Planned.class, AttemptResultValidator::planned)
+                    .on(AttemptResult.Mapped.class, AttemptResultValidator::mapped)
+                    .on(AttemptResult.Reduced.class, AttemptResultValidator::reduced)
+                    .on(AttemptResult.Intermediate.class, AttemptResultValidator::kept)
+                    .on(AttemptResult.Cleaned.class, AttemptResultValidator::cleaned)
+                    .on(AttemptResult.Checked.class, AttemptResultValidator::checked)
+                    .on(AttemptResult.Done.class, AttemptResultValidator::done)
+                    .exhaustive();
 
     private final Step step;
     private final AttemptId attempt;
@@ -39,7 +51,7 @@ final class AttemptResultValidator implements AttemptResult.Visitor<Optional<Str
 
     /** Returns the first problem, or empty if the result is valid. */
     static Optional<String> validate(Step step, AttemptId attempt, AttemptResult result) {
-        Optional<String> problem = result.accept(new AttemptResultValidator(step, attempt));
+        Optional<String> problem = PROBLEM.apply(new AttemptResultValidator(step, attempt), result);
         return problem.isPresent() ? problem : validate(step, result.counters());
     }
 
@@ -65,8 +77,7 @@ final class AttemptResultValidator implements AttemptResult.Visitor<Optional<Str
                 : Optional.empty();
     }
 
-    @Override
-    public Optional<String> planned(AttemptResult.Planned result) {
+    private Optional<String> planned(AttemptResult.Planned result) {
         PlanSummary plan = result.plan();
         if (kind != TaskKind.PLAN) {
             return wrongKind("a plan");
@@ -98,8 +109,7 @@ final class AttemptResultValidator implements AttemptResult.Visitor<Optional<Str
                 : Optional.empty();
     }
 
-    @Override
-    public Optional<String> mapped(AttemptResult.Mapped result) {
+    private Optional<String> mapped(AttemptResult.Mapped result) {
         if (kind != TaskKind.MAP) {
             return wrongKind("a map output");
         }
@@ -148,8 +158,7 @@ final class AttemptResultValidator implements AttemptResult.Visitor<Optional<Str
                                 || task.liveAttempts().stream().anyMatch(Attempt::holdsCommitRight));
     }
 
-    @Override
-    public Optional<String> reduced(AttemptResult.Reduced result) {
+    private Optional<String> reduced(AttemptResult.Reduced result) {
         if (kind != TaskKind.REDUCE || hasNextStep()) {
             return wrongKind("a reduce output");
         }
@@ -158,8 +167,7 @@ final class AttemptResultValidator implements AttemptResult.Visitor<Optional<Str
         return publishes && problem.isEmpty() ? validate("part-r", result.part()) : problem;
     }
 
-    @Override
-    public Optional<String> kept(AttemptResult.Intermediate result) {
+    private Optional<String> kept(AttemptResult.Intermediate result) {
         if (kind != TaskKind.REDUCE
                 || !(hasNextStep() || step.plan().orElseThrow().isTentative())) {
             return wrongKind("a result for the next step");
@@ -185,13 +193,11 @@ final class AttemptResultValidator implements AttemptResult.Visitor<Optional<Str
                 : Optional.empty();
     }
 
-    @Override
-    public Optional<String> cleaned(AttemptResult.Cleaned result) {
+    private Optional<String> cleaned(AttemptResult.Cleaned result) {
         return kind == TaskKind.ABORT ? Optional.empty() : wrongKind("the result of a cleanup");
     }
 
-    @Override
-    public Optional<String> checked(AttemptResult.Checked result) {
+    private Optional<String> checked(AttemptResult.Checked result) {
         if (kind != TaskKind.CHECK) {
             return wrongKind("the result of a check");
         }
@@ -204,8 +210,7 @@ final class AttemptResultValidator implements AttemptResult.Visitor<Optional<Str
                 : Optional.empty();
     }
 
-    @Override
-    public Optional<String> done(AttemptResult.Done result) {
+    private Optional<String> done(AttemptResult.Done result) {
         return kind == TaskKind.PUBLISH || kind == TaskKind.ABORT ? Optional.empty() : wrongKind("nothing");
     }
 

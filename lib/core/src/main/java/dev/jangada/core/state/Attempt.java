@@ -5,6 +5,7 @@ import dev.jangada.core.CounterSet;
 import dev.jangada.core.EntryPosition;
 import dev.jangada.core.Limits;
 import dev.jangada.core.TaskKind;
+import dev.jangada.core.TypeSwitch;
 import dev.jangada.core.WorkerRef;
 import dev.jangada.core.command.AttemptResult;
 import dev.jangada.core.command.AttemptStatistics;
@@ -20,6 +21,27 @@ import org.jspecify.annotations.Nullable;
 /** One execution of a task on a worker. Mutable and owned by its {@link Task}. Only {@link EventApplier} changes it. */
 public final class Attempt {
     private static final long[] NO_COUNTERS = {};
+
+    /** Copies the needed fields of a result into the attempt. */
+    private static final TypeSwitch.Statement<Attempt, AttemptResult> RECORD_RESULT = new TypeSwitch.Statement<
+                    Attempt, AttemptResult>(AttemptResult.class)
+            .on(AttemptResult.Mapped.class, (attempt, result) -> {
+                attempt.outputBytes = result.outputBytes();
+                attempt.part = result.part().orElse(null);
+            })
+            .on(AttemptResult.Reduced.class, (attempt, result) -> {
+                attempt.part = result.part();
+                attempt.consumedVersion = result.consumedVersion();
+            })
+            .on(AttemptResult.Intermediate.class, (attempt, result) -> {
+                attempt.outputBytes = result.outputBytes();
+                attempt.consumedVersion = result.consumedVersion();
+            })
+            .ignore(AttemptResult.Planned.class)
+            .ignore(AttemptResult.Cleaned.class)
+            .ignore(AttemptResult.Checked.class)
+            .ignore(AttemptResult.Done.class)
+            .exhaustive();
 
     private final Task task;
     private final int number;
@@ -296,7 +318,7 @@ public final class Attempt {
         endedMillis = millis;
         CounterSet set = result.counters();
         counters = set.values().isEmpty() ? NO_COUNTERS : names.indexed(set);
-        result.accept(new ResultRecorder());
+        RECORD_RESULT.run(this, result);
     }
 
     /** Discards the committed result. */
@@ -314,49 +336,5 @@ public final class Attempt {
     @Override
     public String toString() {
         return id().toString();
-    }
-
-    /** Copies the needed fields of a result into the attempt. */
-    private final class ResultRecorder implements AttemptResult.Visitor<Attempt> {
-        @Override
-        public Attempt planned(AttemptResult.Planned result) {
-            return Attempt.this;
-        }
-
-        @Override
-        public Attempt mapped(AttemptResult.Mapped result) {
-            outputBytes = result.outputBytes();
-            part = result.part().orElse(null);
-            return Attempt.this;
-        }
-
-        @Override
-        public Attempt reduced(AttemptResult.Reduced result) {
-            part = result.part();
-            consumedVersion = result.consumedVersion();
-            return Attempt.this;
-        }
-
-        @Override
-        public Attempt kept(AttemptResult.Intermediate result) {
-            outputBytes = result.outputBytes();
-            consumedVersion = result.consumedVersion();
-            return Attempt.this;
-        }
-
-        @Override
-        public Attempt cleaned(AttemptResult.Cleaned result) {
-            return Attempt.this;
-        }
-
-        @Override
-        public Attempt checked(AttemptResult.Checked result) {
-            return Attempt.this;
-        }
-
-        @Override
-        public Attempt done(AttemptResult.Done result) {
-            return Attempt.this;
-        }
     }
 }
