@@ -2,6 +2,7 @@ package dev.jangada.master;
 
 import dev.jangada.core.LogFormat;
 import dev.jangada.master.leader.LeaderSettings;
+import dev.jangada.master.ratis.config.HostAndPort;
 import dev.jangada.master.ratis.config.RaftTuning;
 import dev.jangada.master.ratis.config.RatisConfiguration;
 import dev.jangada.master.ratis.config.SnapshotInterval;
@@ -186,13 +187,8 @@ public record MasterConfiguration(
 
     /** Returns the socket address to listen on for the advertised {@code address}. */
     public InetSocketAddress listenAt(String address) {
-        int colon = address.lastIndexOf(':');
-        String digits = address.substring(colon + 1);
-        if (colon < 1 || !digits.matches("[0-9]{1,5}") || Integer.parseInt(digits) > 65_535) {
-            throw new IllegalArgumentException("'" + address + "' is not valid: use HOST:PORT, such as 127.0.0.1:7101");
-        }
-        String host = bindHost != null ? bindHost : address.substring(0, colon).replaceAll("^\\[|\\]$", "");
-        return new InetSocketAddress(host, Integer.parseInt(digits));
+        HostAndPort parsed = HostAndPort.parse(address);
+        return new InetSocketAddress(bindHost != null ? bindHost : parsed.host(), parsed.port());
     }
 
     /** Returns the newest log format that this release supports. */

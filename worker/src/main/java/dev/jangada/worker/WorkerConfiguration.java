@@ -69,50 +69,17 @@ public record WorkerConfiguration(
     /** Returns a copy that runs attempts in this process, for embedded use. */
     public WorkerConfiguration inProcess(int slotCount) {
         ExecutorSettings own = ExecutorSettings.ownProcess();
-        return new WorkerConfiguration(
-                id,
-                masters,
-                directory,
-                slotCount,
-                dataPort,
-                own,
-                drainGrace,
-                hostId,
-                keepsOutputsInMemory,
-                cacheBytes,
-                isPreemptible);
+        return with(slotCount, dataPort, own, drainGrace, keepsOutputsInMemory);
     }
 
     /** Returns a copy with another grace period for draining. */
     public WorkerConfiguration drainGrace(Duration grace) {
-        return new WorkerConfiguration(
-                id,
-                masters,
-                directory,
-                slots,
-                dataPort,
-                executors,
-                grace,
-                hostId,
-                keepsOutputsInMemory,
-                cacheBytes,
-                isPreemptible);
+        return with(slots, dataPort, executors, grace, keepsOutputsInMemory);
     }
 
     /** Returns a copy that keeps map outputs in memory while there is space. */
     public WorkerConfiguration outputsInMemory() {
-        return new WorkerConfiguration(
-                id,
-                masters,
-                directory,
-                slots,
-                dataPort,
-                executors,
-                drainGrace,
-                hostId,
-                true,
-                cacheBytes,
-                isPreemptible);
+        return with(slots, dataPort, executors, drainGrace, true);
     }
 
     /** Returns the approximate heap that one attempt's buffers may use. The same amount is left for user code. */
@@ -153,12 +120,21 @@ public record WorkerConfiguration(
     public WorkerConfiguration securedBy(Security security) {
         DataPortSettings port =
                 new DataPortSettings(dataPort.host(), dataPort.port(), dataPort.advertisedHost(), security);
+        return with(slots, port, executors, drainGrace, keepsOutputsInMemory);
+    }
+
+    private WorkerConfiguration with(
+            int slots,
+            DataPortSettings dataPort,
+            ExecutorSettings executors,
+            Duration drainGrace,
+            boolean keepsOutputsInMemory) {
         return new WorkerConfiguration(
                 id,
                 masters,
                 directory,
                 slots,
-                port,
+                dataPort,
                 executors,
                 drainGrace,
                 hostId,

@@ -1,5 +1,6 @@
 package dev.jangada.chaos.check;
 
+import dev.jangada.api.internal.DaemonThreads;
 import java.lang.management.ManagementFactory;
 import java.lang.management.ThreadMXBean;
 import java.nio.file.Path;
@@ -71,9 +72,7 @@ public final class MachineLoad implements AutoCloseable {
         isMeasuring = true;
         measuredAt = clock.getAsLong();
         for (Runnable meter : List.<Runnable>of(this::measure, this::watchNodes)) {
-            Thread thread = new Thread(meter, "chaos-machine-load");
-            thread.setDaemon(true);
-            thread.start();
+            DaemonThreads.start("chaos-machine-load", meter);
         }
         return this;
     }

@@ -1,5 +1,6 @@
 package dev.jangada.chaos.inject;
 
+import dev.jangada.api.internal.DaemonThreads;
 import dev.jangada.chaos.fault.Healing;
 import java.time.Duration;
 import java.util.concurrent.Callable;
@@ -22,9 +23,7 @@ final class Flapping {
             } while (!stopping.await(healed.toMillis(), TimeUnit.MILLISECONDS));
             return true;
         });
-        Thread thread = new Thread(work, "chaos-flapping");
-        thread.setDaemon(true);
-        thread.start();
+        DaemonThreads.start("chaos-flapping", work);
         return () -> {
             stopping.countDown();
             boolean unused = work.get();

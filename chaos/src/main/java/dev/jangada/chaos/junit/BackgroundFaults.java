@@ -1,5 +1,6 @@
 package dev.jangada.chaos.junit;
 
+import dev.jangada.api.internal.DaemonThreads;
 import dev.jangada.chaos.check.CheckResults;
 import dev.jangada.chaos.fault.FaultKind;
 import dev.jangada.chaos.fault.FaultSchedule;
@@ -42,9 +43,7 @@ final class BackgroundFaults {
 
     static BackgroundFaults start(ChaosTarget target, Chaos wanted, CheckResults findings) {
         BackgroundFaults faults = new BackgroundFaults(target, wanted, findings);
-        Thread thread = new Thread(faults.work, "chaos-faults");
-        thread.setDaemon(true);
-        thread.start();
+        DaemonThreads.start("chaos-faults", faults.work);
         return faults;
     }
 

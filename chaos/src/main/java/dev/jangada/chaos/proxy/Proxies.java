@@ -1,5 +1,6 @@
 package dev.jangada.chaos.proxy;
 
+import dev.jangada.api.internal.DaemonThreads;
 import io.netty.bootstrap.Bootstrap;
 import io.netty.bootstrap.ServerBootstrap;
 import io.netty.channel.Channel;
@@ -39,11 +40,8 @@ public final class Proxies implements AutoCloseable {
     private final EventLoopGroup loop = new MultiThreadIoEventLoopGroup(1, NioIoHandler.newFactory());
     private final List<Channel> servers = new CopyOnWriteArrayList<>();
     private final List<Forwarder> forwarders = new CopyOnWriteArrayList<>();
-    private final ExecutorService asking = Executors.newFixedThreadPool(MAX_PARALLEL_LOOKUPS, task -> {
-        Thread thread = new Thread(task, "chaos-proxy-callers");
-        thread.setDaemon(true);
-        return thread;
-    });
+    private final ExecutorService asking =
+            Executors.newFixedThreadPool(MAX_PARALLEL_LOOKUPS, DaemonThreads.named("chaos-proxy-callers"));
 
     private volatile boolean isRuleComing;
 

@@ -1,5 +1,6 @@
 package dev.jangada.chaos.run;
 
+import dev.jangada.api.internal.DaemonThreads;
 import dev.jangada.chaos.check.Check;
 import dev.jangada.chaos.check.CheckResults;
 import dev.jangada.chaos.check.JobLedger;
@@ -107,9 +108,7 @@ public final class ChaosRun {
             checks.securityWarnings().forEach(warning -> timeline.add(Kind.NOTE, warning));
             ReplicaHashCheck hashes = new ReplicaHashCheck(findings);
             Monitor monitor = new Monitor(target.health(), work.client(), ledger, hashes, timeline);
-            Thread watching = new Thread(monitor, "chaos-monitor");
-            watching.setDaemon(true);
-            watching.start();
+            DaemonThreads.start("chaos-monitor", monitor);
             Random seeds = new Random(plan.seed());
             for (int client = 0; client < plan.clients(); client++) {
                 work.begin(seeds.nextLong());

@@ -1,5 +1,6 @@
 package dev.jangada.chaos.run;
 
+import dev.jangada.api.internal.DaemonThreads;
 import dev.jangada.chaos.check.Check;
 import dev.jangada.chaos.check.CheckResults;
 import dev.jangada.chaos.check.JobLedger;
@@ -39,11 +40,7 @@ final class Workload implements AutoCloseable {
     private final FaultLoop.Limit jobLimit;
     private final JobWaits waits;
     private final CountDownLatch stopping = new CountDownLatch(1);
-    private final ExecutorService threads = Executors.newCachedThreadPool(task -> {
-        Thread thread = new Thread(task, "chaos-client");
-        thread.setDaemon(true);
-        return thread;
-    });
+    private final ExecutorService threads = Executors.newCachedThreadPool(DaemonThreads.named("chaos-client"));
 
     /**
      * Creates a workload without clients.

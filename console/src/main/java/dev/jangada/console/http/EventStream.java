@@ -1,5 +1,6 @@
 package dev.jangada.console.http;
 
+import dev.jangada.api.internal.DaemonThreads;
 import dev.jangada.protocol.Errors;
 import dev.jangada.protocol.ProtoJson;
 import dev.jangada.protocol.v1.ClientGrpc;
@@ -42,11 +43,8 @@ final class EventStream implements AutoCloseable {
 
     private final ApiClient api;
     private final Set<Reader> readers = ConcurrentHashMap.newKeySet();
-    private final ScheduledExecutorService thread = Executors.newSingleThreadScheduledExecutor(work -> {
-        Thread sender = new Thread(work, "console-stream");
-        sender.setDaemon(true);
-        return sender;
-    });
+    private final ScheduledExecutorService thread =
+            Executors.newSingleThreadScheduledExecutor(DaemonThreads.named("console-stream"));
 
     private final class Reader {
         private final Response response;

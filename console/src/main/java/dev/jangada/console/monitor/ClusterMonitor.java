@@ -1,5 +1,6 @@
 package dev.jangada.console.monitor;
 
+import dev.jangada.api.internal.DaemonThreads;
 import dev.jangada.console.view.diagnosis.ClusterDiagnosis;
 import dev.jangada.core.command.ClusterEvent;
 import dev.jangada.core.command.EventKind;
@@ -42,11 +43,8 @@ public final class ClusterMonitor implements AutoCloseable {
     private final ReplicatedCore core;
     private final CurrentLeadership currentLeadership;
     private final PeerCalls peers;
-    private final ScheduledExecutorService thread = Executors.newSingleThreadScheduledExecutor(work -> {
-        Thread monitor = new Thread(work, "monitor");
-        monitor.setDaemon(true);
-        return monitor;
-    });
+    private final ScheduledExecutorService thread =
+            Executors.newSingleThreadScheduledExecutor(DaemonThreads.named("monitor"));
     private final Map<RefusalSource, RefusedCalls> unreported = new LinkedHashMap<>();
     private final Map<RefusalSource, Long> reportedAt = new HashMap<>();
     private final Map<String, Long> refusedByWorkers = new ConcurrentHashMap<>();

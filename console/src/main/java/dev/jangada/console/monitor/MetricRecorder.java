@@ -1,6 +1,7 @@
 package dev.jangada.console.monitor;
 
 import com.codahale.metrics.Timer;
+import dev.jangada.api.internal.DaemonThreads;
 import dev.jangada.console.view.diagnosis.ClusterDiagnosis;
 import dev.jangada.master.grpc.peer.PeerCalls;
 import dev.jangada.master.leader.CurrentLeadership;
@@ -38,11 +39,8 @@ public final class MetricRecorder implements AutoCloseable {
     private final Timer commits;
     private final MetricHistory history;
     private final MetricSampler sampler = new MetricSampler();
-    private final ScheduledExecutorService thread = Executors.newSingleThreadScheduledExecutor(work -> {
-        Thread recorder = new Thread(work, "metric-history");
-        recorder.setDaemon(true);
-        return recorder;
-    });
+    private final ScheduledExecutorService thread =
+            Executors.newSingleThreadScheduledExecutor(DaemonThreads.named("metric-history"));
 
     private final Map<String, Source> sources = new HashMap<>();
 

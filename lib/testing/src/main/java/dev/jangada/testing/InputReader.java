@@ -5,6 +5,7 @@ import dev.jangada.api.format.FormatException;
 import dev.jangada.api.format.ListedFile;
 import dev.jangada.api.format.ReadFormat;
 import dev.jangada.api.format.Splitting;
+import dev.jangada.api.internal.Encoding;
 import dev.jangada.api.internal.InputMarkers;
 import dev.jangada.api.text.Utf8;
 import dev.jangada.api.type.Type;
@@ -167,8 +168,8 @@ final class InputReader {
     @SuppressWarnings("unchecked")
     private static Optional<Utf8> encode(ReadFormat<?> format, InputRecord record) {
         try {
-            return Optional.of(LocalShuffle.encode(
-                    (Type<Object>) format.type(), record.value().get()));
+            return Optional.of(
+                    Encoding.encode((Type<Object>) format.type(), record.value().get()));
         } catch (RuntimeException e) {
             return Optional.empty(); // The record is bad, or the job never needs its type.
         }

@@ -3,8 +3,7 @@ package dev.jangada.testing;
 import dev.jangada.api.function.CombineFunction;
 import dev.jangada.api.function.Emitter;
 import dev.jangada.api.function.TaskContext;
-import dev.jangada.api.internal.text.PrintableText;
-import dev.jangada.api.text.ByteSink;
+import dev.jangada.api.internal.Encoding;
 import dev.jangada.api.text.Utf8;
 import dev.jangada.api.type.Type;
 import dev.jangada.planner.shuffle.Partitioning;
@@ -35,12 +34,6 @@ final class LocalShuffle {
     /** An encoded key and value. */
     record EncodedPair(Utf8 key, Utf8 value) {}
 
-    static Utf8 encode(Type<Object> type, Object value) {
-        ByteSink sink = new ByteSink(64);
-        type.encode(value, sink);
-        return Utf8.wrap(sink.bytes(), 0, sink.length());
-    }
-
     /** Decodes a value from a private copy of its bytes. */
     static Object decode(Type<Object> type, Utf8 encoded) {
         return type.decoder().decode(encoded.toByteArray(), 0, encoded.length());
@@ -53,9 +46,7 @@ final class LocalShuffle {
 
     /** Formats a key for messages. */
     String quoted(Utf8 key) {
-        ByteSink sink = new ByteSink(64);
-        spec.keyType().render(key.bytes(), key.offset(), key.length(), sink);
-        return PrintableText.quoted(sink.bytes(), 0, sink.length());
+        return Encoding.quote(spec.keyType(), key);
     }
 
     /**
@@ -88,8 +79,8 @@ final class LocalShuffle {
                         function.combine(
                                 decode(spec.keyType(), key),
                                 values,
-                                attempt.output(
-                                        value -> results.add(new EncodedPair(key, encode(spec.valueType(), value)))));
+                                attempt.output(value ->
+                                        results.add(new EncodedPair(key, Encoding.encode(spec.valueType(), value)))));
                     }
                 },
                 key,
@@ -187,7 +178,7 @@ final class LocalShuffle {
         @Override
         public void emit(Object key, Object value) {
             attempt.checkUse();
-            pairs.add(new EncodedPair(encode(spec.keyType(), key), encode(spec.valueType(), value)));
+            pairs.add(new EncodedPair(Encoding.encode(spec.keyType(), key), Encoding.encode(spec.valueType(), value)));
         }
 
         @Override

@@ -2,6 +2,7 @@ package dev.jangada.testing;
 
 import dev.jangada.api.WriteOnceStore;
 import dev.jangada.api.internal.ElementTypes;
+import dev.jangada.api.internal.Encoding;
 import dev.jangada.api.text.Utf8;
 import dev.jangada.api.type.Type;
 import dev.jangada.planner.JobGraph;
@@ -111,12 +112,12 @@ final class MaterializedResults implements BroadcastValue.Context {
     /** Encodes a record or a pair as it would be stored between steps. */
     static LocalShuffle.EncodedPair encode(ElementTypes types, Object element) {
         if (types.keyType().isEmpty()) {
-            return new LocalShuffle.EncodedPair(new Utf8(), LocalShuffle.encode(types.valueType(), element));
+            return new LocalShuffle.EncodedPair(new Utf8(), Encoding.encode(types.valueType(), element));
         }
         Type<Object> keyType = types.keyType().get();
         Pair pair = (Pair) element;
         return new LocalShuffle.EncodedPair(
-                LocalShuffle.encode(keyType, pair.key()), LocalShuffle.encode(types.valueType(), pair.value()));
+                Encoding.encode(keyType, pair.key()), Encoding.encode(types.valueType(), pair.value()));
     }
 
     static Object decode(ElementTypes types, LocalShuffle.EncodedPair element) {

@@ -3,6 +3,7 @@ package dev.jangada.testing;
 import dev.jangada.api.format.FormatException;
 import dev.jangada.api.format.WriteFormat;
 import dev.jangada.api.internal.ElementTypes;
+import dev.jangada.api.internal.Encoding;
 import dev.jangada.api.internal.OutputNames;
 import dev.jangada.api.internal.text.PrintableText;
 import dev.jangada.api.text.ByteSink;
@@ -84,8 +85,7 @@ final class OutputWriter {
         }
         ByteSink text = new ByteSink(64);
         if (types.keyType().isEmpty()) {
-            written.add(
-                    output, LocalShuffle.decode(types.valueType(), LocalShuffle.encode(types.valueType(), element)));
+            written.add(output, LocalShuffle.decode(types.valueType(), Encoding.encode(types.valueType(), element)));
         }
         if (spec.isUserDefined()) {
             writeUserDefined(writer(output, types), element);
@@ -143,7 +143,7 @@ final class OutputWriter {
     }
 
     private static byte[] encode(Type<Object> type, Object value) {
-        return LocalShuffle.encode(type, value).toByteArray();
+        return Encoding.encode(type, value).toByteArray();
     }
 
     /** Completes the files of a user-defined format. */

@@ -1,5 +1,6 @@
 package dev.jangada.embedded;
 
+import dev.jangada.api.internal.DaemonThreads;
 import dev.jangada.client.address.MasterAddresses;
 import dev.jangada.client.spi.EmbeddedClusterProvider;
 import dev.jangada.console.ConsoleExtension;
@@ -224,9 +225,7 @@ public final class EmbeddedCluster implements EmbeddedClusterProvider.RunningClu
         String address = "127.0.0.1:" + freePort();
         masters = new MasterAddresses(MasterAddresses.parse(address).addresses(), security);
         CompletableFuture<Worker> worker = new CompletableFuture<>();
-        Thread starter = new Thread(() -> startWorker(address, worker), "embedded-worker-start");
-        starter.setDaemon(true);
-        starter.start();
+        DaemonThreads.start("embedded-worker-start", () -> startWorker(address, worker));
         try {
             parts.push(Master.start(masterAt(address), ConsoleExtension::new));
         } finally {

@@ -1,5 +1,6 @@
 package dev.jangada.master.artifact;
 
+import dev.jangada.api.internal.DaemonThreads;
 import dev.jangada.core.state.Job;
 import dev.jangada.master.replication.ReplicatedCore;
 import java.io.IOException;
@@ -36,11 +37,7 @@ public final class ArtifactCollector implements AutoCloseable {
         this.core = core;
         this.store = store;
         this.grace = grace;
-        this.thread = Executors.newSingleThreadScheduledExecutor(task -> {
-            Thread worker = new Thread(task, "artifact-collector");
-            worker.setDaemon(true);
-            return worker;
-        });
+        this.thread = Executors.newSingleThreadScheduledExecutor(DaemonThreads.named("artifact-collector"));
     }
 
     /** Starts collecting every ten minutes, and checking every few seconds that the log has its space. */

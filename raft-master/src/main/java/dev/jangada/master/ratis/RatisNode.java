@@ -1,6 +1,7 @@
 package dev.jangada.master.ratis;
 
 import com.codahale.metrics.Timer;
+import dev.jangada.api.internal.DaemonThreads;
 import dev.jangada.core.command.Command;
 import dev.jangada.core.policy.FormatUpgrade;
 import dev.jangada.core.state.ClusterState;
@@ -506,7 +507,7 @@ public final class RatisNode implements ReplicatedCore, MasterGroup, AutoCloseab
                 finishStop();
                 stopped.complete(null);
             };
-            DaemonThreads.named(selfId + "-stop").newThread(rest).start();
+            DaemonThreads.start(selfId + "-stop", rest);
         } else {
             stopped.complete(null);
         }

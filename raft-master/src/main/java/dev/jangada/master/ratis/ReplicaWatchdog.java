@@ -1,5 +1,6 @@
 package dev.jangada.master.ratis;
 
+import dev.jangada.api.internal.DaemonThreads;
 import dev.jangada.master.ratis.config.RatisConfiguration;
 import dev.jangada.master.ratis.config.ReconnectPolicy;
 import dev.jangada.master.ratis.storage.DataDirectory;

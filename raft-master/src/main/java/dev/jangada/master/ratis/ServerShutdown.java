@@ -1,5 +1,6 @@
 package dev.jangada.master.ratis;
 
+import dev.jangada.api.internal.DaemonThreads;
 import java.io.IOException;
 import java.util.concurrent.TimeUnit;
 import org.apache.ratis.server.RaftServer;
@@ -20,18 +21,13 @@ final class ServerShutdown {
 
     /** Starts closing the server in the background. */
     private static Thread begin(RaftServer server) {
-        Thread closer = new Thread(
-                () -> {
-                    try {
-                        server.close();
-                    } catch (IOException | RuntimeException e) {
-                        LOG.warn("closing the replica failed master={}", server.getId(), e);
-                    }
-                },
-                server.getId() + "-close");
-        closer.setDaemon(true);
-        closer.start();
-        return closer;
+        return DaemonThreads.start(server.getId() + "-close", () -> {
+            try {
+                server.close();
+            } catch (IOException | RuntimeException e) {
+                LOG.warn("closing the replica failed master={}", server.getId(), e);
+            }
+        });
     }
 
     /** Closes a server that has failed to start. Its replica may be running, and must not write once the directory is released. */

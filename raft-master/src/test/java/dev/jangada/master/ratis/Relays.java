@@ -1,5 +1,6 @@
 package dev.jangada.master.ratis;
 
+import dev.jangada.api.internal.DaemonThreads;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetAddress;
@@ -50,7 +51,7 @@ public final class Relays implements AutoCloseable {
     }
 
     private static void run(Runnable task) {
-        DaemonThreads.named("relay").newThread(task).start();
+        DaemonThreads.start("relay", task);
     }
 
     @Override

@@ -60,57 +60,30 @@ public record PlanSummary(
 
     /** Returns a copy with a different label. */
     public PlanSummary withLabel(Optional<StepLabel> other) {
-        return new PlanSummary(
-                maps,
-                reduces,
-                deterministic,
-                publishes,
-                shared,
-                inputFiles,
-                inputBytes,
-                inputVersion,
-                other,
-                sizing,
-                isTentative,
-                outline);
+        return with(shared, other, sizing, isTentative, outline);
     }
 
     /** Returns a copy with a different outline. */
     public PlanSummary withOutline(PlanOutline other) {
-        return new PlanSummary(
-                maps,
-                reduces,
-                deterministic,
-                publishes,
-                shared,
-                inputFiles,
-                inputBytes,
-                inputVersion,
-                label,
-                sizing,
-                isTentative,
-                other);
+        return with(shared, label, sizing, isTentative, other);
     }
 
     /** Returns a copy without the shared data, for use once no task needs it. */
     public PlanSummary withoutShared() {
-        return new PlanSummary(
-                maps,
-                reduces,
-                deterministic,
-                publishes,
-                Blob.EMPTY,
-                inputFiles,
-                inputBytes,
-                inputVersion,
-                label,
-                sizing,
-                isTentative,
-                outline);
+        return with(Blob.EMPTY, label, sizing, isTentative, outline);
     }
 
     /** Returns a copy that adapts to the size of the data in the given ways. */
     public PlanSummary adapting(Optional<ReduceSizing> other, boolean tentative) {
+        return with(shared, label, other, tentative, outline);
+    }
+
+    private PlanSummary with(
+            Blob shared,
+            Optional<StepLabel> label,
+            Optional<ReduceSizing> sizing,
+            boolean isTentative,
+            PlanOutline outline) {
         return new PlanSummary(
                 maps,
                 reduces,
@@ -121,8 +94,8 @@ public record PlanSummary(
                 inputBytes,
                 inputVersion,
                 label,
-                other,
-                tentative,
+                sizing,
+                isTentative,
                 outline);
     }
 

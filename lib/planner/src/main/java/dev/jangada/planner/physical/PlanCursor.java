@@ -92,18 +92,7 @@ public record PlanCursor(
 
     /** Returns a copy for an adaptive job that is planned for the given number of slots. */
     public PlanCursor adaptive(int planned) {
-        return new PlanCursor(
-                partitions,
-                planned,
-                inputFingerprint,
-                versions,
-                fingerprint,
-                entry,
-                iteration,
-                results,
-                loopOutputs,
-                counters,
-                joins);
+        return with(planned, versions, counters, joins);
     }
 
     /** Returns whether the reduce tasks of each step follow its measured size. */
@@ -132,38 +121,24 @@ public record PlanCursor(
 
     /** Returns a copy with the given versions of named data sets. */
     public PlanCursor withVersions(SortedMap<String, Long> pinned) {
-        return new PlanCursor(
-                partitions,
-                slots,
-                inputFingerprint,
-                pinned,
-                fingerprint,
-                entry,
-                iteration,
-                results,
-                loopOutputs,
-                counters,
-                joins);
+        return with(slots, pinned, counters, joins);
     }
 
     /** Returns a copy with the given counters. */
     public PlanCursor withCounters(SortedMap<String, Long> now) {
-        return new PlanCursor(
-                partitions,
-                slots,
-                inputFingerprint,
-                versions,
-                fingerprint,
-                entry,
-                iteration,
-                results,
-                loopOutputs,
-                now,
-                joins);
+        return with(slots, versions, now, joins);
     }
 
     /** Returns a copy with the given strategies of joins. */
     public PlanCursor withJoins(SortedMap<Integer, JoinChoice> choices) {
+        return with(slots, versions, counters, choices);
+    }
+
+    private PlanCursor with(
+            int slots,
+            SortedMap<String, Long> versions,
+            SortedMap<String, Long> counters,
+            SortedMap<Integer, JoinChoice> joins) {
         return new PlanCursor(
                 partitions,
                 slots,
@@ -175,7 +150,7 @@ public record PlanCursor(
                 results,
                 loopOutputs,
                 counters,
-                choices);
+                joins);
     }
 
     /** Returns a copy with the strategy of one more join. */

@@ -1,5 +1,6 @@
 package dev.jangada.master.grpc.service;
 
+import dev.jangada.api.internal.DaemonThreads;
 import dev.jangada.core.JobId;
 import dev.jangada.core.state.ClusterState;
 import dev.jangada.core.state.Job;
@@ -48,11 +49,7 @@ public final class JobWatches implements JobObserver, AutoCloseable {
     public JobWatches(ReplicatedCore core, String clusterId) {
         this.core = core;
         this.clusterId = clusterId;
-        this.thread = new ScheduledThreadPoolExecutor(1, work -> {
-            Thread watcher = new Thread(work, "job-watches");
-            watcher.setDaemon(true);
-            return watcher;
-        });
+        this.thread = new ScheduledThreadPoolExecutor(1, DaemonThreads.named("job-watches"));
         thread.setRemoveOnCancelPolicy(true);
         thread.setExecuteExistingDelayedTasksAfterShutdownPolicy(false);
     }

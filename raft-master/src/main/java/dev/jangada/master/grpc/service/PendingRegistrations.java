@@ -1,5 +1,6 @@
 package dev.jangada.master.grpc.service;
 
+import dev.jangada.api.internal.DaemonThreads;
 import dev.jangada.master.grpc.RequestGuard;
 import dev.jangada.master.replication.Leadership;
 import java.time.Duration;
@@ -31,11 +32,7 @@ final class PendingRegistrations implements AutoCloseable {
     PendingRegistrations(RequestGuard guard, Duration timeout) {
         this.guard = guard;
         this.timeoutMillis = timeout.toMillis();
-        this.thread = Executors.newSingleThreadScheduledExecutor(task -> {
-            Thread daemon = new Thread(task, "waiting-hellos");
-            daemon.setDaemon(true);
-            return daemon;
-        });
+        this.thread = Executors.newSingleThreadScheduledExecutor(DaemonThreads.named("waiting-hellos"));
     }
 
     private record WaitingWorker(long seenTerm, long sinceNanos, Runnable answer) {}

@@ -1,6 +1,7 @@
 package dev.jangada.master.grpc.transfer;
 
 import com.google.protobuf.ByteString;
+import dev.jangada.api.internal.DaemonThreads;
 import dev.jangada.master.artifact.ArtifactRepository;
 import dev.jangada.master.artifact.UploadSpace;
 import dev.jangada.master.grpc.RequestGuard;
@@ -52,11 +53,8 @@ public final class ArtifactTransfers implements AutoCloseable {
     private final ArtifactRepository disk;
     private final PeerCalls peers;
     private final UploadSpace space;
-    private final ExecutorService copying = Executors.newFixedThreadPool(COPYING_THREADS, work -> {
-        Thread thread = new Thread(work, "artifact-copies");
-        thread.setDaemon(true);
-        return thread;
-    });
+    private final ExecutorService copying =
+            Executors.newFixedThreadPool(COPYING_THREADS, DaemonThreads.named("artifact-copies"));
 
     public ArtifactTransfers(RequestGuard guard, ArtifactRepository disk, UploadSpace space, PeerCalls peers) {
         this.space = space;

@@ -3,6 +3,7 @@ package dev.jangada.master.ratis.storage;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.CodedOutputStream;
 import com.google.protobuf.InvalidProtocolBufferException;
+import dev.jangada.api.internal.DaemonThreads;
 import dev.jangada.core.LogFormat;
 import dev.jangada.core.state.ClusterState;
 import dev.jangada.master.codec.Codecs;
@@ -257,9 +258,7 @@ public final class Snapshots {
     }
 
     private static void startWriter(Runnable write) {
-        Thread thread = new Thread(write, "snapshot-writer");
-        thread.setDaemon(true);
-        thread.start();
+        DaemonThreads.start("snapshot-writer", write);
     }
 
     private synchronized boolean isWriting() {

@@ -1,5 +1,6 @@
 package dev.jangada.worker.executor.child;
 
+import dev.jangada.api.internal.DaemonThreads;
 import dev.jangada.engine.task.TaskException;
 import dev.jangada.engine.warm.WarmUp;
 import dev.jangada.worker.local.UntrustedFiles;
@@ -24,18 +25,14 @@ public final class WarmUpThread {
 
     /** Starts warming up. The scratch directory must exist. */
     static void start(Path directory, Path pause) {
-        Thread thread = new Thread(
-                () -> {
-                    try {
-                        WarmUp.run(directory, new PauseCheck(pause));
-                        UntrustedFiles.deleteTree(directory);
-                    } catch (IOException | TaskException | RuntimeException e) {
-                        System.err.println("warming up failed, so the first tasks may be slower: " + e);
-                    }
-                },
-                "warm-up");
-        thread.setDaemon(true);
-        thread.start();
+        DaemonThreads.start("warm-up", () -> {
+            try {
+                WarmUp.run(directory, new PauseCheck(pause));
+                UntrustedFiles.deleteTree(directory);
+            } catch (IOException | TaskException | RuntimeException e) {
+                System.err.println("warming up failed, so the first tasks may be slower: " + e);
+            }
+        });
     }
 
     /** Asks the warm-up to stop. Does not wait. */
