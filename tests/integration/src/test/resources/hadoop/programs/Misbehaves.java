@@ -26,7 +26,7 @@ public class Misbehaves {
                         + " " + System.getenv("A") + " " + System.getenv("B") + " " + System.getProperty("c");
                 case "system" -> result = "" + (ClassLoader.getSystemResource("Library.class") != null);
                 case "append" -> java.nio.file.Files.writeString(
-                        java.nio.file.Path.of(((FileSplit) context.getInputSplit()).getPath().toUri()),
+                        java.nio.file.Path.of(settings.get("file")),
                         "\n",
                         java.nio.file.StandardOpenOption.APPEND);
                 case "collide" -> {
@@ -79,7 +79,11 @@ public class Misbehaves {
         } else if (mode.equals("token")) {
             job.getCredentials().addToken(new Text("service"), new org.apache.hadoop.security.token.Token<>());
         }
-        FileInputFormat.setInputPaths(job, paths[0]);
+        if (configuration.getBoolean("multiple", false)) {
+            MultipleInputs.addInputPath(job, new Path(paths[0]), TextInputFormat.class);
+        } else {
+            FileInputFormat.setInputPaths(job, paths[0]);
+        }
         FileOutputFormat.setOutputPath(job, new Path(paths[1]));
         job.submit();
         if (configuration.getBoolean("kill", false)) {

@@ -113,9 +113,10 @@ class HadoopFeaturesIT {
         shell.assertNoStagingIsLeft();
     }
 
-    @Test
-    void inputThatChangesFailsTheJob() {
-        assertThat(shell.fail(RUN + "Misbehaves -Dmode=append in/0 out"))
+    @ParameterizedTest
+    @ValueSource(strings = {"", "-Dmultiple=true"})
+    void inputThatChangesFailsTheJob(String option) {
+        assertThat(shell.fail(RUN + "Misbehaves -Dmode=append -Dfile=$PWD/in/0 " + option + " in/0 out"))
                 .contains("changed after the job was submitted");
         assertThat(directory.resolve("out")).doesNotExist();
     }
