@@ -1,6 +1,5 @@
 package dev.jangada.embedded;
 
-import dev.jangada.api.internal.DaemonThreads;
 import dev.jangada.client.address.MasterAddresses;
 import dev.jangada.client.spi.EmbeddedClusterProvider;
 import dev.jangada.console.ConsoleExtension;
@@ -225,7 +224,9 @@ public final class EmbeddedCluster implements EmbeddedClusterProvider.RunningClu
         String address = "127.0.0.1:" + freePort();
         masters = new MasterAddresses(MasterAddresses.parse(address).addresses(), security);
         CompletableFuture<Worker> worker = new CompletableFuture<>();
-        DaemonThreads.start("embedded-worker-start", () -> startWorker(address, worker));
+        Thread starter = new Thread(() -> startWorker(address, worker), "embedded-worker-start");
+        starter.setDaemon(true);
+        starter.start();
         try {
             parts.push(Master.start(masterAt(address), ConsoleExtension::new));
         } finally {
