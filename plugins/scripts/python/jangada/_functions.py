@@ -8,6 +8,7 @@ from __future__ import annotations
 from typing import Any, Callable, Iterable, Iterator, NamedTuple
 
 from . import _values
+from ._errors import DefinitionError
 
 Stage = Callable[..., Iterable[Any]]
 
@@ -15,6 +16,9 @@ Stage = Callable[..., Iterable[Any]]
 _MAX_KEYS = 100_000
 _MAX_PAIRS = 2_000_000
 _PEEKED_VALUES = 100
+#: The flags CO_GENERATOR, CO_COROUTINE and CO_ASYNC_GENERATOR of the module inspect, which is slow to import.
+_GENERATOR_FLAG = 0x20
+_ASYNC_FLAGS = 0x80 | 0x200
 
 
 class Function(NamedTuple):
@@ -212,3 +216,30 @@ def merge_groups(merge: Callable[[Any, Any], Any]) -> Stage:
             yield key, result
 
     return stage
+
+
+def check(function: Any) -> Any:
+    if not callable(function):
+        raise DefinitionError(f"an operator needs a function, but got {_values.describe(function)}")
+    if _flags(function) & _ASYNC_FLAGS:
+        raise DefinitionError("a function of a job cannot be async: call it with asyncio.run in a plain function")
+    return function
+
+
+def check_condition(condition: Any) -> None:
+    if _flags(check(condition)) & _GENERATOR_FLAG:
+        raise DefinitionError("the condition of filter yields, so it would always be true: use return, or flat_map")
+
+
+def _flags(function: Any) -> int:
+    return getattr(getattr(function, "__code__", None), "co_flags", 0)
+
+
+def as_dict(pairs: list) -> dict:
+    result = {}
+    for key, value in pairs:
+        key = _values.unpack_key(key)
+        if key in result:
+            raise ValueError(f"broadcast_map has two values for the key {_values.describe(key)}: reduce them to one first")
+        result[key] = value
+    return result

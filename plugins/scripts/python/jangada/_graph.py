@@ -2,20 +2,17 @@
 
 from __future__ import annotations
 
-import datetime
-import decimal
 import functools
 import hashlib
 import os
-import re
 import sys
 import types
 from typing import Any, Callable, Generic, Iterable, Iterator, Mapping, Sequence, TypeVar, overload
 
-from . import _aggregates, _checks, _functions, _values, _variables
+from . import _aggregates, _checks, _columns, _functions, _values, _variables
 from ._aggregates import Aggregates
 from ._errors import DefinitionError
-from ._functions import Function, Stage
+from ._functions import Function, Stage, as_dict, check, check_condition
 
 T = TypeVar("T")
 R = TypeVar("R")
@@ -27,29 +24,6 @@ E = TypeVar("E", bound="_Elements")
 
 _PACKAGE = os.path.dirname(__file__)
 _REQUIRED: Any = object()
-#: The flags CO_GENERATOR, CO_COROUTINE and CO_ASYNC_GENERATOR of the module inspect, which is slow to import.
-_GENERATOR_FLAG = 0x20
-_ASYNC_FLAGS = 0x80 | 0x200
-_SCHEMAS = {
-    str: "string",
-    int: "long",
-    float: "double",
-    bool: "boolean",
-    bytes: "bytes",
-    decimal.Decimal: "decimal",
-    datetime.date: "date",
-    datetime.datetime: "date_time",
-}
-#: A decimal in the text of a schema, and its optional precision and scale.
-_DECIMAL = re.compile(r"(?<=[(:,])decimal(?:\((\d+), ?(\d+)\))?(?=[,)])")
-#: What a column accepts besides its own type. The strings are those that reading a table gives.
-_OTHER_FORMS: dict[type, tuple] = {
-    float: (int, str),
-    bytes: (str,),
-    decimal.Decimal: (str, int, float),
-    datetime.date: (str,),
-    datetime.datetime: (str,),
-}
 
 
 class JobBuilder:
@@ -372,18 +346,18 @@ class DataSet(_Elements, Generic[T]):
 
     def map(self, function: Callable[..., R], *broadcasts: Broadcast[Any]) -> DataSet[R]:
         """Transforms each record into one record."""
-        _check(function)
+        check(function)
         result = self._records(lambda records, *sides: (function(record, *sides) for record in records), broadcasts)
         return result._watched(_checks.state(function))
 
     def flat_map(self, function: Callable[..., Iterable[R]], *broadcasts: Broadcast[Any]) -> DataSet[R]:
         """Transforms each record into any number of records, which the function returns or yields."""
-        result = self._records(_functions.flat_map(_check(function)), broadcasts)
+        result = self._records(_functions.flat_map(check(function)), broadcasts)
         return result._watched(_checks.state(function, outcome=_checks.several))
 
     def filter(self, condition: Callable[..., object], *broadcasts: Broadcast[Any]) -> DataSet[T]:
         """Keeps the records that satisfy a condition."""
-        _check_condition(condition)
+        check_condition(condition)
         result = self._records(lambda records, *sides: (r for r in records if condition(r, *sides)), broadcasts)
         return result._watched(_checks.state(condition, outcome=bool))
 
@@ -393,7 +367,7 @@ class DataSet(_Elements, Generic[T]):
         Use it to load a model or open a connection once for each task. The result must not depend on how the records are
         divided among tasks. A task without records may not call the function.
         """
-        _check(function)
+        check(function)
 
         def stage(records: Iterator[Any], *sides: Any) -> Iterator[Any]:
             yield from _functions.several("map_partitions", function(records, *sides))
@@ -404,7 +378,7 @@ class DataSet(_Elements, Generic[T]):
 
     def key_by(self, key: Callable[..., K], *broadcasts: Broadcast[Any]) -> KeyedDataSet[K, T]:
         """Gives each record a key, and keeps the record as the value."""
-        _check(key)
+        check(key)
         return self._pairs(lambda records, *sides: ((key(r, *sides), r) for r in records), broadcasts)._watched(_checks.state(key))
 
     def as_pairs(self: DataSet[tuple[K, V]]) -> KeyedDataSet[K, V]:
@@ -537,18 +511,18 @@ class DataSet(_Elements, Generic[T]):
     ) -> None:
         if not isinstance(columns, Mapping) or not columns:
             raise DefinitionError(f'write_{kind} needs the type of each column, such as {{"word": str, "count": int}}')
-        schema = _record_schema(columns, "optional({})")
+        schema = _columns.record_schema(columns, "optional({})")
         decimals = []
         for name, column in columns.items():
-            sizes = set(_DECIMAL.findall(f"({_schema(column)})"))
+            sizes = set(_columns.DECIMAL.findall(f"({_columns.schema_of(column)})"))
             if len(sizes) > 1 or (("", "") in sizes and kind != "csv" and name not in _names(partition_by)):
                 raise DefinitionError(
                     f'the decimals in the column {name!r} need one size: give their type as "decimal(18,2)",'
                     " which has 18 digits, of which 2 follow the point"
                 )
             decimals += [[name, int(precision), int(scale)] for precision, scale in sizes if precision]
-        options.update(schema=_DECIMAL.sub("decimal", schema), partition_by=_names(partition_by), decimals=decimals)
-        self._write(kind, lambda record: _typed(record, columns), output, **options)
+        options.update(schema=_columns.DECIMAL.sub("decimal", schema), partition_by=_names(partition_by), decimals=decimals)
+        self._write(kind, lambda record: _columns.typed(record, columns), output, **options)
 
 
 class KeyedDataSet(_Elements, Generic[K, V]):
@@ -578,25 +552,25 @@ class KeyedDataSet(_Elements, Generic[K, V]):
 
     def map_values(self, function: Callable[..., W], *broadcasts: Broadcast[Any]) -> KeyedDataSet[K, W]:
         """Transforms the value of each pair."""
-        _check(function)
+        check(function)
         result = self._pairs(lambda pairs, *sides: ((k, function(v, *sides)) for k, v in pairs), broadcasts)
         return result._watched(_checks.state(function, lambda pair: (pair[1],)))._marked(self._has_one_value_per_key)
 
     def filter(self, condition: Callable[..., object], *broadcasts: Broadcast[Any]) -> KeyedDataSet[K, V]:
         """Keeps the pairs for which ``condition(key, value)`` holds."""
-        _check_condition(condition)
+        check_condition(condition)
         result = self._pairs(lambda pairs, *sides: ((k, v) for k, v in pairs if condition(k, v, *sides)), broadcasts)
         return result._watched(_checks.state(condition, tuple, outcome=bool))._marked(self._has_one_value_per_key)
 
     def map(self, function: Callable[..., R], *broadcasts: Broadcast[Any]) -> DataSet[R]:
         """Transforms each pair into the record ``function(key, value)``."""
-        _check(function)
+        check(function)
         result = self._records(lambda pairs, *sides: (function(k, v, *sides) for k, v in pairs), broadcasts)
         return result._watched(_checks.state(function, tuple))
 
     def flat_map(self, function: Callable[..., Iterable[R]], *broadcasts: Broadcast[Any]) -> DataSet[R]:
         """Transforms each pair into the records that ``function(key, value)`` returns or yields."""
-        _check(function)
+        check(function)
         result = self._records(_functions.flat_map(lambda pair, *sides: function(*pair, *sides)), broadcasts)
         return result._watched(_checks.state(function, tuple, outcome=_checks.several))
 
@@ -665,7 +639,7 @@ class KeyedDataSet(_Elements, Generic[K, V]):
 
     def reduce(self, merge: Callable[[V, V], V]) -> KeyedDataSet[K, V]:
         """Merges the values of each key into one. `merge` must be associative, because it also runs before the shuffle."""
-        partial = self._pairs(_functions.merge_early(_check(merge)))._watched(_checks.merge_of_pairs(merge))
+        partial = self._pairs(_functions.merge_early(check(merge)))._watched(_checks.merge_of_pairs(merge))
         return partial._grouped(_functions.merge_groups(merge), ())._watched(_checks.merge_of_groups(merge))._marked()
 
     def _reduce(self, merge: Callable[[V, V], V]) -> KeyedDataSet[K, V]:
@@ -677,13 +651,13 @@ class KeyedDataSet(_Elements, Generic[K, V]):
 
         The values are an iterator, so they need not fit in memory. They can be read once, during the call.
         """
-        _check(function)
+        check(function)
         result = self._grouped(lambda groups, *sides: ((k, function(k, v, *sides)) for k, v in groups), broadcasts)
         return result._watched(_checks.state_of_groups(function))._marked()
 
     def flat_map_groups(self, function: Callable[..., Iterable[R]], *broadcasts: Broadcast[Any]) -> KeyedDataSet[K, R]:
         """Like `map_groups`, but the function returns or yields any number of values for the key."""
-        _check(function)
+        check(function)
 
         def stage(groups: Iterator[tuple], *sides: Any) -> Iterator[tuple]:
             for key, values in groups:
@@ -740,7 +714,7 @@ class KeyedDataSet(_Elements, Generic[K, V]):
 
     def broadcast_map(self) -> Broadcast[dict[K, V]]:
         """Makes all pairs available to later functions as a dict. The job fails if a key has several values."""
-        return Broadcast(self._job._add("collect", self._node), _as_dict)
+        return Broadcast(self._job._add("collect", self._node), as_dict)
 
     def write_text(self, output: str | None = None) -> None:
         """Writes each pair as a line of key, tab and value; see `DataSet.write_text`."""
@@ -767,9 +741,9 @@ class KeyedDataSet(_Elements, Generic[K, V]):
 
     def _save(self, name: str, key: Any, value: Any, appends: bool) -> None:
         def convert(pair: tuple) -> list:
-            return [_values.pack_key(pair[0]), _values.export(pair[1]) if value is None else _typed(pair[1], value)]
+            return [_values.pack_key(pair[0]), _values.export(pair[1]) if value is None else _columns.typed(pair[1], value)]
 
-        schemas = {f"{part}_schema": kind and _schema(kind) for part, kind in (("key", key), ("value", value))}
+        schemas = {f"{part}_schema": kind and _columns.schema_of(kind) for part, kind in (("key", key), ("value", value))}
         self._job._add("save", self._call(iter, convert, gives_pairs=True), name=name, append=appends, **schemas)
 
 
@@ -781,12 +755,12 @@ class KeyedJoined(Generic[K, V, W]):
 
     def map(self, function: Callable[..., R], *broadcasts: Broadcast[Any]) -> KeyedDataSet[K, R]:
         """Transforms each match into the value ``function(left, right)``."""
-        _check(function)
+        check(function)
         return self._matches.map_values(lambda match, *sides: function(*match, *sides), *broadcasts)
 
     def flat_map(self, function: Callable[..., Iterable[R]], *broadcasts: Broadcast[Any]) -> KeyedDataSet[K, R]:
         """Transforms each match into the values that ``function(left, right)`` returns or yields."""
-        _check(function)
+        check(function)
 
         def stage(matches: Iterator[tuple], *sides: Any) -> Iterator[tuple]:
             for key, match in matches:
@@ -815,76 +789,5 @@ class _Groups(_Elements):
     _FORM = "groups"
 
 
-def _check(function: Any) -> Any:
-    if not callable(function):
-        raise DefinitionError(f"an operator needs a function, but got {_values.describe(function)}")
-    if _flags(function) & _ASYNC_FLAGS:
-        raise DefinitionError("a function of a job cannot be async: call it with asyncio.run in a plain function")
-    return function
-
-
-def _check_condition(condition: Any) -> None:
-    if _flags(_check(condition)) & _GENERATOR_FLAG:
-        raise DefinitionError("the condition of filter yields, so it would always be true: use return, or flat_map")
-
-
-def _flags(function: Any) -> int:
-    return getattr(getattr(function, "__code__", None), "co_flags", 0)
-
-
 def _names(names: Iterable[T]) -> list[T]:
     return [names] if isinstance(names, str) else list(names)  # type: ignore[list-item]
-
-
-def _as_dict(pairs: list) -> dict:
-    result = {}
-    for key, value in pairs:
-        key = _values.unpack_key(key)
-        if key in result:
-            raise ValueError(f"broadcast_map has two values for the key {_values.describe(key)}: reduce them to one first")
-        result[key] = value
-    return result
-
-
-def _schema(kind: Any) -> str:
-    if isinstance(kind, str):
-        return kind
-    if isinstance(kind, Mapping):
-        return _record_schema(kind, "{}")
-    if isinstance(kind, list) and len(kind) == 1:
-        return f"list({_schema(kind[0])})"
-    if isinstance(kind, type) and kind in _SCHEMAS:
-        return _SCHEMAS[kind]
-    raise DefinitionError(f"{kind!r} is not a type that can be stored: use str, int, float, bool, [TYPE] or {{NAME: TYPE}}")
-
-
-def _record_schema(columns: Mapping[str, Any], wrapper: str) -> str:
-    fields = []
-    for name, kind in columns.items():
-        if not isinstance(name, str) or not name or set(name) & set("(),:"):
-            raise DefinitionError(f"{name!r} cannot be the name of a column: leave out parentheses, commas and colons")
-        schema = _schema(kind)
-        fields.append(f"{name}:{schema if schema.startswith('optional(') else wrapper.format(schema)}")
-    return f"record({','.join(fields)})"
-
-
-def _typed(value: Any, kind: Any, column: str = "value") -> Any:
-    """Converts a value to JSON for a declared type. The engine would drop a member that the type does not have."""
-    if isinstance(kind, Mapping) and value is not None:
-        if hasattr(value, "_asdict"):
-            value = value._asdict()
-        elif isinstance(value, (tuple, list)) and len(value) == len(kind):
-            value = dict(zip(kind, value))
-        if not isinstance(value, dict) or value.keys() != kind.keys():
-            raise ValueError(f"{_values.describe(value)} does not have exactly the columns {list(kind)}")
-        return {name: _typed(item, kind[name], name) for name, item in value.items()}
-    if isinstance(kind, list) and isinstance(value, (tuple, list)):
-        return [_typed(item, kind[0], column) for item in value]
-    if value is not None and isinstance(kind, type):
-        if kind is datetime.datetime and getattr(value, "tzinfo", None) is not None:
-            raise TypeError(f'{column!r} has a time zone, which the type datetime cannot store: declare it as "instant"')
-        if type(value) is not kind and type(value) not in _OTHER_FORMS.get(kind, ()):
-            raise TypeError(
-                f"{column!r} is declared as {kind.__name__}, but is the {type(value).__name__} {_values.describe(value)}"
-            )
-    return _values.export(value, allows_text_forms=True)
