@@ -236,7 +236,8 @@ public interface KeyedDataSet<K, V> {
     /**
      * Adds a combiner to the next grouping, to reduce the amount of shuffled data. The combiner may run any number of
      * times, including zero, on any subset of a key's values. It must therefore not change the result of the reduce
-     * function. Built-in aggregations such as {@link #sum} have their own combiner.
+     * function, and each task checks that on a few values. Built-in aggregations such as {@link #sum} have their own
+     * combiner.
      *
      * <pre>{@code
      * KeyedDataSet<String, Long> sums = counts

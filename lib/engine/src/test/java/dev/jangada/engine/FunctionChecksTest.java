@@ -11,6 +11,9 @@ import dev.jangada.api.JobDefinition;
 import dev.jangada.api.KeyedDataSet;
 import dev.jangada.api.Text;
 import dev.jangada.api.function.AggregateFunction;
+import dev.jangada.api.function.CombineFunction;
+import dev.jangada.api.function.Emitter;
+import dev.jangada.api.function.ReduceFunction;
 import dev.jangada.api.function.Values;
 import dev.jangada.api.text.Utf8;
 import dev.jangada.api.type.Type;
@@ -21,12 +24,16 @@ import java.io.StringReader;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
+import java.util.Random;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
@@ -39,9 +46,10 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Tests the checks of functions whose variables or records need deep copies. */
+/** Tests the check of combiners, and the checks of functions whose variables or records need deep copies. */
 class FunctionChecksTest {
     private static final String INPUT = "1\n20\n300\n20\n7\n";
+    private static final List<Double> WRITTEN = new ArrayList<>();
 
     @TempDir
     Path work;
@@ -70,6 +78,142 @@ class FunctionChecksTest {
 
     private static DoubleStream all(Values<Double> values) {
         return stream(values).mapToDouble(x -> x);
+    }
+
+    private static double mean(Values<Double> values) {
+        return all(values).average().orElseThrow();
+    }
+
+    private static KeyedDataSet<String, Double> summed(JobBuilder job) {
+        return numbers(job).combine((key, values, out) -> out.emit(all(values).sum()));
+    }
+
+    static Stream<JobDefinition> wrongCombiners() {
+        return Stream.of(
+                job -> numbers(job)
+                        .combine((key, values, out) -> out.emit(mean(values)))
+                        .mapGroups((key, values) -> mean(values))
+                        .writeText(),
+                job -> summed(job)
+                        .mapGroups((key, values) -> "mean " + mean(values))
+                        .writeText(),
+                job -> summed(job)
+                        .reduceGroups(Type.STRING, Type.LONG, (key, values, out) -> {
+                            out.context().count("groups", 1);
+                            out.emit(key, all(values).count());
+                        })
+                        .writeText(),
+                job -> numbers(job)
+                        .mapValues(x -> 1.0)
+                        .combine((key, values, out) ->
+                                out.emit((double) all(values).count()))
+                        .mapGroups((key, values) -> all(values).sum())
+                        .writeText(),
+                job -> numbers(job)
+                        .combine(
+                                (key, values, out) -> out.emit(values.iterator().next()))
+                        .flatMapGroups((key, values) -> all(values).count() > 2 ? List.of("many") : List.<String>of())
+                        .writeText());
+    }
+
+    @ParameterizedTest
+    @MethodSource("wrongCombiners")
+    void combinerThatChangesTheResultFails(JobDefinition program) throws Exception {
+        assertThatThrownBy(() -> run(program, INPUT))
+                .hasMessageContainingAll("the combiner changes the result", "FunctionChecksTest.java:");
+        run(job -> program.define(job.nonDeterministic()), INPUT);
+    }
+
+    static Stream<JobDefinition> rightCombiners() {
+        CombineFunction<Long, Double> sum =
+                (key, values, out) -> out.emit(all(values).sum());
+        CombineFunction<Long, Double> any = (key, values, out) -> {
+            List<Double> some = stream(values).toList();
+            out.emit(some.get(ThreadLocalRandom.current().nextInt(some.size())));
+        };
+        Comparator<Double> ties = (a, b) -> 0;
+        return Stream.of(
+                job -> keyed(job)
+                        .combine(sum)
+                        .mapGroups((key, values) -> all(values).sum())
+                        .writeText(),
+                job -> keyed(job)
+                        .combine(sum)
+                        .mapGroups((key, values) ->
+                                String.format(Locale.ROOT, "%.1f", all(values).reduce(0, Double::sum)))
+                        .writeText(),
+                job -> keyed(job)
+                        .combine(any)
+                        .mapGroups((key, values) -> values.iterator().next())
+                        .writeText(),
+                job -> keyed(job)
+                        .combine(
+                                (key, values, out) -> out.emit(all(values).max().orElseThrow()))
+                        .mapGroups((key, values) -> stream(values).max(ties).orElseThrow())
+                        .writeText(),
+                job -> keyed(job)
+                        .combine((key, values, out) ->
+                                new HashSet<>(stream(values).toList()).forEach(out::emit))
+                        .flatMapGroups(
+                                (key, values) -> stream(values).distinct().toList())
+                        .writeText());
+    }
+
+    private static KeyedDataSet<Long, Double> keyed(JobBuilder job) {
+        return words(job)
+                .keyBy(line -> Long.valueOf(line.split(" ", -1)[0]))
+                .mapValues(line -> Double.valueOf(line.split(" ", -1)[1]));
+    }
+
+    @ParameterizedTest
+    @MethodSource("rightCombiners")
+    void combinerMayRoundReorderAndChoose(JobDefinition program) throws Exception {
+        Random random = new Random(1);
+        StringBuilder input = new StringBuilder("0 1e16\n0 1\n0 -1e16\n");
+        for (int i = 0; i < 300; i++) {
+            input.append(1 + random.nextInt(100))
+                    .append(' ')
+                    .append(random.nextInt(200) * 5 / 100.0)
+                    .append('\n');
+        }
+
+        assertThat(run(program, input.toString())).isNotEmpty();
+    }
+
+    private static final class Counting implements ReduceFunction<String, Double, String, Long> {
+        @Override
+        public void reduce(String key, Values<Double> values, Emitter<String, Long> out) {
+            out.emit(key, all(values).count());
+        }
+    }
+
+    @Test
+    void reducerClassIsChecked() {
+        JobDefinition program = job ->
+                summed(job).reduceGroups(Type.STRING, Type.LONG, new Counting()).writeText();
+
+        assertThatThrownBy(() -> run(program, INPUT)).hasMessageContaining("the combiner changes the result");
+    }
+
+    @Test
+    void reductionWithAnEffectGetsNoPartialGroup() throws Exception {
+        WRITTEN.clear();
+        Path log = work.resolve("log");
+        String name = log.toString();
+
+        run(
+                job -> summed(job)
+                        .mapGroups((key, values) -> WRITTEN.add(all(values).sum()))
+                        .discard(),
+                INPUT);
+        run(
+                job -> summed(job)
+                        .mapGroups((key, values) -> append(name, all(values).sum()))
+                        .discard(),
+                INPUT);
+
+        assertThat(WRITTEN).containsExactly(348.0);
+        assertThat(log).hasContent("348.0;");
     }
 
     private static boolean append(String name, double sum) throws Exception {

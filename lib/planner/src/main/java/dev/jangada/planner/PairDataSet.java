@@ -33,6 +33,8 @@ import dev.jangada.planner.aggregate.AggregateColumn;
 import dev.jangada.planner.aggregate.AggregateList;
 import dev.jangada.planner.aggregate.Aggregation;
 import dev.jangada.planner.check.CheckedMerge;
+import dev.jangada.planner.check.CombinerCheck;
+import dev.jangada.planner.check.Replay;
 import dev.jangada.planner.check.StateCheck;
 import dev.jangada.planner.graph.BroadcastValue;
 import dev.jangada.planner.graph.CallSite;
@@ -486,7 +488,7 @@ final class PairDataSet<K, V> implements KeyedDataSet<K, V> {
         LazyType key = LazyType.of(resultKey).asStoredKey();
         LazyType value = LazyType.of(result);
         return grouped(
-                options,
+                checkedBy(Replay.of(erase(function), key, value)),
                 valueType.type(),
                 new Reduction.ByFunction(
                         key, value, StateCheck.around(erase(function), key, value, job::isDeterministic), false),
@@ -500,7 +502,7 @@ final class PairDataSet<K, V> implements KeyedDataSet<K, V> {
         return marked(
                 true,
                 reduced(
-                        options,
+                        checkedBy(Replay.of(erase(function))),
                         LazyType.resultOf(function),
                         (key, values, out) ->
                                 out.emit(key, FunctionResults.requireNonNull("mapGroups", group.map(key, values)))));
@@ -510,7 +512,7 @@ final class PairDataSet<K, V> implements KeyedDataSet<K, V> {
     public <R> KeyedDataSet<K, R> flatMapGroups(
             BiMapFunction<? super K, Values<V>, ? extends Iterable<? extends R>> function) {
         BiMapFunction<Object, Values<Object>, Iterable<Object>> group = erase(checked(erase(function)));
-        return reduced(options, LazyType.elementOf(function), (key, values, out) -> {
+        return reduced(checkedBy(Replay.of(erase(function))), LazyType.elementOf(function), (key, values, out) -> {
             for (Object result : FunctionResults.requireNonNull("flatMapGroups", group.map(key, values))) {
                 out.emit(key, FunctionResults.requireNonNull("flatMapGroups", result));
             }
@@ -533,6 +535,15 @@ final class PairDataSet<K, V> implements KeyedDataSet<K, V> {
     Node sortedByKey() {
         job.use(this);
         return sortedNode();
+    }
+
+    /** Returns the options with a check that their combiner does not change the results of a reduction. */
+    private GroupingOptions checkedBy(Replay reduction) {
+        if (options.combiner().isEmpty()) {
+            return options;
+        }
+        CombinerCheck check = new CombinerCheck(options.combiner().get(), reduction, job::isDeterministic);
+        return new GroupingOptions(options.partitioning(), options.isOrdered(), Optional.of(check));
     }
 
     /** Adds the check for remembered records to the function of a group or a join. */

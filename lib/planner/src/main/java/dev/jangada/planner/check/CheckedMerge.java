@@ -28,7 +28,7 @@ public final class CheckedMerge {
     private static final int FIRST_CHECKS = 8;
 
     /** Relative to the largest fractional number of the values. It is far above the rounding error of a {@code float}. */
-    private static final double ROUNDING = 1e-5;
+    static final double ROUNDING = 1e-5;
 
     private final MergeFunction<Object> function;
     private final Type<Object> type;

@@ -35,8 +35,8 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Makes deep copies of records and lambdas, so that a call of the copy changes no object of the job. They may hold constants
- * and <i>containers</i>: arrays, atomic variables, string builders and collections of the JDK.
+ * Makes deep copies of records and lambdas, so that a call of the copy changes no object of the job. They may hold constants,
+ * objects without fields, and <i>containers</i>: arrays, atomic variables, string builders and collections of the JDK.
  * Owned by one thread.
  */
 final class Copies {
@@ -50,6 +50,9 @@ final class Copies {
 
     /** The constants that were copied. They describe the originals, and are equal if those have equal contents. */
     final List<Part> parts = new ArrayList<>();
+
+    /** The originals of the copied objects that may be functions. */
+    final List<Object> functions = new ArrayList<>();
 
     /** Whether anything that was copied can change. */
     boolean isMutable;
@@ -95,7 +98,7 @@ final class Copies {
             return optional.isEmpty() ? value : Optional.ofNullable(copy(optional.get(), path, depth + 1));
         } else if (value instanceof Map.Entry<?, ?> entry && !(value instanceof Record)) {
             return new SimpleEntry<>(copy(entry.getKey(), path, depth + 1), copy(entry.getValue(), ~path, depth + 1));
-        } else if (value instanceof Record || value.getClass().isHidden()) {
+        } else if (value instanceof Record || value.getClass().isHidden() || isStateless(value)) {
             return construct(value, path, depth + 1);
         } else if (!containers.containsKey(value)) {
             isMutable |= !value.getClass().getName().contains("Immutable");
@@ -110,7 +113,17 @@ final class Copies {
                 || IMMUTABLE.matcher(value.getClass().getName()).matches();
     }
 
+    private static boolean isStateless(Object value) {
+        Class<?> type = value.getClass();
+        return type.getSuperclass() == Object.class
+                && !type.isArray()
+                && declared(type).isEmpty();
+    }
+
     private Object construct(Object value, int path, int depth) throws ReflectiveOperationException {
+        if (value.getClass().getInterfaces().length > 0) {
+            functions.add(value);
+        }
         List<@Nullable Object> arguments = new ArrayList<>();
         boolean isSame = true;
         for (Object field : fields(value)) {

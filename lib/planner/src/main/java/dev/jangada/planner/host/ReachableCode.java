@@ -90,11 +90,18 @@ final class ReachableCode {
 
     /** Returns the instructions that the constructor and the {@code define} method of a job can reach. */
     static Set<Site> of(OwnClasses classes, String job) {
+        return of(
+                classes,
+                Phase.SETUP,
+                List.of(
+                        new MethodInsnNode(Opcodes.INVOKESPECIAL, job, "<init>", "()V"),
+                        new MethodInsnNode(Opcodes.INVOKESPECIAL, job, "define", "(Ldev/jangada/api/JobBuilder;)V")));
+    }
+
+    /** Returns the instructions that some calls can reach. */
+    static Set<Site> of(OwnClasses classes, Phase phase, List<MethodInsnNode> calls) {
         ReachableCode code = new ReachableCode(classes);
-        code.call(new MethodInsnNode(Opcodes.INVOKESPECIAL, job, "<init>", "()V"), Phase.SETUP);
-        code.call(
-                new MethodInsnNode(Opcodes.INVOKESPECIAL, job, "define", "(Ldev/jangada/api/JobBuilder;)V"),
-                Phase.SETUP);
+        calls.forEach(call -> code.call(call, phase));
         while (!code.pending.isEmpty()) {
             while (!code.pending.isEmpty()) {
                 code.follow(code.pending.remove());

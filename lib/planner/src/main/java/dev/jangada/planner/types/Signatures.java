@@ -63,7 +63,8 @@ public final class Signatures {
         return found.size() == 1 ? known(found.get(0).getGenericReturnType()) : Object.class;
     }
 
-    private static @Nullable SerializedLambda describe(Object function) {
+    /** Returns the description of a lambda, or null unless its interface is serializable. */
+    public static @Nullable SerializedLambda describe(Object function) {
         if (!function.getClass().isSynthetic()) {
             return null;
         }

@@ -92,11 +92,12 @@ public final class StreamingJob implements JobDefinition {
             }
             return labelled(reducer.get(), () -> BuiltInReducers.reduce(reducer.get(), mapped, fields));
         }
+        boolean isChecked = combiner.equals(reducer) && !options.flag("non-deterministic");
         DataSet<Utf8> combined = labelled(
                 "combiner",
                 () -> combiner.map(commands)
                         .map(command -> mapped.transform(
-                                Type.TEXT, () -> new CombinerOperator(command, new KeyFields(options))))
+                                Type.TEXT, () -> new CombinerOperator(command, new KeyFields(options), isChecked)))
                         .orElse(mapped));
         return labelled(reducer.isPresent() ? "reducer" : "sort", () -> {
             DataSet<Pair> sorted = fields.split(combined).sortWithinPartitions().map(Pair::new);

@@ -25,6 +25,19 @@ class StreamingJobIT {
     }
 
     @Test
+    void reducerThatChangesItsResultAsACombinerFails() {
+        String input = "k\t1\nk\t20\nk\t300\n".repeat(7);
+        String awk = "awk '{k = $1; s += $2; n++} END {print k \"\\t\" %s}'";
+        for (String result : List.of("s / n", "n")) {
+            String command = awk.formatted(result);
+            assertThatThrownBy(() -> output(input, "combiner", command, "reducer", command))
+                    .hasMessageContaining("the combiner changes the result of the reducer");
+        }
+        assertThat(output(input, "combiner", awk.formatted("s"), "reducer", awk.formatted("s")))
+                .containsExactly("k\t2247");
+    }
+
+    @Test
     void pipelineRunsInAShellAndAPlainCommandDoesNot() {
         assertThat(output("a\n", "mapper", "sed s/a/$K/", "env.0", "K=b")).containsExactly("$K");
         assertThat(output("a\n", "mapper", "sed s/a/$K/ | cat", "env.0", "K=b")).containsExactly("b");
