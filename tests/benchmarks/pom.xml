@@ -24,7 +24,7 @@
     </dependency>
     <dependency>
       <groupId>dev.jangada</groupId>
-      <artifactId>jangada-examples</artifactId>
+      <artifactId>jangada-tables</artifactId>
     </dependency>
     <dependency>
       <groupId>org.duckdb</groupId>

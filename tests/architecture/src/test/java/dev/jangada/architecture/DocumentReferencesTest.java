@@ -109,7 +109,7 @@ class DocumentReferencesTest {
         // Spark, the test applications and the systems that the benchmarks compare with are not part of the build.
         Stream<SourceFile> poms = FILES.stream()
                 .filter(file -> file.path().endsWith("pom.xml"))
-                .filter(file -> !file.path().matches("tests/(spark|benchmarks/peers|applications/projects)/.*"));
+                .filter(file -> !file.path().matches("tests/(spark|applications/projects)/.*"));
         assertThat(report(
                         poms,
                         pom -> DEPENDENCY

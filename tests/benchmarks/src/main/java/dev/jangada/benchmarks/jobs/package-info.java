@@ -1,4 +1,4 @@
-/** Jobs that exist only for benchmarks. They use the public API, as a user's job would. */
+/** The programs of {@code tests/benchmarks/compare}. They use only the public API, and run from a jar of their own. */
 @NullMarked
 package dev.jangada.benchmarks.jobs;
 

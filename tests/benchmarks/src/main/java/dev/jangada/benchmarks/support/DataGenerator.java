@@ -88,12 +88,6 @@ public final class DataGenerator {
         }
     }
 
-    /** Returns the least frequent word of the vocabulary. */
-    public static String rareWord(long seed) {
-        byte[][] words = vocabulary(new SplittableRandom(seed));
-        return new String(words[words.length - 1], StandardCharsets.US_ASCII);
-    }
-
     private static byte[][] vocabulary(SplittableRandom random) {
         byte[][] words = new byte[VOCABULARY][];
         for (int i = 0; i < words.length; i++) {
