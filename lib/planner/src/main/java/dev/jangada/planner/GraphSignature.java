@@ -2,11 +2,11 @@ package dev.jangada.planner;
 
 import dev.jangada.api.error.JobDefinitionException;
 import dev.jangada.api.internal.ElementTypes;
+import dev.jangada.planner.aggregate.Aggregation;
 import dev.jangada.planner.graph.Destination;
 import dev.jangada.planner.graph.Node;
 import dev.jangada.planner.graph.ResultFormat;
 import dev.jangada.planner.graph.SinkNode;
-import dev.jangada.planner.shuffle.Reduction;
 import dev.jangada.planner.shuffle.ShuffleSpec;
 import dev.jangada.planner.transform.Transform;
 import dev.jangada.planner.transform.TypeSignature;
@@ -89,8 +89,8 @@ public final class GraphSignature {
             ShuffleSpec spec = grouping.spec();
             text += " " + describe(new ElementTypes(Optional.of(spec.keyType()), spec.valueType())) + " "
                     + spec.secondarySort().isPresent();
-            if (grouping.reduction() instanceof Reduction.Aggregate aggregate) {
-                text += " " + aggregate.aggregation().signature();
+            if ((Object) spec.valueType() instanceof Aggregation aggregation) {
+                text += " " + aggregation.signature();
             }
         }
         try {

@@ -321,9 +321,7 @@ final class PairDataSet<K, V> implements KeyedDataSet<K, V> {
         Aggregation aggregation = hasKeyForms() ? ofValues.keepingKeyForms(keyType.type()) : ofValues;
         // With forms, the results are not stored in the encoding by which they were partitioned.
         Reduction reduction = new Reduction.Aggregate(
-                aggregation,
-                valueType,
-                new Reduction.ByFunction(keyType, result, aggregation.reduce(), !hasKeyForms()));
+                valueType, new Reduction.ByFunction(keyType, result, aggregation.reduce(), !hasKeyForms()));
         Node.GroupingInput input = new Node.GroupingInput(
                 pairs, hasKeyForms() ? (pair, out) -> out.emit(((Pair) pair).key(), pair) : Pair.EMIT);
         ShuffleSpec spec = new ShuffleSpec(

@@ -20,7 +20,7 @@ public final class PairCollectors {
         if (!(shuffle.reduction() instanceof Reduction.Aggregate aggregate)) {
             return new PairEmitter.PairEncoding(keys, shuffle.spec().valueType());
         }
-        Aggregation aggregation = aggregate.aggregation();
+        Aggregation aggregation = (Aggregation) shuffle.spec().valueType();
         PairEmitter.ValueMode numbers =
                 aggregation.ignoresValues() ? PairEmitter.ValueMode.COUNT : PairEmitter.ValueMode.NUMBER;
         return new PairEmitter.PairEncoding(

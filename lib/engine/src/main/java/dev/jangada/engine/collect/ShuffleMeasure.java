@@ -3,8 +3,8 @@ package dev.jangada.engine.collect;
 import dev.jangada.api.function.PairFlatMapFunction;
 import dev.jangada.engine.run.RunFile;
 import dev.jangada.engine.user.PairEmitter;
+import dev.jangada.planner.aggregate.Aggregation;
 import dev.jangada.planner.join.Join;
-import dev.jangada.planner.shuffle.Reduction;
 import dev.jangada.planner.shuffle.Shuffle;
 import dev.jangada.planner.shuffle.ShuffleSpec;
 import java.util.Comparator;
@@ -52,9 +52,9 @@ public record ShuffleMeasure(long bytes, Map<Integer, Long> hotPartitions) {
     /** Built-in combiners leave the same number of records however often they run. A user's combiner need not. */
     private static long bytes(Shuffle shuffle, PairEmitter emitted, RunFile run) {
         long combined = run.records() * (emitted.bytes() / Math.max(1, emitted.records()));
-        if (shuffle.reduction() instanceof Reduction.Aggregate aggregate) {
+        if ((Object) shuffle.spec().valueType() instanceof Aggregation aggregation) {
             // The state of a user's function may be large. Its task writes the same bytes with any amount of memory.
-            return aggregate.aggregation().isExact() ? combined : Math.max(combined, run.bytes());
+            return aggregation.isExact() ? combined : Math.max(combined, run.bytes());
         }
         boolean isBuiltIn = shuffle.spec()
                 .combiner()

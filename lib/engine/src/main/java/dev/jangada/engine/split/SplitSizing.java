@@ -2,8 +2,9 @@ package dev.jangada.engine.split;
 
 import dev.jangada.engine.source.SplitRequest;
 import dev.jangada.planner.PhysicalStep;
+import dev.jangada.planner.aggregate.Aggregation;
 import dev.jangada.planner.physical.StepSink;
-import dev.jangada.planner.shuffle.Reduction;
+import dev.jangada.planner.shuffle.Shuffle;
 import java.util.Optional;
 
 /**
@@ -65,14 +66,14 @@ public final class SplitSizing {
         return Math.min(MAX_TASKS, divideUp(tasks, slots) * slots);
     }
 
-    /** Aggregates and map-only steps do not buffer their records, so they use larger splits and fewer tasks. */
+    /** Built-in aggregates and map-only steps do not buffer their records, so they use larger splits and fewer tasks. */
     private static long usualBytes(PhysicalStep plan) {
-        Optional<Reduction> reduction = plan.isMapOnly() && plan.sink() instanceof StepSink.ShuffleOutput sorted
-                ? Optional.of(sorted.shuffle().reduction())
-                : plan.reduction();
-        boolean keepsNoPairs = reduction.isEmpty()
-                || (reduction.get() instanceof Reduction.Aggregate aggregate
-                        && aggregate.aggregation().isExact());
+        Optional<Shuffle> shuffle = plan.isMapOnly() && plan.sink() instanceof StepSink.ShuffleOutput sorted
+                ? Optional.of(sorted.shuffle())
+                : plan.shuffle();
+        boolean keepsNoPairs = shuffle.isEmpty()
+                || ((Object) shuffle.get().spec().valueType() instanceof Aggregation aggregation
+                        && aggregation.isExact());
         return keepsNoPairs ? TASK_BYTES : SORTED_TASK_BYTES;
     }
 

@@ -3,7 +3,6 @@ package dev.jangada.planner.shuffle;
 import dev.jangada.api.function.Collector;
 import dev.jangada.api.function.Emitter;
 import dev.jangada.api.function.ReduceFunction;
-import dev.jangada.planner.aggregate.Aggregation;
 import dev.jangada.planner.transform.LazyType;
 import dev.jangada.planner.transform.PairObjectEmitter;
 
@@ -20,13 +19,12 @@ public sealed interface Reduction {
     boolean preservesKeys();
 
     /**
-     * Aggregates, which tasks compute in a hash table before the shuffle.
+     * Aggregates, which tasks compute in a hash table before the shuffle. The type of the shuffled values describes them.
      *
-     * @param aggregation the aggregates, and the type of the shuffled values
      * @param values the type of the values that are aggregated
      * @param function merges the partial results of a key
      */
-    record Aggregate(Aggregation aggregation, LazyType values, ByFunction function) implements Reduction {
+    record Aggregate(LazyType values, ByFunction function) implements Reduction {
         @Override
         public boolean preservesKeys() {
             return function.preservesKeys();
