@@ -22,7 +22,9 @@ def duckdb_statements(program, sql, inputs, output):
             source = f"read_csv('{path}', header = {file.endswith('.csv')}, auto_detect = false, columns = {_columns(file)})"
         yield f"CREATE VIEW {file.split('.')[0]} AS FROM {source}"
     options = "FORMAT csv, HEADER false, SEPARATOR '\t'" if program.writes_text else "FORMAT parquet, COMPRESSION zstd"
-    yield f"COPY ({sql}) TO '{output}/part' ({options})"
+    *earlier, last = sql.split(";")
+    yield from earlier
+    yield f"COPY ({last}) TO '{output}/part' ({options})"
 
 
 def duckdb(*arguments):

@@ -63,13 +63,10 @@ class Program:
 
 
 _COMPONENTS = """
-    WITH RECURSIVE links AS MATERIALIZED (FROM edges UNION ALL SELECT target, source FROM edges),
-    labels(node, label) USING KEY (node) AS (
-        SELECT DISTINCT source, source FROM links
-        UNION ALL
-        SELECT offer.* FROM (SELECT target, min(label) AS label FROM labels JOIN links ON source = node GROUP BY target) offer
-        JOIN recurring.labels known ON known.node = target WHERE offer.label < known.label)
-    FROM labels"""
+    CREATE TABLE links AS FROM edges UNION ALL SELECT target, source FROM edges;
+    CREATE TABLE labels AS SELECT DISTINCT source AS node, source AS label FROM links;""" + 10 * """
+    CREATE OR REPLACE TABLE labels AS SELECT node, least(label, offer) AS label FROM labels
+    JOIN (SELECT target AS node, min(label) AS offer FROM labels JOIN links ON source = node GROUP BY target) USING (node);""" + "FROM labels"
 _WORDS = "SELECT word, count(*) FROM (SELECT {} AS word FROM text) words GROUP BY word"
 
 PROGRAMS = [
@@ -98,7 +95,7 @@ PROGRAMS = [
             max_rows=10**7),
     Program("large-join", "All rows joined with a quarter as many; a fifth written", ["sales.parquet", "customers.parquet"],
             "SELECT id, name, region, score FROM sales JOIN customers USING (customer) WHERE region + score < 45"),
-    Program("components", "Connected components of 3 million edges, in a loop", ["edges.csv"], _COMPONENTS,
+    Program("components", "Connected components of 3 million edges, in ten iterations", ["edges.csv"], _COMPONENTS,
             {"Polars": None, "Spark": None}, max_rows=10**7),
     Program("word-count", "The README's word count, of two words for each row", ["text.txt"], _WORDS.format("unnest(string_split(line, ' '))"),
             {"Spark": _WORDS.format("explode(split(line, ' '))"), "Polars": _WORDS.format("unnest(string_to_array(line, ' '))")}, writes_text=True),

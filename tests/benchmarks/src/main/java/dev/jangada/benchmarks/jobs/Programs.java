@@ -1,6 +1,5 @@
 package dev.jangada.benchmarks.jobs;
 
-import dev.jangada.api.Counter;
 import dev.jangada.api.JobBuilder;
 import dev.jangada.api.JobDefinition;
 import dev.jangada.api.KeyedDataSet;
@@ -213,24 +212,20 @@ public final class Programs implements JobDefinition {
     private static void components(JobBuilder job) {
         record Edge(long source, long target) {}
         record Label(long node, long label) {}
-        Counter changed = job.counter("changed");
+
         KeyedDataSet<Long, Edge> edges = job.read(Csv.of(Edge.class))
-                .flatMap(edge -> List.of(edge, new Edge(edge.target(), edge.source())))
+                .flatMap(edge -> List.of(edge, new Edge(/* source= */ edge.target(), /* target= */ edge.source())))
                 .keyBy(Edge::source);
         edges.first()
                 .mapValues(Edge::source)
-                .iterate(100, (labels, iteration) -> {
-                    iteration.until(changed, count -> count == 0);
+                .iterate(10, (labels, iteration) -> {
                     KeyedDataSet<Long, Long> offers = edges.join(labels)
                             .map((edge, label) -> new Label(edge.target(), label))
                             .values()
                             .keyBy(Label::node)
                             .mapValues(Label::label)
                             .min();
-                    return labels.join(offers).map((label, offer) -> {
-                        changed.add(offer < label ? 1 : 0);
-                        return Math.min(label, offer);
-                    });
+                    return labels.join(offers).map(Math::min);
                 })
                 .map((node, label) -> new Label(node, label))
                 .write(Parquet.output());
