@@ -5,28 +5,28 @@ import dev.jangada.api.text.Utf8;
 import dev.jangada.api.type.JsonValue;
 import dev.jangada.api.type.Schema;
 import dev.jangada.tables.model.ColumnFilter;
-import dev.jangada.tables.model.ColumnFilter.Interval;
+import dev.jangada.tables.model.ColumnFilter.Relation;
 import dev.jangada.tables.model.Conversions;
 import dev.jangada.tables.model.Shape;
 import dev.jangada.tables.model.TextValues;
 import java.math.BigDecimal;
 import java.math.BigInteger;
 import java.util.List;
-import java.util.Optional;
-import java.util.function.UnaryOperator;
-import java.util.stream.Stream;
 
 /**
  * A condition on one column, for {@link TableFormat#where}. Values are compared in the order of their type, and a missing
  * value satisfies no condition. A constant has the class of the component, or is a number that converts to it exactly.
- * Instances are immutable.
+ * The conditions on text apply to a {@code String} or a {@link Utf8}. They distinguish upper and lower case, and have no
+ * wildcards. Instances are immutable.
  */
 public final class Where {
 
-    private final List<Interval> intervals;
+    private final Relation relation;
+    private final List<Object> constants;
 
-    private Where(List<Interval> intervals) {
-        this.intervals = intervals;
+    private Where(Relation relation, Object... constants) {
+        this.relation = relation;
+        this.constants = List.of(constants);
     }
 
     /**
@@ -36,9 +36,7 @@ public final class Where {
      * @return the condition
      */
     public static Where oneOf(Object... values) {
-        return new Where(Stream.of(values)
-                .map(value -> new Interval(Optional.of(value), Optional.of(value), true))
-                .toList());
+        return new Where(Relation.EQUAL, values);
     }
 
     /**
@@ -58,7 +56,7 @@ public final class Where {
      * @return the condition
      */
     public static Where atLeast(Object low) {
-        return new Where(List.of(new Interval(Optional.of(low), Optional.empty(), true)));
+        return new Where(Relation.AT_LEAST, low);
     }
 
     /**
@@ -68,7 +66,7 @@ public final class Where {
      * @return the condition
      */
     public static Where greaterThan(Object low) {
-        return new Where(List.of(new Interval(Optional.of(low), Optional.empty(), false)));
+        return new Where(Relation.GREATER, low);
     }
 
     /**
@@ -78,7 +76,7 @@ public final class Where {
      * @return the condition
      */
     public static Where atMost(Object high) {
-        return new Where(List.of(new Interval(Optional.empty(), Optional.of(high), true)));
+        return new Where(Relation.AT_MOST, high);
     }
 
     /**
@@ -88,7 +86,43 @@ public final class Where {
      * @return the condition
      */
     public static Where lessThan(Object high) {
-        return new Where(List.of(new Interval(Optional.empty(), Optional.of(high), false)));
+        return new Where(Relation.LESS, high);
+    }
+
+    /**
+     * {@return the condition that selects the values that are present and differ from a constant}
+     *
+     * @param value the constant
+     */
+    public static Where notEqualTo(Object value) {
+        return new Where(Relation.NOT_EQUAL, value);
+    }
+
+    /**
+     * {@return the condition that selects the texts that start with a prefix}
+     *
+     * @param prefix the prefix
+     */
+    public static Where startsWith(String prefix) {
+        return new Where(Relation.STARTS_WITH, prefix);
+    }
+
+    /**
+     * {@return the condition that selects the texts that end with a suffix}
+     *
+     * @param suffix the suffix
+     */
+    public static Where endsWith(String suffix) {
+        return new Where(Relation.ENDS_WITH, suffix);
+    }
+
+    /**
+     * {@return the condition that selects the texts that contain another text}
+     *
+     * @param part the other text
+     */
+    public static Where contains(String part) {
+        return new Where(Relation.CONTAINS, part);
     }
 
     /** Returns this condition for a component, with the constants converted to its class. */
@@ -98,21 +132,15 @@ public final class Where {
 
     ColumnFilter on(Shape.Struct record, int index, String component) {
         Shape.Scalar shape = (Shape.Scalar) record.fields().get(index).shape().content();
-        UnaryOperator<Object> convert = constant -> convert(constant, shape, component);
         return new ColumnFilter(
                 index,
-                intervals.stream()
-                        .map(each -> new Interval(
-                                each.low().map(convert), each.high().map(convert), each.isInclusive()))
-                        .toList());
+                relation,
+                constants.stream().map(each -> convert(each, shape, component)).toList());
     }
 
     /** Returns the shape in which a column of a {@link Row} is compared with the constants. */
     Shape.Scalar shape() {
-        Object constant = intervals.stream()
-                .flatMap(each -> each.low().or(each::high).stream())
-                .findFirst()
-                .orElse(JsonValue.NULL);
+        Object constant = constants.isEmpty() ? JsonValue.NULL : constants.get(0);
         if (constant instanceof Number) {
             return RecordShapes.ofValues(
                     constant instanceof Double || constant instanceof Float ? constant.getClass() : BigDecimal.class);

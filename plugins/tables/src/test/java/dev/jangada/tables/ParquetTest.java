@@ -117,6 +117,8 @@ class ParquetTest {
         assertSkips(all.where("id", Where.greaterThan(999_999)), 100_000);
         assertSkips(all.where("id", Where.oneOf(499_999, -1)), 1);
         assertSkips(all.where("name", Where.greaterThan("\uff21")), 100_000);
+        assertSkips(all.where("name", Where.startsWith("\ud83d\ude00")), 100_000);
+        assertSkips(all.where("name", Where.notEqualTo("z")).where("name", Where.notEqualTo("\uff21")), 100_000);
         assertSkips(all.where("price", Where.lessThan(-0.01)), 100_000);
         assertSkips(all.where("id", Where.atLeast(500_000)).where("id", Where.atMost(500_001)), 2);
     }
