@@ -3,6 +3,7 @@ package org.example.jobs;
 import static dev.jangada.api.type.Type.LONG;
 import static dev.jangada.api.type.Type.STRING;
 
+import dev.jangada.api.HostDependent;
 import dev.jangada.api.JobBuilder;
 import dev.jangada.api.JobDefinition;
 import dev.jangada.api.Text;
@@ -173,6 +174,7 @@ public final class EverydayJobs {
 
     /** Removes duplicate lines with a static set, and fails once on the line "c". */
     public static final class RemembersLines implements JobDefinition {
+        @HostDependent
         private static final Set<String> SEEN = new HashSet<>();
 
         @Override
@@ -193,6 +195,7 @@ public final class EverydayJobs {
 
     /** Removes duplicate lines with a static set, and sorts them, which needs a sample first. */
     public static final class SortsWhatItRemembers implements JobDefinition {
+        @HostDependent
         private static final Set<String> SEEN = new HashSet<>();
 
         @Override

@@ -131,6 +131,13 @@ public final class HostCheck {
                     problem.get()
                             + ". If each worker should use its own, mark the method, class or static field with @HostDependent");
         }
+        Operands operands = new Operands();
+        Optional<String> mistake = new StaticState(check.classes, operands, check.code)
+                .used(Type.getInternalName(definition))
+                .or(new NullTests(check.classes, operands, check.code)::first);
+        if (mistake.isPresent()) {
+            throw new JobDefinitionException(mistake.get());
+        }
     }
 
     /** Returns the job's class and the classes that are submitting it. */

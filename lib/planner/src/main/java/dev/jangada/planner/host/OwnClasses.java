@@ -111,10 +111,15 @@ final class OwnClasses {
         return hierarchy(name).flatMap(each -> type(each).stream());
     }
 
+    /** Returns the methods that one of the job's own classes declares. */
+    Stream<Method> methods(String name) {
+        return type(name).stream().flatMap(type -> type.methods.stream().map(node -> new Method(type, node)));
+    }
+
     /** Returns the method with a body that a class declares or inherits. */
     Optional<Method> method(String owner, String name, String descriptor) {
-        return ownHierarchy(owner)
-                .flatMap(type -> type.methods.stream().map(node -> new Method(type, node)))
+        return hierarchy(owner)
+                .flatMap(this::methods)
                 .filter(method -> method.node.name.equals(name) && method.node.desc.equals(descriptor))
                 .filter(method -> method.node.instructions.size() > 0)
                 .findFirst();

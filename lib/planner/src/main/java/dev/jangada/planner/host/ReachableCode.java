@@ -55,6 +55,17 @@ final class ReachableCode {
             return instruction instanceof MethodInsnNode call ? Optional.of(call) : Optional.empty();
         }
 
+        /** Returns whether a pattern matches the start of the callee's {@code owner.name(descriptor)}. */
+        boolean calls(Pattern methods) {
+            return callee().filter(call -> methods.matcher(call.owner + "." + call.name + call.desc)
+                            .lookingAt())
+                    .isPresent();
+        }
+
+        Site at(AbstractInsnNode other) {
+            return new Site(method, other, phase);
+        }
+
         /** Returns the source location, such as {@code Visits.java:17}. */
         String line() {
             ClassNode type = method.owner();
@@ -109,6 +120,11 @@ final class ReachableCode {
             code.virtualCalls.forEach(code::dispatch);
         }
         return code.sites;
+    }
+
+    /** Returns the instructions of a method. */
+    static Stream<Site> of(Method method) {
+        return Stream.of(method.node().instructions.toArray()).map(each -> new Site(method, each, Phase.SETUP));
     }
 
     private void add(Site site) {

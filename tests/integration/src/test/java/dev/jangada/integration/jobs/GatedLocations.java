@@ -1,5 +1,6 @@
 package dev.jangada.integration.jobs;
 
+import dev.jangada.api.HostDependent;
 import dev.jangada.api.JobBuilder;
 import dev.jangada.api.JobDefinition;
 import dev.jangada.api.KeyedDataSet;
@@ -15,6 +16,7 @@ import java.util.concurrent.ConcurrentHashMap;
 public final class GatedLocations implements JobDefinition {
 
     /** Drops records if a step runs again with the same static state. */
+    @HostDependent
     private static final Set<Object> SEEN = ConcurrentHashMap.newKeySet();
 
     record User(String name, String country) {}

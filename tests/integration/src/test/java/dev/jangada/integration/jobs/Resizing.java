@@ -1,6 +1,7 @@
 package dev.jangada.integration.jobs;
 
 import dev.jangada.api.DataSet;
+import dev.jangada.api.HostDependent;
 import dev.jangada.api.JobBuilder;
 import dev.jangada.api.JobDefinition;
 import dev.jangada.api.KeyedDataSet;
@@ -19,6 +20,7 @@ public final class Resizing implements JobDefinition {
     private static final String PADDING = "x".repeat(92);
 
     /** Drops records if a job that starts again sees the static state of its first start. */
+    @HostDependent
     private static final Set<Long> SEEN = ConcurrentHashMap.newKeySet();
 
     @Override

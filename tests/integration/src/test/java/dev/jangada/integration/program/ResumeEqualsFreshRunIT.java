@@ -35,7 +35,7 @@ class ResumeEqualsFreshRunIT {
                 record Sale(String country, %s long net) {}
                 record Total(String country, long sum) {}
 
-                static int seen;
+                static @HostDependent int seen;
 
                 static <T> T check(T value, boolean isBad) {
                     <<if (isBad) throw new IllegalStateException("a bug");~>>
