@@ -11,6 +11,7 @@ import dev.jangada.engine.collect.Combiner;
 import dev.jangada.engine.collect.Combiners;
 import dev.jangada.engine.collect.ShuffleMeasure;
 import dev.jangada.engine.run.GroupCursor;
+import dev.jangada.engine.run.MergeCursor;
 import dev.jangada.engine.run.RecordCursor;
 import dev.jangada.engine.run.RunFile;
 import dev.jangada.engine.run.TwoWayMergeCursor;
@@ -65,6 +66,9 @@ public final class ReduceRunner {
     /** Decodes the values for a reduce function. */
     private Supplier<Type.Decoder<Object>> decoder;
 
+    /** The input of a hash join, which has no sorted records. */
+    private List<ShuffledSegments.FetchedSegment> unsorted = List.of();
+
     private Optional<ReduceResult.HotKey> hotKey = Optional.empty();
 
     private ReduceRunner(PhysicalStep plan, TaskEnvironment environment) {
@@ -100,6 +104,10 @@ public final class ReduceRunner {
         try (ShuffledSegments segments = new ShuffledSegments(task, environment, combiner, tally)) {
             segments.fetchAll(source);
             segmentBytes = Math.max(1, segments.bytes());
+            if (shuffle.hashing().isPresent()) {
+                unsorted = segments.partitions();
+                return write(shuffle.reduction(), MergeCursor.of(List.of()), task);
+            }
             RecordCursor sorted = PartitionCheck.of(segments.merged(), spec, task);
             return plan.storedSide().isPresent()
                     ? join(plan.storedSide().get(), sorted, task)
@@ -213,12 +221,27 @@ public final class ReduceRunner {
             Pipeline pipeline,
             FailureLatch latch)
             throws IOException, TaskException {
+        SkipMode skipMode = pipeline.restrict(environment.skipMode());
+        if (!unsorted.isEmpty()) {
+            HashJoin.Failures failures = (thrown, key, length) -> failure(thrown, key, length, pipeline, latch);
+            new HashJoin(
+                            plan.shuffle().orElseThrow(),
+                            emitter,
+                            plan.reduceTransforms().isEmpty(),
+                            environment,
+                            skipMode,
+                            tally,
+                            failures)
+                    .run(unsorted);
+            latch.check();
+            return;
+        }
         GroupCursor groups = new GroupCursor(sorted, spec.secondarySort());
         TypedValues values = new TypedValues(groups, decoder.get(), latch, environment.cancellation());
         Type.Decoder<Object> keys = TypedValues.copyingDecoder(spec.keyType());
         Object before = groups; // A sentinel that equals no key.
         long count = 0;
-        SkipMode skipMode = pipeline.restrict(environment.skipMode());
+
         boolean maySkip = skipMode.isOn();
         HotKeyDetector hotKeys = new HotKeyDetector(spec, groups);
         while (groups.nextGroup()) {
@@ -235,11 +258,7 @@ public final class ReduceRunner {
                 before = key;
                 reduction.function().reduce(key, values.ofGroup(), emitter);
             } catch (Throwable e) {
-                latch.check();
-                String key = KeyText.of(spec.keyType(), groups.key(), 0, groups.keyLength());
-                pipeline.checkOperators(spec.describeGroup(key));
-                long position = SkipMode.hash(groups.key(), groups.keyLength());
-                throw UserCodeException.atRecord(spec.reduceFailurePrefix(), position, spec.describeGroup(key), e);
+                throw failure(e, groups.key(), groups.keyLength(), pipeline, latch);
             }
             latch.check();
             hotKeys.end();
@@ -251,6 +270,14 @@ public final class ReduceRunner {
         }
         hotKey = hotKeys.hottest();
         countInput(groups, count);
+    }
+
+    private TaskException failure(Throwable thrown, byte[] key, int length, Pipeline pipeline, FailureLatch latch)
+            throws IOException, TaskException {
+        latch.check();
+        String group = spec.describeGroup(KeyText.of(spec.keyType(), key, 0, length));
+        pipeline.checkOperators(group);
+        return UserCodeException.atRecord(spec.reduceFailurePrefix(), SkipMode.hash(key, length), group, thrown);
     }
 
     /** Returns an emitter that writes the output of the reduce function directly to a part. */

@@ -21,6 +21,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
 import java.util.TreeMap;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -30,6 +31,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Every aggregate uses the hash table, and gives the same bytes with any amount of memory. */
 class AggregationTest {
@@ -111,7 +113,9 @@ class AggregationTest {
         REDUCE,
         USER_DEFINED,
         MIXED,
-        DECIMAL_KEYS;
+        DECIMAL_KEYS,
+        FIRST,
+        TOP;
 
         void define(DataSet<Row> rows) {
             switch (this) {
@@ -135,6 +139,8 @@ class AggregationTest {
                     rows.keyBy(Row::key)
                             .aggregate(Mixed.class, all -> all.count().apply(Row::real, new RoundedSum()))
                             .writeText();
+                case FIRST -> rows.keyBy(Row::key).first().writeText();
+                case TOP -> rows.keyBy(Row::key).top(2, Row::real).writeText();
                 case DECIMAL_KEYS ->
                     rows.keyBy(row -> BigDecimal.valueOf(row.id() % KEYS).setScale((int) (row.id() / KEYS)))
                             .count()
@@ -209,6 +215,36 @@ class AggregationTest {
                 .isEqualTo(expected.stream()
                         .map(AggregationTest::withParsedDoubles)
                         .toList());
+    }
+
+    /** Counts how often it is encoded. */
+    record Counted(long id, long rank) {
+        static final AtomicLong READS = new AtomicLong();
+
+        @Override
+        public long id() {
+            READS.incrementAndGet();
+            return id;
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {10, 5_000})
+    void topDropsRecordsBeforeItEncodesThem(int limit) throws Exception {
+        String input = LongStream.range(0, ROWS).mapToObj(id -> id + "\n").collect(Collectors.joining());
+        InMemoryStorage storage = new InMemoryStorage().with("in", input);
+        JobDefinition job = builder -> builder.readText()
+                .map(line -> new Counted(Long.parseLong(line), Long.parseLong(line) * 7919 % ROWS))
+                .orderBy(by -> by.desc(Counted::rank))
+                .limit(limit)
+                .map(Counted::rank)
+                .writeText();
+        Counted.READS.set(0);
+        new LocalJob(job, storage, work).splitBytes(input.length() / TASKS + 1).run();
+        assertThat(storage.output().lines().map(Long::valueOf))
+                .containsExactlyElementsOf(
+                        LongStream.range(0, limit).mapToObj(i -> ROWS - 1 - i).toList());
+        assertThat(Counted.READS.get()).isLessThan(limit < 100 ? ROWS / 100 : ROWS);
     }
 
     private static List<Object> withParsedDoubles(String line) {

@@ -19,6 +19,8 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Checks which strategy a running job chooses for a join, what it shuffles, and that the records stay the same. */
 class JoinStrategyTest {
@@ -36,7 +38,7 @@ class JoinStrategyTest {
     private Path work;
 
     /** What a run reports. */
-    private record Run(List<String> joins, Counters counters) {}
+    private record Run(List<String> joins, Counters counters, String output) {}
 
     private static DataSet<Sale> sales(JobBuilder job) {
         return job.read(Tsv.of(Sale.class), "sales");
@@ -70,7 +72,7 @@ class JoinStrategyTest {
         assertThat(storage.output().lines().sorted())
                 .isNotEmpty()
                 .containsExactlyElementsOf(expected.stream().sorted().toList());
-        return new Run(job.joins(), counters);
+        return new Run(job.joins(), counters, storage.output());
     }
 
     @Test
@@ -144,7 +146,42 @@ class JoinStrategyTest {
                 .leftJoin(products(job, 2), Sale::product, Product::id)
                 .map((sale, product) -> sale.id() + " " + product.isPresent())
                 .writeText());
-        assertThat(run.joins()).singleElement().asString().contains("shuffle join; the right side has");
+        assertThat(run.joins()).singleElement().asString().contains("shuffle hash join; the right side has");
+    }
+
+    /** One key of the right side has more values than a table holds, so its partition takes several passes. */
+    @ParameterizedTest
+    @ValueSource(strings = {"inner", "left", "semi", "anti"})
+    void hashJoinTakesSeveralPassesOverALargePartition(String kind) throws Exception {
+        Run run = run(job -> {
+            KeyedDataSet<Long, Sale> sales =
+                    sales(job).filter(sale -> sale.id() < PRODUCTS).keyBy(Sale::product);
+            KeyedDataSet<Long, Product> products =
+                    products(job, 2).keyBy(product -> product.id() % 10 == 0 ? product.id() : 4L);
+            KeyedDataSet<Long, Long> ids = switch (kind) {
+                case "inner" -> sales.join(products).map((sale, product) -> sale.id() + product.id());
+                case "left" ->
+                    sales.leftJoin(products)
+                            .map((sale, product) ->
+                                    sale.id() + product.map(Product::id).orElse(-1L));
+                case "semi" -> sales.semiJoin(products).mapValues(Sale::id);
+                default -> sales.antiJoin(products).mapValues(Sale::id);
+            };
+            ids.sum().writeText();
+        });
+        assertThat(run.joins()).singleElement().asString().contains("shuffle hash join");
+    }
+
+    @Test
+    void hashJoinDoesNotSortItsProbeSide() throws Exception {
+        Run run = run(job -> sales(job)
+                .leftJoin(products(job, 2), Sale::product, Product::id)
+                .map((sale, product) -> sale.id())
+                .writeText());
+        // Each of the three parts has the sales in the order of the input.
+        List<Long> ids = run.output().lines().map(Long::valueOf).toList();
+        assertThat(IntStream.range(1, ids.size()).filter(i -> ids.get(i) < ids.get(i - 1)))
+                .hasSize(2);
     }
 
     @Test
@@ -174,7 +211,7 @@ class JoinStrategyTest {
                 .map((sale, product) -> product.name())
                 .writeText());
         assertThat(run.joins().get(0)).contains("broadcast join");
-        assertThat(run.joins().get(1)).contains("shuffle join", "beside the earlier joins");
+        assertThat(run.joins().get(1)).contains("shuffle hash join", "beside the earlier joins");
     }
 
     @Test

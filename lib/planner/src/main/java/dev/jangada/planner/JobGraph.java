@@ -538,12 +538,11 @@ public final class JobGraph {
         if (cursor.entry() == entries.size() || !(entries.get(cursor.entry()) instanceof Compute compute)) {
             return Optional.empty();
         }
+        JoinState joins = new JoinState(nodes, physicalPlan, cursor);
         return physicalPlan
                 .grouping(compute.node())
-                .filter(grouping -> new JoinState(nodes, physicalPlan, cursor)
-                        .broadcastSide(grouping)
-                        .isEmpty())
-                .map(grouping -> new Shuffle(grouping.spec(), grouping.reduction()));
+                .filter(grouping -> joins.broadcastSide(grouping).isEmpty())
+                .map(joins::shuffle);
     }
 
     private StepCompiler compiler(PlanCursor cursor) {

@@ -49,7 +49,6 @@ import dev.jangada.planner.join.ValueJoin;
 import dev.jangada.planner.shuffle.Partitioning;
 import dev.jangada.planner.shuffle.Reduction;
 import dev.jangada.planner.shuffle.ShuffleSpec;
-import dev.jangada.planner.shuffle.TopValues;
 import dev.jangada.planner.transform.DuplicateKeyFilter;
 import dev.jangada.planner.transform.Erasure;
 import dev.jangada.planner.transform.FunctionResults;
@@ -411,18 +410,18 @@ final class PairDataSet<K, V> implements KeyedDataSet<K, V> {
     @Override
     public KeyedDataSet<K, V> top(int limit) {
         requireSeveralValuesPerKey("largest values", SORT_ALL);
-        return top(limit, node, valueType.sorted());
+        return top(limit, node, valueType.sorted(), true);
     }
 
     @Override
     public <C> KeyedDataSet<K, V> top(int limit, MapFunction<? super V, ? extends C> order) {
         requireSeveralValuesPerKey("largest values", SORT_ALL);
-        return top(limit, tagged(erase(order), LazyType.resultOf(order)), valueType);
+        return top(limit, tagged(erase(order), LazyType.resultOf(order)), valueType, true);
     }
 
-    /** Keeps the greatest of values that are already {@link TaggedValue}s, and removes their tags. */
-    <R> KeyedDataSet<K, R> topOfTagged(int limit, LazyType untagged) {
-        return top(limit, node, untagged);
+    /** Keeps the smallest of values that are already {@link TaggedValue}s, and removes their tags. */
+    <R> KeyedDataSet<K, R> firstOfTagged(int limit, LazyType untagged) {
+        return top(limit, node, untagged, false);
     }
 
     /** Keeps the first values of each key. */
@@ -447,19 +446,18 @@ final class PairDataSet<K, V> implements KeyedDataSet<K, V> {
                 new Transform.Stateful("drop-duplicate-keys", next -> new DuplicateKeyFilter(keys, next)), valueType);
     }
 
-    private <R> KeyedDataSet<K, R> top(int limit, Node candidates, LazyType result) {
-        options.requireNoOrder("top");
-        job.use(this);
-        Type<Object> values = job.nodes().types(candidates).valueType();
-        TopValues greatest = new TopValues(limit, values);
-        Reduction reduction = Reduction.ByFunction.keyPreserving(keyType, result, greatest.reduce());
-        Node top = group(options.withImpliedCombiner("top", greatest.combine()), candidates, values, reduction);
-        return job.register(new PairDataSet<>(job, top, keyType, result));
+    private <R> KeyedDataSet<K, R> top(int limit, Node candidates, LazyType result, boolean keepsLargest) {
+        Aggregation best =
+                Aggregation.ofTop(limit, job.nodes().types(candidates).valueType(), keepsLargest);
+        return marked(false, this.<R>aggregated("top", candidates, best, result));
     }
 
     @Override
     public KeyedDataSet<K, V> first() {
         requireSeveralValuesPerKey("first value", SORT_ALL);
+        if (!options.isOrdered()) {
+            return marked(false, this.<V>aggregated("first", Aggregation.ofFirst(valueType.type()), valueType));
+        }
         return reduced(
                 options.withImpliedCombiner(
                         "first",

@@ -27,6 +27,7 @@ import dev.jangada.api.text.Utf8;
 import dev.jangada.api.type.Type;
 import dev.jangada.formats.StandardFormats;
 import dev.jangada.formats.TextWriteFormat;
+import dev.jangada.planner.aggregate.Aggregation;
 import dev.jangada.planner.check.StateCheck;
 import dev.jangada.planner.graph.BroadcastValue;
 import dev.jangada.planner.graph.CallSite;
@@ -37,14 +38,12 @@ import dev.jangada.planner.graph.SinkNode;
 import dev.jangada.planner.graph.SourceKind;
 import dev.jangada.planner.join.ValueJoin;
 import dev.jangada.planner.shuffle.SortOrder;
-import dev.jangada.planner.shuffle.TopValues;
 import dev.jangada.planner.transform.Erasure;
 import dev.jangada.planner.transform.LazyType;
 import dev.jangada.planner.transform.NamedOutputRecord;
 import dev.jangada.planner.transform.Pair;
 import dev.jangada.planner.transform.PipeTransforms;
 import dev.jangada.planner.transform.Sampler;
-import dev.jangada.planner.transform.TaggedValue;
 import dev.jangada.planner.transform.Transform;
 import java.util.Collections;
 import java.util.List;
@@ -242,7 +241,7 @@ final class RecordDataSet<T> implements DataSet<T> {
     public DataSet<T> limit(long count) {
         if (count < 0) {
             throw new JobDefinitionException("limit(" + count + "): the count must be at least 0");
-        } else if (sort == null || count == 0 || count > TopValues.MAX_LIMIT) {
+        } else if (sort == null || count == 0 || count > Aggregation.MAX_TOP) {
             Transform firstOfTask = new Transform.Stateful("limit " + count, next -> {
                 long[] seen = {0};
                 return record -> {
@@ -259,9 +258,8 @@ final class RecordDataSet<T> implements DataSet<T> {
         job.use(this);
         LazyType tagged = LazyType.of(job.nodes().types(sort.tagged()).valueType());
         return unchanged(new RecordDataSet<>(job, sort.tagged(), tagged)
-                .then(new Transform.Map(record -> SortOrder.reversed((TaggedValue) record)), tagged)
                 .asOneGroup()
-                .<T>topOfTagged((int) count, type)
+                .<T>firstOfTagged((int) count, type)
                 .values());
     }
 

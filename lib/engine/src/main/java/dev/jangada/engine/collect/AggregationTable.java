@@ -354,17 +354,19 @@ final class AggregationTable implements SortKeys {
                     touched = touchLongKeys(order, i, Math.min(i + AHEAD, end));
                 }
                 int id = order.id(i);
-                encode(id, states);
-                out.append(keyArray(id), keyOffset(id), length(id), encoded.bytes(), 0, encoded.length());
+                for (boolean hasMore = true; hasMore; ) {
+                    hasMore = encode(id, states);
+                    out.append(keyArray(id), keyOffset(id), length(id), encoded.bytes(), 0, encoded.length());
+                }
             }
             out.endPartition();
         }
     }
 
-    private void encode(int id, GroupStates states) throws TaskException {
+    private boolean encode(int id, GroupStates states) throws TaskException {
         encoded.clear();
         try {
-            states.write(entries, id * entryLength + STATE, encoded);
+            return states.write(entries, id * entryLength + STATE, encoded);
         } catch (Throwable e) {
             throw UserCodeException.of("the reduce function failed for a key", e);
         }

@@ -1,6 +1,7 @@
 package dev.jangada.engine.collect;
 
 import dev.jangada.api.type.Type;
+import dev.jangada.engine.run.KeyComparator;
 import dev.jangada.engine.task.CounterTally;
 import dev.jangada.engine.task.TaskEnvironment;
 import dev.jangada.engine.user.PairEmitter;
@@ -40,7 +41,12 @@ public final class PairCollectors {
                     shuffle, partitioner, budget, environment.workDirectory(), environment.cancellation(), tally);
         }
         Combiner combiner = Combiners.of(shuffle, tally, environment.cancellation());
-        Spills spills = new Spills(environment.workDirectory(), partitions, combiner, tally);
+        Spills spills = new Spills(
+                environment.workDirectory(),
+                partitions,
+                combiner,
+                tally,
+                shuffle.hashing().isPresent() ? KeyComparator.NONE : KeyComparator.BYTES);
         return new SortingCollector(partitioner, budget, combiner, spills);
     }
 }

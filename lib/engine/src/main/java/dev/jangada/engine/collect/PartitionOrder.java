@@ -40,6 +40,9 @@ final class PartitionOrder {
     /** Sorts the ids with the algorithm of a custom comparator. {@code byKey} compares the keys of two ids. */
     void sortBy(int count, int[] partitionOf, IntBinaryOperator byKey, KeyComparator comparator) {
         scatter(count, partitionOf);
+        if (comparator.equals(KeyComparator.NONE)) {
+            return;
+        }
         Arrays.setAll(ids, id -> id);
         comparator.sort(
                 ids,

@@ -60,9 +60,13 @@ public final class ShuffledSegments implements Closeable {
     private long memory;
     private long bytes;
 
-    /** A segment that is available locally. */
-    private interface FetchedSegment {
-        boolean isEmpty();
+    /** A segment that is available locally. The caller of {@link #open} closes the reader. */
+    public interface FetchedSegment {
+        long length();
+
+        default boolean isEmpty() {
+            return length() == 0;
+        }
 
         SegmentReader open() throws IOException, TaskException;
 
@@ -83,8 +87,8 @@ public final class ShuffledSegments implements Closeable {
         }
 
         @Override
-        public boolean isEmpty() {
-            return length == 0;
+        public long length() {
+            return length;
         }
 
         @Override
@@ -103,11 +107,6 @@ public final class ShuffledSegments implements Closeable {
         @Override
         public FetchedSegment slice(long from, long count) {
             return new OnDisk(mapIndex, file, offset + from, count);
-        }
-
-        @Override
-        public boolean isEmpty() {
-            return length == 0;
         }
 
         @Override
@@ -284,16 +283,23 @@ public final class ShuffledSegments implements Closeable {
         return List.copyOf(open);
     }
 
+    /** Returns the partitions that are not empty, in the order of the map tasks. Call this after {@link #fetchAll}. */
+    public List<FetchedSegment> partitions() throws IOException, TaskException {
+        List<FetchedSegment> all = new ArrayList<>();
+        for (FetchedSegment segment : segments) {
+            all.addAll(partitions(Objects.requireNonNull(segment)));
+        }
+        return all;
+    }
+
     /** Implements {@link ResultSegments#visit}. Call this after {@link #fetchAll}. */
     boolean visit(Predicate<RecordCursor> visitor) throws IOException, TaskException {
-        for (FetchedSegment segment : segments) {
-            for (FetchedSegment partition : partitions(Objects.requireNonNull(segment))) {
-                resources.cancellation().check();
-                try (SegmentReader reader = partition.open()) {
-                    while (reader.advance()) {
-                        if (!visitor.test(reader)) {
-                            return false;
-                        }
+        for (FetchedSegment partition : partitions()) {
+            resources.cancellation().check();
+            try (SegmentReader reader = partition.open()) {
+                while (reader.advance()) {
+                    if (!visitor.test(reader)) {
+                        return false;
                     }
                 }
             }

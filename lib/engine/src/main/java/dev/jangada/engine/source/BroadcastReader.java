@@ -115,7 +115,7 @@ public final class BroadcastReader implements StepResults {
 
     @Override
     public BuildTable buildTable(SortedSide side, long bytes) {
-        return shared(side, BroadcastHashTable.class, () -> new SortedSideReader(environment).table(side, bytes))
+        return shared(side, JoinHashTable.class, () -> new SortedSideReader(environment).table(side, bytes))
                 .view(side.types());
     }
 

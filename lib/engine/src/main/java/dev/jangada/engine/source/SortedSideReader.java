@@ -58,17 +58,17 @@ record SortedSideReader(TaskEnvironment environment) {
     long tableBytes(SortedSide side, long limit) throws IOException, TaskException {
         long[] bytes = {0};
         read(side, (key, keyLength, value, valueOffset, valueLength) -> {
-            bytes[0] += BroadcastHashTable.bytes(keyLength, valueLength);
+            bytes[0] += JoinHashTable.bytes(keyLength, valueLength);
             return bytes[0] <= limit;
         });
         return bytes[0];
     }
 
     /** Loads a side whose {@link #tableBytes} are {@code bytes}. */
-    BroadcastHashTable table(SortedSide side, long bytes) throws IOException, TaskException {
-        BroadcastHashTable table = new BroadcastHashTable(bytes);
+    JoinHashTable table(SortedSide side, long bytes) throws IOException, TaskException {
+        JoinHashTable table = new JoinHashTable(bytes);
         read(side, (key, keyLength, value, valueOffset, valueLength) -> {
-            table.add(key, keyLength, value, valueOffset, valueLength);
+            table.add(key, 0, keyLength, value, valueOffset, valueLength);
             return true;
         });
         return table.index();

@@ -36,6 +36,11 @@ abstract class Accumulator {
     /** Appends a state. */
     abstract void write(long[] states, int at, ByteSink out) throws Exception;
 
+    /** Returns whether {@link #write} has left a part of a large state for another partial result. */
+    boolean hasMore(long[] states, int at) {
+        return false;
+    }
+
     /** Adds what {@link #write} has written for later values of the same group. */
     abstract void merge(long[] states, int at, PartialResult in) throws Exception;
 

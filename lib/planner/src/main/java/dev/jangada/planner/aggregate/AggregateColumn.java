@@ -17,6 +17,7 @@ import dev.jangada.planner.transform.Pair;
 import dev.jangada.planner.types.Signatures;
 import java.math.BigDecimal;
 import java.time.LocalDate;
+import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
 import java.util.Optional;
@@ -33,7 +34,7 @@ import org.jspecify.annotations.Nullable;
  * @param type the type of these inputs; for a user-defined aggregate, the type of its accumulators
  * @param condition selects the records that the aggregate includes
  * @param mayBeEmpty whether a group may have no values, because they are missing or fail the condition
- * @param user the user's function, if this aggregate has one
+ * @param custom creates the accumulators, unless the kind and the type determine them
  */
 public record AggregateColumn(
         Kind kind,
@@ -41,7 +42,7 @@ public record AggregateColumn(
         Type<Object> type,
         FilterFunction<Object> condition,
         boolean mayBeEmpty,
-        @Nullable UserFunction user) {
+        @Nullable Custom custom) {
 
     private static final Set<Class<?>> WHOLE = Set.of(Long.class, Integer.class, Short.class, Byte.class);
     private static final Set<Class<?>> FLOATING = Set.of(Double.class, Float.class);
@@ -57,6 +58,7 @@ public record AggregateColumn(
         MIN,
         MAX,
         FIRST,
+        TOP,
         REDUCE,
         USER_DEFINED;
 
@@ -67,12 +69,12 @@ public record AggregateColumn(
     }
 
     /**
-     * A function of the user.
+     * An aggregate with parameters, such as a function of the user.
      *
      * @param result the class of its results
      * @param accumulators creates an accumulator, given whether it {@link GroupStates defers}
      */
-    record UserFunction(Class<?> result, Function<Boolean, Accumulator> accumulators) {}
+    record Custom(Class<?> result, Function<Boolean, Accumulator> accumulators) {}
 
     /** Creates an aggregate of all records. Rejects a sum or an average of values that are not numbers. */
     public static AggregateColumn of(Kind kind, MapFunction<Object, Object> value, Type<Object> declared) {
@@ -96,16 +98,22 @@ public record AggregateColumn(
         Type<Object> accumulators = function.accumulatorType()
                 .orElseGet(LazyType.declared(Signatures.declaredResult(function, "create"), function)::type);
         AggregateCheck check = new AggregateCheck(function, accumulators, isChecked);
-        UserFunction user = new UserFunction(
+        Custom custom = new Custom(
                 Signatures.raw(Signatures.declaredResult(function, "finish")),
                 defers -> new ObjectAccumulator.UserDefined(function, accumulators, check, typeOrNull(values), defers));
-        return new AggregateColumn(Kind.USER_DEFINED, value, accumulators, record -> true, false, user);
+        return new AggregateColumn(Kind.USER_DEFINED, value, accumulators, record -> true, false, custom);
     }
 
     /** Creates an aggregate that merges the records themselves. */
     static AggregateColumn of(CheckedMerge merge, Type<Object> type) {
-        UserFunction user = new UserFunction(Object.class, defers -> new ObjectAccumulator.Merged(merge, type));
-        return new AggregateColumn(Kind.REDUCE, value -> value, type, record -> true, false, user);
+        Custom custom = new Custom(Object.class, defers -> new ObjectAccumulator.Merged(merge, type));
+        return new AggregateColumn(Kind.REDUCE, value -> value, type, record -> true, false, custom);
+    }
+
+    /** Creates an aggregate whose result is a list of the largest or the smallest records. */
+    static AggregateColumn top(int limit, Type<Object> type, boolean keepsLargest) {
+        Custom custom = new Custom(List.class, defers -> new TopAccumulator(type, limit, keepsLargest));
+        return new AggregateColumn(Kind.TOP, value -> value, type, record -> true, false, custom);
     }
 
     private static @Nullable Type<Object> typeOrNull(LazyType values) {
@@ -149,7 +157,7 @@ public record AggregateColumn(
 
     AggregateColumn where(FilterFunction<Object> further) {
         return new AggregateColumn(
-                kind, value, type, record -> condition.test(record) && further.test(record), true, user);
+                kind, value, type, record -> condition.test(record) && further.test(record), true, custom);
     }
 
     /** Returns this aggregate of the values of {@link Pair pairs}. */
@@ -160,16 +168,16 @@ public record AggregateColumn(
                 type,
                 pair -> condition.test(((Pair) pair).value()),
                 mayBeEmpty,
-                user);
+                custom);
     }
 
     boolean isUserDefined() {
-        return user != null;
+        return kind == Kind.REDUCE || kind == Kind.USER_DEFINED;
     }
 
     /** Returns whether the aggregate leaves out an empty {@code Optional}, and takes the content of any other. */
     boolean skipsMissing() {
-        return !isUserDefined() && kind != Kind.FIRST;
+        return custom == null && kind != Kind.FIRST;
     }
 
     /** Returns whether the result needs the number of values beside its own state. */
@@ -184,8 +192,8 @@ public record AggregateColumn(
     Accumulator accumulator(boolean defers) {
         return switch (kind) {
             case COUNT -> new NumberAccumulator.Count();
-            case REDUCE, USER_DEFINED ->
-                Objects.requireNonNull(user).accumulators().apply(defers);
+            case TOP, REDUCE, USER_DEFINED ->
+                Objects.requireNonNull(custom).accumulators().apply(defers);
             case SUM, AVERAGE -> sum();
             case FIRST -> new ObjectAccumulator.Extreme(type, 0);
             case MIN, MAX ->
@@ -212,7 +220,7 @@ public record AggregateColumn(
         boolean isDecimal = component == BigDecimal.class && !isFloating();
         return switch (kind) {
             case COUNT -> WHOLE.contains(component);
-            case REDUCE, USER_DEFINED ->
+            case TOP, REDUCE, USER_DEFINED ->
                 userResult().isAssignableFrom(component)
                         || component.isAssignableFrom(userResult())
                         || userResult() == Optional.class;
@@ -229,7 +237,7 @@ public record AggregateColumn(
     String resultName() {
         return switch (kind) {
             case COUNT -> "long";
-            case REDUCE, USER_DEFINED -> userResult().getSimpleName();
+            case TOP, REDUCE, USER_DEFINED -> userResult().getSimpleName();
             case SUM -> isFloating() ? "double" : WHOLE.contains(classOf(type)) ? "long" : "BigDecimal";
             case AVERAGE -> "double";
             case MIN, MAX, FIRST ->
@@ -238,6 +246,6 @@ public record AggregateColumn(
     }
 
     private Class<?> userResult() {
-        return Objects.requireNonNull(user).result();
+        return Objects.requireNonNull(custom).result();
     }
 }

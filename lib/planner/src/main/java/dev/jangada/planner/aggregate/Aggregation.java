@@ -39,6 +39,9 @@ import org.jspecify.annotations.Nullable;
  * useful order.
  */
 public final class Aggregation implements Type<Object> {
+    /** The largest limit of {@link #ofTop}, whose values are held in memory. */
+    public static final int MAX_TOP = 100_000;
+
     private final List<AggregateColumn> columns;
     private final Finisher finisher;
     private final boolean takesLongs;
@@ -57,6 +60,7 @@ public final class Aggregation implements Type<Object> {
         final GroupStates states;
         final long[] state;
         final ByteSink encoded = new ByteSink(64);
+        boolean hasMore;
 
         OneGroup(GroupStates states) {
             this.states = states;
@@ -70,7 +74,7 @@ public final class Aggregation implements Type<Object> {
 
         PartialResult partial() throws Exception {
             encoded.clear();
-            states.write(state, 0, encoded);
+            hasMore = states.write(state, 0, encoded);
             return new PartialResult(encoded.bytes(), 0, encoded.length());
         }
     }
@@ -122,6 +126,22 @@ public final class Aggregation implements Type<Object> {
     public static Aggregation of(
             AggregateFunction<Object, Object, Object> function, LazyType values, BooleanSupplier isChecked) {
         return of(AggregateColumn.of(function, value -> value, values, isChecked), Object.class, false);
+    }
+
+    /** Returns an aggregation whose result is the first value. */
+    public static Aggregation ofFirst(Type<Object> values) {
+        return of(
+                new AggregateColumn(AggregateColumn.Kind.FIRST, value -> value, values, value -> true, false, null),
+                Object.class,
+                false);
+    }
+
+    /** Returns an aggregation that has several results: the largest or the smallest values, without their tags. */
+    public static Aggregation ofTop(int limit, Type<Object> values, boolean keepsLargest) {
+        if (limit < 1 || limit > MAX_TOP) {
+            throw new JobDefinitionException("top(" + limit + "): the limit must be from 1 to " + MAX_TOP);
+        }
+        return of(AggregateColumn.top(limit, values, keepsLargest), Object.class, false);
     }
 
     /** Returns an aggregation that merges the values with a user's function. */
@@ -334,14 +354,24 @@ public final class Aggregation implements Type<Object> {
     }
 
     public CombineFunction<Object, Object> combine() {
-        return (key, partials, out) -> out.emit(merged(partials).partial());
+        return (key, partials, out) -> {
+            OneGroup all = merged(partials);
+            do {
+                out.emit(all.partial());
+            } while (all.hasMore);
+        };
     }
 
     public ReduceFunction<Object, Object, Object, Object> reduce() {
         return (key, partials, out) -> {
             OneGroup all = merged(partials);
             Object form = keepsKeyForms ? Objects.requireNonNull(all.result(size() - 1, Object.class)) : key;
-            out.emit(form, finisher.finish(form, all));
+            Object result = finisher.finish(form, all);
+            if (columns.get(0).kind() == AggregateColumn.Kind.TOP) {
+                ((List<?>) result).forEach(value -> out.emit(form, value));
+            } else {
+                out.emit(form, result);
+            }
         };
     }
 

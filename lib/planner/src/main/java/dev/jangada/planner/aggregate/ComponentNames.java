@@ -53,7 +53,7 @@ final class ComponentNames {
             case AVERAGE -> "avg|average|mean";
             case MIN -> "min|minimum|lowest|smallest|earliest";
             case MAX -> "max|maximum|highest|largest|latest";
-            case FIRST, REDUCE, USER_DEFINED -> "-";
+            case FIRST, TOP, REDUCE, USER_DEFINED -> "-";
         };
         // A total may also be a count.
         boolean namesKind = words.stream().anyMatch(word -> word.matches(kind));

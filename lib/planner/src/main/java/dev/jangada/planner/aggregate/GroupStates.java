@@ -91,11 +91,15 @@ public final class GroupStates {
         }
     }
 
-    /** Encodes a state as a partial result. The state cannot be used afterwards. */
-    public void write(long[] states, int at, ByteSink out) throws Exception {
+    /**
+     * Encodes a state as a partial result. Returns true if the state is so large that the rest needs another call. It cannot be
+     * used in any other way afterwards.
+     */
+    public boolean write(long[] states, int at, ByteSink out) throws Exception {
         for (int i = 0; i < accumulators.length; i++) {
             accumulators[i].write(states, at + offsets[i], out);
         }
+        return accumulators[0].hasMore(states, at);
     }
 
     void merge(long[] state, PartialResult partial) throws Exception {

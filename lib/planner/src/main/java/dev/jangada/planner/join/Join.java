@@ -86,6 +86,11 @@ public final class Join {
         return function instanceof Side side && !side.isBuildSide();
     }
 
+    /** Returns whether a shuffled value is from the right side. The value's own encoding starts after this one byte. */
+    public static boolean isRight(byte first) {
+        return first == ValueType.BUILD_SIDE;
+    }
+
     /** The reduce function of a join. */
     public record JoinReducer(GroupMatcher matcher) implements ReduceFunction<Object, Object, Object, Object> {
         @Override
@@ -153,7 +158,12 @@ public final class Join {
 
     /** Returns the join that a grouping performs. The result is empty for a cogroup or a full outer join. */
     public static Optional<ValueJoin> valueJoin(Node.Grouping grouping) {
-        return grouping.reduction() instanceof Reduction.ByFunction reduction
+        return valueJoin(grouping.reduction());
+    }
+
+    /** Like {@link #valueJoin(Node.Grouping)}, for the reduction of a grouping. */
+    public static Optional<ValueJoin> valueJoin(Reduction any) {
+        return any instanceof Reduction.ByFunction reduction
                         && (Object) reduction.function() instanceof JoinReducer joining
                         && joining.matcher() instanceof ValueJoin each
                 ? Optional.of(each)

@@ -71,7 +71,7 @@ public record ValueJoin(Kind kind, BiMapFunction<Object, Object, Object> functio
     }
 
     /** Returns a matcher that is compiled together with the operator that receives its pairs. */
-    JoinMatcher stage(Operator<Object, Object> next) {
+    public JoinMatcher stage(Operator<Object, Object> next) {
         return StageClasses.create(JoinStage.class, kind, isFlat, function, next);
     }
 

@@ -17,7 +17,8 @@ import java.util.Optional;
  * Chooses the strategy of each adaptive join while the job runs. Decision record 116 gives the reasons.
  *
  * <p>The side that seems smaller runs first, in a step of its own, and is sorted as for a shuffle join. Its measured size
- * then decides. If it is small, it is broadcast. Otherwise the join merges it as it is, so no work was wasted.
+ * then decides. If it is small, it is broadcast. Otherwise the reduce tasks read it as it is, so no work was wasted. They hold its
+ * partitions in hash tables if no order was promised, and the other side is then not sorted.
  *
  * <p>The choices depend only on the input and on the results of earlier steps. A job that rolls back makes them again in
  * the same way.
@@ -86,7 +87,7 @@ public final class JoinPlanner {
         if (obstacle == Obstacle.NONE) {
             long bytes = results.tableBytes(state.sorted(join, side), maxBroadcastBytes);
             if (bytes + state.broadcastBytes(other.of(join).pairs()) <= maxBroadcastBytes) {
-                return new JoinChoice(Strategy.BROADCAST, side, bytes, obstacle);
+                return new JoinChoice(Strategy.BROADCAST, side, bytes, obstacle, 0);
             }
             obstacle = bytes > maxBroadcastBytes ? Obstacle.SIZE : Obstacle.TASK_FULL;
         }
@@ -94,7 +95,18 @@ public final class JoinPlanner {
         boolean filters = stored <= MAX_FILTER_SOURCE_BYTES
                 && !state.isComplete(join, other)
                 && isWorthFiltering(state, join, other, stored * ratio);
-        return new JoinChoice(filters ? Strategy.FILTERED_SHUFFLE : Strategy.SHUFFLE, side, stored, obstacle);
+        long tableBytes = 2 * maxBroadcastBytes;
+        // A side that a loop keeps must be sorted, because a later iteration may choose to merge it.
+        boolean hashes = plan.mayBroadcast(join, side)
+                && state.sorted(join, other).steps().isEmpty()
+                && !plan.isLoopInvariant(join, other)
+                && stored / state.sorted(join, side).partitions() < tableBytes;
+        return new JoinChoice(
+                filters ? Strategy.FILTERED_SHUFFLE : Strategy.SHUFFLE,
+                side,
+                stored,
+                obstacle,
+                hashes ? tableBytes : 0);
     }
 
     /** Returns what prevents broadcasting a side, as far as that is known without reading it. */

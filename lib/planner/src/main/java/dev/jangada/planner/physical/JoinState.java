@@ -31,6 +31,21 @@ public record JoinState(NodeTable nodes, PhysicalPlan plan, PlanCursor cursor) {
                 .map(JoinChoice::side);
     }
 
+    /** Returns the shuffle of a grouping. */
+    public Shuffle shuffle(Node.Grouping grouping) {
+        Shuffle sorted = new Shuffle(grouping.spec(), grouping.reduction());
+        return choice(grouping)
+                .filter(choice -> choice.tableBytes() > 0)
+                .map(choice -> new Shuffle.Hashing(
+                        choice.side() == JoinSide.RIGHT,
+                        nodes.types(choice.side().of(grouping).pairs()),
+                        nodes.types(choice.side().other().of(grouping).pairs()),
+                        cursor.partitions(sorted),
+                        choice.tableBytes()))
+                .map(hashing -> new Shuffle(grouping.spec(), grouping.reduction(), Optional.of(hashing)))
+                .orElse(sorted);
+    }
+
     /** Returns whether a node is a broadcast join that has no step, because it runs in the tasks of its consumer. */
     boolean isFused(Node node) {
         return plan.writesShuffleOutput(node) && broadcastSide(node).isPresent();

@@ -51,10 +51,11 @@ public record JoinUse(Node join, CallSite callSite, Optional<JoinChoice> choice,
         if (choice.isEmpty()) {
             return fixed == Fixed.MERGE ? "merge join" : "shuffle join";
         }
+        String shuffle = choice.get().tableBytes() > 0 ? "shuffle hash join" : "shuffle join";
         return switch (choice.get().strategy()) {
             case BROADCAST -> "broadcast join";
-            case FILTERED_SHUFFLE -> "shuffle join with a Bloom filter";
-            case SHUFFLE -> "shuffle join";
+            case FILTERED_SHUFFLE -> shuffle + " with a Bloom filter";
+            case SHUFFLE -> shuffle;
         };
     }
 

@@ -22,7 +22,6 @@ import dev.jangada.planner.physical.PhysicalPlan.ShuffleTarget;
 import dev.jangada.planner.physical.PhysicalPlan.SortSide;
 import dev.jangada.planner.shuffle.Partitioning;
 import dev.jangada.planner.shuffle.Reduction;
-import dev.jangada.planner.shuffle.Shuffle;
 import dev.jangada.planner.transform.Pair;
 import dev.jangada.planner.transform.Transform;
 import java.util.ArrayDeque;
@@ -282,7 +281,7 @@ public final class StepCompiler {
     private StepSink shuffleOutput(ShuffleTarget next) {
         Node.Grouping grouping = next.grouping();
         addShuffle(grouping);
-        return new StepSink.ShuffleOutput(new Shuffle(grouping.spec(), grouping.reduction()), next.function());
+        return new StepSink.ShuffleOutput(joins.shuffle(grouping), next.function());
     }
 
     /** Adds the branches that stream the probe side of a broadcast join past its build side. */

@@ -86,13 +86,6 @@ public record SortOrder<T>(List<Key> keys) implements Order<T> {
         return Utf8.wrap(tag.bytes(), 0, tag.length());
     }
 
-    /** Returns the record with a tag that sorts in the opposite direction. */
-    public static TaggedValue reversed(TaggedValue tagged) {
-        byte[] tag = tagged.tag().toByteArray();
-        invert(tag, 0, tag.length);
-        return new TaggedValue(Utf8.wrap(tag), tagged.value());
-    }
-
     private static void invert(byte[] bytes, int from, int to) {
         for (int i = from; i < to; i++) {
             bytes[i] = (byte) ~bytes[i];

@@ -12,14 +12,14 @@ import java.util.Collections;
 import java.util.List;
 
 /**
- * The build side of a broadcast join: an open-addressing hash table of encoded pairs. Values are decoded only on lookup.
+ * The build side of a broadcast join, or a partition of that of a hash join: an open-addressing hash table of encoded pairs. Values are decoded only on lookup.
  * One thread adds the pairs and calls {@link #index}. After that the table is immutable, and tasks share it.
  *
  * <p>All pairs are stored in one array: the position of the previous pair with the same key, the lengths of the key and
  * the value, the key, and the value. A slot holds the position of a key's last pair. Its other bits are from the key's
  * hash, so a lookup that fails rarely reads a pair. A position is an offset plus one, and 0 stands for none.
  */
-final class BroadcastHashTable {
+public final class JoinHashTable {
     private static final int LINK_BYTES = Integer.BYTES;
 
     private final ByteSink pairs;
@@ -28,7 +28,7 @@ final class BroadcastHashTable {
     private int positionMask;
 
     /** Creates a table for pairs whose {@linkplain #bytes sizes} add up to about {@code bytes}. */
-    BroadcastHashTable(long bytes) {
+    public JoinHashTable(long bytes) {
         pairs = new ByteSink(Math.toIntExact(bytes + Long.BYTES));
     }
 
@@ -37,19 +37,31 @@ final class BroadcastHashTable {
         return (long) LINK_BYTES + Varint.size(keyLength) + Varint.size(valueLength) + keyLength + valueLength;
     }
 
-    void add(byte[] key, int keyLength, byte[] value, int valueOffset, int valueLength) {
+    /** Returns the size of the pairs so far. */
+    public long bytes() {
+        return pairs.length();
+    }
+
+    /** Removes all pairs. Views are no longer valid. */
+    public void clear() {
+        pairs.clear();
+        count = 0;
+    }
+
+    /** Copies an encoded pair into the table. */
+    public void add(byte[] key, int keyOffset, int keyLength, byte[] value, int valueOffset, int valueLength) {
         for (int i = 0; i < LINK_BYTES; i++) {
             pairs.write((byte) 0);
         }
         Varint.write(pairs, keyLength);
         Varint.write(pairs, valueLength);
-        pairs.write(key, 0, keyLength);
+        pairs.write(key, keyOffset, keyLength);
         pairs.write(value, valueOffset, valueLength);
         count++;
     }
 
     /** Fills the slots. They take 6 bytes for each pair, and a third of them stay free. */
-    BroadcastHashTable index() {
+    public JoinHashTable index() {
         byte[] bytes = pairs.bytes();
         slots = new int[1 + count + count / 2];
         positionMask = -1 >>> Integer.numberOfLeadingZeros(pairs.length() + 1);
@@ -122,7 +134,7 @@ final class BroadcastHashTable {
     }
 
     /** Returns a view for one thread, which encodes keys and decodes values with the given types. */
-    StepResults.BuildTable view(ElementTypes types) {
+    public View view(ElementTypes types) {
         return new View(types);
     }
 
@@ -130,7 +142,7 @@ final class BroadcastHashTable {
      * Takes a batch through each stage of a lookup before the next stage. The two stages that miss the cache have short
      * loops of independent loads, so that the processor overlaps them.
      */
-    private final class View implements StepResults.BuildTable {
+    public final class View implements StepResults.BuildTable {
         /** A pair often extends into a second cache line. */
         private static final int USUAL_PAIR_BYTES = 32;
 
@@ -152,10 +164,15 @@ final class BroadcastHashTable {
 
         @Override
         public void setKey(int index, Object key) {
-            if (index == 0) {
-                keys.clear();
-            }
+            keys.truncate(starts[index]);
             keyType.encode(key, keys);
+            starts[index + 1] = keys.length();
+        }
+
+        /** Like {@link #setKey(int, Object)}, for an encoded key. */
+        public void setKey(int index, byte[] key, int offset, int length) {
+            keys.truncate(starts[index]);
+            keys.write(key, offset, length);
             starts[index + 1] = keys.length();
         }
 
