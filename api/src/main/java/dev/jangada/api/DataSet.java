@@ -27,6 +27,9 @@ import java.util.function.UnaryOperator;
  * visits.filter(visit -> visit.millis() > 100).map(Visit::url).countByValue().writeText();
  * }</pre>
  *
+ * <p>The records that {@link #join}, {@link #distinct} and {@code aggregate} return have no promised order. That order is repeatable: the same job on
+ * the same input and the same number of slots writes the same bytes, whatever fails. Use {@link #orderBy} to choose an order.
+ *
  * <p>Every data set must be used, either by another operator or by a write method. A data set that is used several
  * times is computed only once. Functions must not return or emit null. At most 600 operators may follow one
  * another without a shuffle between them.

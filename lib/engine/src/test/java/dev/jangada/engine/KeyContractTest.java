@@ -29,10 +29,11 @@ class KeyContractTest {
 
     private record Visit(String user, long time) {}
 
+    /** Its {@code equals} agrees with the component for all but two values, so that only the shuffle can find it. */
     private record Name(String text) {
         @Override
         public boolean equals(@Nullable Object other) {
-            return other instanceof Name name && name.text.equalsIgnoreCase(text);
+            return other instanceof Name name && name.text.replace("Ann", "ann").equals(text.replace("Ann", "ann"));
         }
 
         @Override

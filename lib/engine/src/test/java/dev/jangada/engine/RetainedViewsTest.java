@@ -70,6 +70,7 @@ class RetainedViewsTest {
     @Test
     void reduceKeysRemainValid() throws Exception {
         assertThat(run(job -> {
+                    job.nonDeterministic();
                     Set<Utf8> seen = new LinkedHashSet<>();
                     job.read(Text.utf8())
                             .flatMapToPairs(TEXT, TEXT, (line, out) -> out.emit(line.slice(0, 1), line.slice(2)))

@@ -263,9 +263,9 @@ class PlanningRulesTest {
                 lines(job, "a").orderBy(by -> by.desc(String::length)).limit(3).writeText();
         assertThat(plan(definition)).isEqualTo("""
                 step 1: limit
-                  map      files text [a] > map > map > map > to-pairs > emit
-                  shuffle  single-partition of (LONG, STRING), combiner
-                  reduce   function
+                  map      files text [a] > map > map > to-pairs > emit
+                  shuffle  single-partition of (LONG, [top])
+                  reduce   aggregate
                   write    directory values
                 """);
     }

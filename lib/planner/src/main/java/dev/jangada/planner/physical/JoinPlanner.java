@@ -96,11 +96,13 @@ public final class JoinPlanner {
                 && !state.isComplete(join, other)
                 && isWorthFiltering(state, join, other, stored * ratio);
         long tableBytes = 2 * maxBroadcastBytes;
+        int partitions = state.sorted(join, side).partitions(); // 0 in a preview.
+
         // A side that a loop keeps must be sorted, because a later iteration may choose to merge it.
         boolean hashes = plan.mayBroadcast(join, side)
                 && state.sorted(join, other).steps().isEmpty()
                 && !plan.isLoopInvariant(join, other)
-                && stored / state.sorted(join, side).partitions() < tableBytes;
+                && (partitions == 0 || stored / partitions < tableBytes);
         return new JoinChoice(
                 filters ? Strategy.FILTERED_SHUFFLE : Strategy.SHUFFLE,
                 side,

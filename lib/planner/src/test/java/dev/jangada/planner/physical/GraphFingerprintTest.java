@@ -50,7 +50,7 @@ class GraphFingerprintTest {
     /** If this value changes, multi-step jobs that are running during the upgrade fail. Mention that in the changelog. */
     @Test
     void fingerprintIsStable() {
-        assertThat(fingerprint(GraphFingerprintTest::everyKindOfNode)).isEqualTo(-1177993655);
+        assertThat(fingerprint(GraphFingerprintTest::everyKindOfNode)).isEqualTo(-18741112);
     }
 
     @Test
