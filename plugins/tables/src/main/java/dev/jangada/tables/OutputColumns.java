@@ -33,6 +33,8 @@ record OutputColumns(Kind kind, Map<String, Shape.Scalar> decimals, boolean hasA
                     && names.equals(List.of("member0", "member1"))) {
                 throw refusal(
                         column, "has a union, which would become a record: drop it, or read it with a record class");
+            } else if (kind == Kind.PARQUET && names.isEmpty() && !column.isEmpty()) {
+                throw refusal(column, "has a record without components, which Parquet cannot store: drop it");
             }
             List<Shape.Field> fields = struct.fields().stream()
                     .map(each -> Shape.Field.of(

@@ -170,7 +170,7 @@ public final class TableOutput implements WriteFormat<Object> {
                 shape.typeName(),
                 IntStream.of(left).mapToObj(shape.fields()::get).toList(),
                 shape.constructor(),
-                (row, index) -> shape.get(row, left[index]));
+                partitions.isEmpty() ? shape.accessor() : (row, index) -> shape.get(row, left[index]));
     }
 
     @Override

@@ -125,6 +125,6 @@ class RoundTripTest {
             }
             hashes.add(Long.toHexString(crc.getValue()));
         }
-        assertThat(hashes).containsExactly("f1e7fcbf", "b58cc14c", "a862f39e", "b78b829");
+        assertThat(hashes).containsExactly("f1e7fcbf", "b58cc14c", "b4ea6909", "b78b829");
     }
 }

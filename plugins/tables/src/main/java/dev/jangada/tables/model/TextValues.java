@@ -81,6 +81,16 @@ public final class TextValues {
         };
     }
 
+    /** Returns the text of a value as valid UTF-8. The result may be the value itself, and then expires with it. */
+    public static Utf8 encode(Shape.Scalar shape, Object value) {
+        String text = value instanceof String string ? string : format(shape, value);
+        try {
+            return value instanceof Utf8 checked ? checked : Utf8.of(text);
+        } catch (IllegalArgumentException e) {
+            throw new IllegalArgumentException("is not valid Unicode (" + e.getMessage() + ")", e);
+        }
+    }
+
     /** Decodes text that must be valid UTF-8. */
     public static String string(Utf8 text) {
         String decoded = text.toString(UTF_8);

@@ -1,195 +1,247 @@
 package dev.jangada.tables.parquet;
 
 import dev.jangada.api.format.FormatException;
+import dev.jangada.api.text.Utf8;
 import dev.jangada.tables.model.BlockCodec;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
+import java.util.Arrays;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Set;
-import java.util.TreeSet;
 import java.util.zip.CRC32;
-import org.apache.parquet.bytes.BytesInput;
-import org.apache.parquet.column.ColumnDescriptor;
-import org.apache.parquet.column.Encoding;
-import org.apache.parquet.column.page.DictionaryPage;
-import org.apache.parquet.column.page.PageWriter;
-import org.apache.parquet.column.statistics.SizeStatistics;
-import org.apache.parquet.column.statistics.Statistics;
-import org.apache.parquet.column.statistics.geospatial.GeospatialStatistics;
 import org.apache.parquet.format.ColumnChunk;
 import org.apache.parquet.format.ColumnMetaData;
 import org.apache.parquet.format.CompressionCodec;
 import org.apache.parquet.format.DataPageHeader;
 import org.apache.parquet.format.DictionaryPageHeader;
+import org.apache.parquet.format.Encoding;
 import org.apache.parquet.format.PageHeader;
 import org.apache.parquet.format.PageType;
+import org.apache.parquet.format.SchemaElement;
+import org.apache.parquet.format.Statistics;
 import org.apache.parquet.format.Type;
 import org.apache.parquet.format.Util;
+import org.jspecify.annotations.Nullable;
 
-/** Collects the compressed pages of one column of a row group. Every page has a checksum. Owned by one thread. */
-final class ChunkWriter implements PageWriter {
+/**
+ * Writes one column of a row group. Values are copied when they arrive, and encoded a page at a time. Pages have version 1,
+ * which every reader supports, and a checksum. Owned by one thread.
+ */
+final class ChunkWriter {
 
-    /** Longer minimum and maximum values are left out of the footer. */
-    private static final int MAX_BOUND_BYTES = 256;
+    /** A page ends at about this many entries or bytes, and a dictionary at these bytes. They are Spark's limits. */
+    private static final int PAGE_ENTRIES = 20_000;
 
-    private final ColumnDescriptor column;
-    private final BlockCodec codec;
-    private final ByteArrayOutputStream dictionary = new ByteArrayOutputStream();
+    private static final int PAGE_BYTES = 1 << 20;
+
+    /** A minimum and a maximum that are together this long are left out of the footer. */
+    private static final int MAX_BOUNDS_BYTES = 512;
+
+    /** A leaf of the schema, with the {@linkplain PageBuffer#width width} of its values and its highest levels. */
+    record Column(SchemaElement element, List<String> path, int width, int repetition, int definition) {}
+
+    private final Column column;
+    private final Type type;
+    private final PageBuffer values;
+    private final Set<Encoding> encodings = EnumSet.of(Encoding.RLE);
+    private final ByteArrayOutputStream dictionaryPage = new ByteArrayOutputStream();
     private final ByteArrayOutputStream pages = new ByteArrayOutputStream();
 
-    /** Sorted, unlike the set of parquet-java, so that every JVM writes the same footer. */
-    private final Set<org.apache.parquet.format.Encoding> encodings = new TreeSet<>();
+    /** Null after it was abandoned or written. All further pages then have plain values. */
+    private @Nullable ChunkDictionary dictionary;
 
-    private final Statistics<?> statistics;
-    private long values;
+    private int[] repetitions = {};
+    private int[] definitions = {};
+    private List<byte[]> bounds = List.of();
+    private int pageEntries;
+    private long entries;
+    private long nulls;
     private long uncompressedBytes;
 
-    ChunkWriter(ColumnDescriptor column, BlockCodec codec) {
+    ChunkWriter(Column column) {
         this.column = column;
-        this.codec = codec;
-        this.statistics = Statistics.createStats(column.getPrimitiveType());
+        this.type = column.element.getType();
+        this.values = new PageBuffer(column.width);
+        this.dictionary = type == Type.BOOLEAN ? null : new ChunkDictionary(column.width);
     }
 
-    private org.apache.parquet.format.Encoding used(Encoding encoding) {
-        var stored = org.apache.parquet.format.Encoding.valueOf(encoding.name());
-        encodings.add(stored);
-        return stored;
+    /** Adds an integer, the bits of a floating-point number, or a boolean as 0 or 1. */
+    void add(long number, int repetition) {
+        values.write(number, values.width);
+        values.count++;
+        addEntry(repetition, column.definition);
     }
 
-    private void append(PageHeader header, BytesInput content, ByteArrayOutputStream out) throws IOException {
-        ByteArrayOutputStream plain = new ByteArrayOutputStream((int) content.size());
-        content.writeAllTo(plain);
-        if (plain.size() > BlockCodec.MAX_BYTES) {
-            throw new FormatException(
-                    "cannot write the output: the values of column " + String.join(".", column.getPath())
-                            + " are too large for a Parquet page of " + (BlockCodec.MAX_BYTES >> 20) + " MiB");
+    void add(Utf8 bytes, int repetition) {
+        if (values.width != PageBuffer.VARIABLE && values.width != bytes.length()) {
+            throw new IllegalArgumentException("does not have " + values.width + " bytes");
         }
-        byte[] compressed = codec.compress(plain.toByteArray());
+        values.add(bytes.bytes(), bytes.offset(), bytes.length());
+        addEntry(repetition, column.definition);
+    }
+
+    /** Adds the levels of an entry. It is a null unless the definition level is the highest. */
+    void addEntry(int repetition, int definition) {
+        if (column.definition > 0) {
+            if (pageEntries == definitions.length) {
+                repetitions = Arrays.copyOf(repetitions, 2 * pageEntries + 16);
+                definitions = Arrays.copyOf(definitions, repetitions.length);
+            }
+            repetitions[pageEntries] = repetition;
+            definitions[pageEntries] = definition;
+        }
+        pageEntries++;
+    }
+
+    /** Ends the page if it is full, and returns the bytes that the chunk holds. Its arrays may be twice as large. */
+    long endRow(BlockCodec codec) throws IOException {
+        if (pageEntries >= PAGE_ENTRIES || values.sink.length() >= PAGE_BYTES) {
+            endPage(codec);
+        }
+        long open = Math.max(values.sink.length(), values.sink.bytes().length / 2) + 4L * definitions.length;
+        return open + pages.size() + (dictionary == null ? dictionaryPage.size() : dictionary.bytes());
+    }
+
+    private void endPage(BlockCodec codec) throws IOException {
+        PageBuffer page = new PageBuffer(PageBuffer.VARIABLE);
+        writeLevels(repetitions, column.repetition, page);
+        writeLevels(definitions, column.definition, page);
+        entries += pageEntries;
+        nulls += pageEntries - values.count;
+        Encoding encoding = writeWithDictionary(page) ? Encoding.PLAIN_DICTIONARY : writePlain(page);
+        encodings.add(encoding);
+        DataPageHeader header = new DataPageHeader(pageEntries, encoding, Encoding.RLE, Encoding.RLE);
+        append(new PageHeader(PageType.DATA_PAGE, 0, 0).setData_page_header(header), page, codec, pages);
+        pageEntries = values.count = 0;
+        values.sink.clear();
+        if (dictionary != null && dictionary.entries.sink.length() >= PAGE_BYTES) {
+            endDictionary(dictionary.entries, codec);
+        }
+    }
+
+    private void writeLevels(int[] levels, int highest, PageBuffer page) {
+        if (highest > 0) {
+            PageBuffer runs = new PageBuffer(1);
+            runs.writeRuns(levels, pageEntries, Integer.SIZE - Integer.numberOfLeadingZeros(highest));
+            page.add(runs.sink.bytes(), 0, runs.sink.length());
+        }
+    }
+
+    /** Returns false if the chunk has no dictionary, or abandons it because it would not make the first page smaller. */
+    private boolean writeWithDictionary(PageBuffer page) {
+        int[] numbers = new int[dictionary == null ? 0 : values.count];
+        if (dictionary != null && dictionary.encode(values, numbers)) {
+            int bits = Integer.SIZE - Integer.numberOfLeadingZeros(Math.max(1, dictionary.entries.count - 1));
+            long saved = (long) values.sink.length() - dictionary.entries.sink.length();
+            if (pages.size() > 0 || saved * Byte.SIZE > (long) values.count * bits) {
+                page.write(bits, 1);
+                page.writeRuns(numbers, values.count, bits);
+                return true;
+            }
+        }
+        dictionary = null;
+        return false;
+    }
+
+    private Encoding writePlain(PageBuffer page) {
+        if (type == Type.BOOLEAN) {
+            int[] bits = new int[values.count];
+            Arrays.setAll(bits, i -> values.sink.bytes()[i]);
+            page.pack(bits, 0, bits.length, 1);
+        } else {
+            page.sink.write(values.sink.bytes(), 0, values.sink.length());
+        }
+        widenBounds(values);
+        return Encoding.PLAIN;
+    }
+
+    private void endDictionary(PageBuffer all, BlockCodec codec) throws IOException {
+        dictionary = null;
+        DictionaryPageHeader header = new DictionaryPageHeader(all.count, Encoding.PLAIN_DICTIONARY);
+        PageHeader page = new PageHeader(PageType.DICTIONARY_PAGE, 0, 0).setDictionary_page_header(header);
+        append(page, all, codec, dictionaryPage);
+        widenBounds(all);
+    }
+
+    /** Appends the old bounds to values that were written, and finds the new ones. */
+    private void widenBounds(PageBuffer page) {
+        boolean isInteger = type == Type.INT32 || type == Type.INT64 || type == Type.BOOLEAN;
+        // Readers disagree about NaN, so floating-point columns have no bounds. Of other arrays, decimals have an
+        // order.
+        if (page.count > 0 && (isInteger || type == Type.BYTE_ARRAY || column.element.isSetPrecision())) {
+            bounds.forEach(bound -> page.add(bound, 0, bound.length));
+            long flip = String.valueOf(column.element.getConverted_type()).startsWith("UINT") ? Long.MIN_VALUE : 0;
+            int min = 0;
+            int max = 0;
+            for (int at = 0; at < page.sink.length(); at = page.end(at)) {
+                if (isInteger ? isLess(page, max, at, flip) : isLess(page, max, at)) {
+                    max = at;
+                } else if (isInteger ? isLess(page, at, min, flip) : isLess(page, at, min)) {
+                    min = at;
+                }
+            }
+            bounds = List.of(page.copy(min), page.copy(max));
+        }
+    }
+
+    private static boolean isLess(PageBuffer page, int left, int right, long flip) {
+        return (page.number(left, page.width) ^ flip) < (page.number(right, page.width) ^ flip);
+    }
+
+    private static boolean isLess(PageBuffer page, int left, int right) {
+        byte[] all = page.sink.bytes();
+        return (page.width != PageBuffer.VARIABLE && all[left] != all[right])
+                ? all[left] < all[right] // The first byte of a decimal has its sign.
+                : Arrays.compareUnsigned(all, page.start(left), page.end(left), all, page.start(right), page.end(right))
+                        < 0;
+    }
+
+    private void append(PageHeader header, PageBuffer page, BlockCodec codec, ByteArrayOutputStream out)
+            throws IOException {
+        int size = page.sink.length();
+        if (size > BlockCodec.MAX_BYTES) {
+            throw new FormatException("cannot write the output: the values of column " + String.join(".", column.path)
+                    + " are too large for a Parquet page of " + (BlockCodec.MAX_BYTES >> 20) + " MiB");
+        }
+        byte[] plain = Arrays.copyOf(page.sink.bytes(), size);
+        byte[] stored = codec == BlockCodec.NONE ? plain : codec.compress(plain);
         CRC32 crc = new CRC32();
-        crc.update(compressed);
+        crc.update(stored);
         int start = out.size();
-        Util.writePageHeader(
-                header.setUncompressed_page_size(plain.size())
-                        .setCompressed_page_size(compressed.length)
-                        .setCrc((int) crc.getValue()),
-                out);
-        uncompressedBytes += out.size() - start + plain.size();
-        out.writeBytes(compressed);
+        header.setUncompressed_page_size(size).setCompressed_page_size(stored.length);
+        Util.writePageHeader(header.setCrc((int) crc.getValue()), out);
+        uncompressedBytes += out.size() - start + size;
+        out.writeBytes(stored);
     }
 
-    @Override
-    public void writeDictionaryPage(DictionaryPage page) throws IOException {
-        append(
-                new PageHeader()
-                        .setType(PageType.DICTIONARY_PAGE)
-                        .setDictionary_page_header(
-                                new DictionaryPageHeader(page.getDictionarySize(), used(page.getEncoding()))),
-                page.getBytes(),
-                dictionary);
-    }
-
-    @Override
-    public void writePage(
-            BytesInput bytes,
-            int count,
-            int rows,
-            Statistics<?> ofPage,
-            Encoding repetitions,
-            Encoding definitions,
-            Encoding encoding)
-            throws IOException {
-        values += count;
-        statistics.mergeStatistics(ofPage);
-        DataPageHeader header = new DataPageHeader(count, used(encoding), used(definitions), used(repetitions));
-        append(new PageHeader().setType(PageType.DATA_PAGE).setData_page_header(header), bytes, pages);
-    }
-
-    @Override
-    public void writePage(
-            BytesInput bytes,
-            int count,
-            int rows,
-            Statistics<?> ofPage,
-            SizeStatistics sizes,
-            GeospatialStatistics shapes,
-            Encoding repetitions,
-            Encoding definitions,
-            Encoding encoding)
-            throws IOException {
-        writePage(bytes, count, rows, ofPage, repetitions, definitions, encoding);
-    }
-
-    @Override
-    @SuppressWarnings("deprecation") // The interface requires it.
-    public void writePage(
-            BytesInput bytes,
-            int count,
-            Statistics<?> ofPage,
-            Encoding repetitions,
-            Encoding definitions,
-            Encoding encoding)
-            throws IOException {
-        writePage(bytes, count, -1, ofPage, repetitions, definitions, encoding);
-    }
-
-    @Override
-    public void writePageV2(
-            int rows,
-            int nulls,
-            int count,
-            BytesInput repetitions,
-            BytesInput definitions,
-            Encoding encoding,
-            BytesInput data,
-            Statistics<?> ofPage) {
-        throw new IllegalStateException("only pages of version 1 are written, because every reader supports them");
-    }
-
-    @Override
-    public long getMemSize() {
-        return (long) dictionary.size() + pages.size();
-    }
-
-    @Override
-    public long allocatedSize() {
-        return getMemSize();
-    }
-
-    @Override
-    public String memUsageString(String prefix) {
-        return prefix + " " + getMemSize();
-    }
-
-    /** Writes the chunk at an offset of the file, and returns its metadata. */
-    ColumnChunk writeTo(OutputStream out, long offset) throws IOException {
-        Type type = ColumnShredder.storedType(column.getPrimitiveType());
+    /** Writes the chunk at an offset of the file, and returns its metadata. All its pages must have the same codec. */
+    ColumnChunk writeTo(OutputStream out, long offset, BlockCodec codec) throws IOException {
+        if (pageEntries > 0) {
+            endPage(codec);
+        }
+        if (dictionary != null) {
+            endDictionary(dictionary.entries, codec);
+        }
         ColumnMetaData metadata = new ColumnMetaData(
                 type,
                 List.copyOf(encodings),
-                List.of(column.getPath()),
-                CompressionCodec.valueOf(codec.name()),
-                values,
+                column.path,
+                codec == BlockCodec.NONE ? CompressionCodec.UNCOMPRESSED : CompressionCodec.valueOf(codec.name()),
+                entries,
                 uncompressedBytes,
-                getMemSize(),
-                offset + dictionary.size());
-        if (dictionary.size() > 0) {
+                (long) dictionaryPage.size() + pages.size(),
+                offset + dictionaryPage.size());
+        if (dictionaryPage.size() > 0) {
             metadata.setDictionary_page_offset(offset);
         }
-        var stored = new org.apache.parquet.format.Statistics().setNull_count(statistics.getNumNulls());
-        // Readers disagree about NaN in statistics, so floating-point columns have none.
-        // Of the types with a fixed length, the library knows only the order of decimals.
-        if (statistics.hasNonNullValue()
-                && type != Type.FLOAT
-                && type != Type.DOUBLE
-                && type != Type.INT96
-                && (type != Type.FIXED_LEN_BYTE_ARRAY
-                        || column.getPrimitiveType().getLogicalTypeAnnotation() != null)
-                && statistics.isSmallerThan(2L * MAX_BOUND_BYTES)) {
-            stored.setMin_value(statistics.getMinBytes()).setMax_value(statistics.getMaxBytes());
+        Statistics statistics = new Statistics().setNull_count(nulls);
+        if (!bounds.isEmpty() && bounds.get(0).length + bounds.get(1).length < MAX_BOUNDS_BYTES) {
+            statistics.setMin_value(bounds.get(0)).setMax_value(bounds.get(1));
         }
-        dictionary.writeTo(out);
+        dictionaryPage.writeTo(out);
         pages.writeTo(out);
-        return new ColumnChunk(0).setMeta_data(metadata.setStatistics(stored));
+        return new ColumnChunk(0).setMeta_data(metadata.setStatistics(statistics));
     }
 }

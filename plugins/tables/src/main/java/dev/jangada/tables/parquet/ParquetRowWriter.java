@@ -12,16 +12,9 @@ import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.util.ArrayList;
 import java.util.Collections;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.TreeMap;
-import org.apache.parquet.column.ColumnWriteStore;
-import org.apache.parquet.column.ColumnWriter;
-import org.apache.parquet.column.ParquetProperties;
-import org.apache.parquet.column.impl.ColumnWriteStoreV1;
-import org.apache.parquet.column.values.factory.DefaultV1ValuesWriterFactory;
 import org.apache.parquet.format.ColumnChunk;
 import org.apache.parquet.format.ColumnOrder;
 import org.apache.parquet.format.FileMetaData;
@@ -30,7 +23,6 @@ import org.apache.parquet.format.RowGroup;
 import org.apache.parquet.format.SchemaElement;
 import org.apache.parquet.format.TypeDefinedOrder;
 import org.apache.parquet.format.Util;
-import org.apache.parquet.schema.MessageType;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -45,23 +37,25 @@ public final class ParquetRowWriter implements RowWriter {
     /** The size is checked after this many rows, because that asks every column. */
     private static final int CHECK_EVERY_ROWS = 16;
 
+    /** A smaller file is not worth the 0.08 s that loading zstd takes. A chunk that has ended a page holds more. */
+    private static final int TINY_BYTES = 8 << 10;
+
     /** Readers parse this to work around bugs of old writers. It is fixed, so that workers of two releases agree. */
-    private static final String CREATED_BY = "jangada version 1.0.0 (build parquet-column)";
+    private static final String CREATED_BY = "jangada version 1.0.0 (build tables)";
 
     private final OutputStream out;
     private final BlockCodec codec;
     private final Map<String, String> entries;
     private final ColumnShredder root;
-    private final MessageType schema;
     private final List<SchemaElement> elements = new ArrayList<>();
+    private final List<ChunkWriter.Column> columns = new ArrayList<>();
     private final List<RowGroup> groups = new ArrayList<>();
-    private final Map<List<String>, ChunkWriter> chunks = new HashMap<>();
-    private ColumnWriter[] columns = {};
 
     /** Null between row groups. */
-    private @Nullable ColumnWriteStore store;
+    private ChunkWriter @Nullable [] chunks;
 
     private long offset;
+    private long rows;
     private int groupRows;
 
     public ParquetRowWriter(OutputStream out, Shape.Struct shape, BlockCodec codec, Map<String, String> entries)
@@ -69,9 +63,7 @@ public final class ParquetRowWriter implements RowWriter {
         this.entries = new TreeMap<>(entries);
         this.out = out;
         this.codec = codec;
-        this.root = new ColumnShredder("schema", shape, 0, 0);
-        this.schema =
-                new MessageType("schema", root.schema(elements).asGroupType().getFields());
+        this.root = new ColumnShredder(List.of(), shape, 0, 0, elements, columns);
         elements.get(0).unsetRepetition_type();
         out.write(ParquetFormat.MAGIC.getBytes(ISO_8859_1));
         this.offset = ParquetFormat.MAGIC.length();
@@ -79,42 +71,33 @@ public final class ParquetRowWriter implements RowWriter {
 
     @Override
     public void write(Object record) throws IOException {
-        ColumnWriteStore open = store == null ? beginGroup() : store;
-        store = null; // If a value is refused, the row is incomplete, and close must not write it.
-        root.write(record, 0, 0, columns);
-        open.endRecord();
-        store = open;
+        ChunkWriter[] open =
+                chunks == null ? columns.stream().map(ChunkWriter::new).toArray(ChunkWriter[]::new) : chunks;
+        chunks = null; // If a value is refused, the row is incomplete, and close must not write it.
+        root.write(record, 0, open);
         groupRows++;
-        if (groupRows == MAX_GROUP_ROWS
-                || (groupRows % CHECK_EVERY_ROWS == 0 && open.getBufferedSize() >= MAX_GROUP_BYTES)) {
-            endGroup(open);
+        if (groupRows == MAX_GROUP_ROWS || (groupRows % CHECK_EVERY_ROWS == 0 && endRow(open) >= MAX_GROUP_BYTES)) {
+            endGroup(open, codec);
+        } else {
+            chunks = open;
         }
     }
 
-    private ColumnWriteStore beginGroup() {
-        ParquetProperties properties = ParquetProperties.builder()
-                .withValuesWriterFactory(
-                        new DefaultV1ValuesWriterFactory()) // The default one is shared by all threads.
-                .withMinRowCountForPageSizeCheck(CHECK_EVERY_ROWS)
-                .withSizeStatisticsEnabled(false)
-                .build();
-        ColumnWriteStore begun = new ColumnWriteStoreV1(
-                schema,
-                column -> chunks.computeIfAbsent(List.of(column.getPath()), absent -> new ChunkWriter(column, codec)),
-                properties);
-        columns = schema.getColumns().stream().map(begun::getColumnWriter).toArray(ColumnWriter[]::new);
-        return begun;
+    private long endRow(ChunkWriter[] open) throws IOException {
+        long bytes = 0;
+        for (ChunkWriter chunk : open) {
+            bytes += chunk.endRow(codec);
+        }
+        return bytes;
     }
 
-    private void endGroup(ColumnWriteStore open) throws IOException {
-        store = null;
-        open.close();
+    private void endGroup(ChunkWriter[] open, BlockCodec compression) throws IOException {
+        chunks = null;
         long start = offset;
         long uncompressed = 0;
         List<ColumnChunk> written = new ArrayList<>();
-        for (String[] path : schema.getPaths()) {
-            ColumnChunk chunk =
-                    Objects.requireNonNull(chunks.remove(List.of(path))).writeTo(out, offset);
+        for (ChunkWriter each : open) {
+            ColumnChunk chunk = each.writeTo(out, offset, compression);
             written.add(chunk);
             offset += chunk.getMeta_data().getTotal_compressed_size();
             uncompressed += chunk.getMeta_data().getTotal_uncompressed_size();
@@ -122,22 +105,19 @@ public final class ParquetRowWriter implements RowWriter {
         groups.add(new RowGroup(written, uncompressed, groupRows)
                 .setFile_offset(start)
                 .setTotal_compressed_size(offset - start));
+        rows += groupRows;
         groupRows = 0;
     }
 
     @Override
     public void close() throws IOException {
-        if (store != null) {
-            endGroup(store);
+        if (chunks != null) {
+            boolean isTiny = codec == BlockCodec.ZSTD && groups.isEmpty() && endRow(chunks) < TINY_BYTES;
+            endGroup(chunks, isTiny ? BlockCodec.NONE : codec);
         }
-        FileMetaData metadata = new FileMetaData(
-                        1,
-                        elements,
-                        groups.stream().mapToLong(RowGroup::getNum_rows).sum(),
-                        groups)
+        FileMetaData metadata = new FileMetaData(1, elements, rows, groups)
                 .setCreated_by(CREATED_BY)
-                .setColumn_orders(
-                        Collections.nCopies(schema.getPaths().size(), ColumnOrder.TYPE_ORDER(new TypeDefinedOrder())));
+                .setColumn_orders(Collections.nCopies(columns.size(), ColumnOrder.TYPE_ORDER(new TypeDefinedOrder())));
         entries.forEach((key, value) -> metadata.addToKey_value_metadata(new KeyValue(key).setValue(value)));
         ByteArrayOutputStream footer = new ByteArrayOutputStream();
         Util.writeFileMetaData(metadata, footer);
