@@ -1,6 +1,5 @@
 package dev.jangada.engine.source;
 
-import dev.jangada.api.internal.codec.EscapedBytes;
 import dev.jangada.engine.shuffle.ResultSegments;
 import dev.jangada.engine.task.Segment;
 import dev.jangada.engine.task.StepResultParts;
@@ -8,6 +7,8 @@ import dev.jangada.engine.task.TaskCancelledException;
 import dev.jangada.engine.task.TaskEnvironment;
 import dev.jangada.engine.task.TaskException;
 import dev.jangada.planner.graph.SortedSide;
+import dev.jangada.planner.join.Join;
+import dev.jangada.planner.shuffle.OrderedKeyType;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -84,7 +85,7 @@ record SortedSideReader(TaskEnvironment environment) {
         return filter;
     }
 
-    /** The shuffle of a join escapes each key and appends a byte for the side. Each value starts with such a byte. */
+    /** The shuffle of a join has a byte for the side after each key, and before each value. */
     private void read(SortedSide side, PairVisitor visitor) throws IOException, TaskException {
         List<StepResultParts.Part> parts = new ArrayList<>();
         for (String step : side.steps()) {
@@ -92,12 +93,12 @@ record SortedSideReader(TaskEnvironment environment) {
                 parts.add(new StepResultParts.Part(step, index, side.partitions()));
             }
         }
+        OrderedKeyType keys = Join.shuffleKeys(side.types().keyType().orElseThrow());
         TaskEnvironment small = environment.withMemory(environment.memoryBytes() / 4); // Leaves room for the table.
         for (StepResultParts.Part part : parts) {
             try (ResultSegments segments = ResultSegments.open(List.of(part), small)) {
                 boolean continues = segments.visit(pair -> {
-                    int start = pair.keyOffset();
-                    byte[] key = EscapedBytes.unescape(pair.bytes(), start, start + pair.keyLength() - 1);
+                    byte[] key = keys.key(pair.bytes(), pair.keyOffset(), pair.keyLength());
                     return visitor.visit(key, key.length, pair.bytes(), pair.valueOffset() + 1, pair.valueLength() - 1);
                 });
                 if (!continues) {

@@ -21,6 +21,12 @@ public final class SplitSizing {
     /** The pairs of a larger split do not fit into the sort buffer of one slot. */
     static final long SORTED_TASK_BYTES = 64L << 20;
 
+    /** The largest usual input of a task that aggregates. It takes a few seconds. */
+    static final long AGGREGATED_TASK_BYTES = 512L << 20;
+
+    /** With fewer tasks for each slot, the last ones would leave the other slots idle for long. */
+    private static final int AGGREGATED_WAVES = 4;
+
     /** Fetching a smaller segment costs more for the request than for the bytes. */
     static final long SEGMENT_BYTES = 256L << 10;
 
@@ -44,7 +50,7 @@ public final class SplitSizing {
             return request.splitBytes();
         }
         long slots = Math.max(1, request.slots());
-        long splits = Math.min(divideUp(bytes, usualBytes(plan)), maxTasks(bytes, slots));
+        long splits = Math.min(divideUp(bytes, usualBytes(plan, bytes / slots)), maxTasks(bytes, slots));
         if (splits < 2 * slots) {
             splits = bytes / (2 * slots) >= PREFERRED_MIN_BYTES
                     ? 2 * slots
@@ -66,15 +72,20 @@ public final class SplitSizing {
         return Math.min(MAX_TASKS, divideUp(tasks, slots) * slots);
     }
 
-    /** Built-in aggregates and map-only steps do not buffer their records, so they use larger splits and fewer tasks. */
-    private static long usualBytes(PhysicalStep plan) {
+    /**
+     * Built-in aggregates and map-only steps do not buffer their records, so they use larger splits and fewer tasks. An aggregate
+     * shuffles each key once for each task, so its splits grow further as long as each slot still gets several.
+     */
+    private static long usualBytes(PhysicalStep plan, long bytesPerSlot) {
         Optional<Shuffle> shuffle = plan.isMapOnly() && plan.sink() instanceof StepSink.ShuffleOutput sorted
                 ? Optional.of(sorted.shuffle())
                 : plan.shuffle();
-        boolean keepsNoPairs = shuffle.isEmpty()
-                || ((Object) shuffle.get().spec().valueType() instanceof Aggregation aggregation
-                        && aggregation.isExact());
-        return keepsNoPairs ? TASK_BYTES : SORTED_TASK_BYTES;
+        if (shuffle.isEmpty()) {
+            return TASK_BYTES;
+        }
+        return (Object) shuffle.get().spec().valueType() instanceof Aggregation aggregation && aggregation.isExact()
+                ? Math.max(TASK_BYTES, Math.min(AGGREGATED_TASK_BYTES, bytesPerSlot / AGGREGATED_WAVES))
+                : SORTED_TASK_BYTES;
     }
 
     private static long divideUp(long a, long b) {

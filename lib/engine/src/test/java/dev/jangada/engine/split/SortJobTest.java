@@ -254,7 +254,8 @@ class SortJobTest {
                         .writeText(),
                 Arguments.none());
         PhysicalStep copy = PhysicalStep.of(job -> job.read(Text.utf8()).writeText(), Arguments.none());
-        assertThat(splits(count, 10L << 30, 4)).isEqualTo(80);
+        assertThat(splits(count, 10L << 30, 4)).isEqualTo(20);
+        assertThat(splits(count, 4L << 30, 4)).isEqualTo(16);
         assertThat(splits(copy, 10L << 30, 4)).isEqualTo(80);
         assertThat(splits(count, 300L << 20, 4)).isEqualTo(8);
     }

@@ -14,9 +14,9 @@ import dev.jangada.planner.check.CheckedMerge;
 import dev.jangada.planner.transform.Erasure;
 import dev.jangada.planner.transform.LazyType;
 import dev.jangada.planner.transform.Pair;
+import dev.jangada.planner.types.FixedLengths;
 import dev.jangada.planner.types.Signatures;
 import java.math.BigDecimal;
-import java.time.LocalDate;
 import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
@@ -46,9 +46,6 @@ public record AggregateColumn(
 
     private static final Set<Class<?>> WHOLE = Set.of(Long.class, Integer.class, Short.class, Byte.class);
     private static final Set<Class<?>> FLOATING = Set.of(Double.class, Float.class);
-
-    /** Common classes that are encoded in eight bytes, both as keys and as values. */
-    private static final Set<Class<?>> ONE_WORD = Set.of(Long.class, Integer.class, Double.class, LocalDate.class);
 
     /** The aggregate functions. */
     public enum Kind {
@@ -197,7 +194,7 @@ public record AggregateColumn(
             case SUM, AVERAGE -> sum();
             case FIRST -> new ObjectAccumulator.Extreme(type, 0);
             case MIN, MAX ->
-                ONE_WORD.contains(classOf(type))
+                FixedLengths.isOneWord(type)
                         ? new NumberAccumulator.WordExtreme(type, kind == Kind.MAX)
                         : new ObjectAccumulator.Extreme(type, kind == Kind.MAX ? 1 : -1);
         };

@@ -56,12 +56,14 @@ public final class Join {
             throw new JobDefinitionException("both sides of a join need the same key type, but the left side has "
                     + keys.name() + " and the right side has " + buildKeys.name() + ": convert the keys of one side");
         }
-        Type<Object> sides = Erasure.erase(Type.of(Boolean.class));
+
         this.spec = new ShuffleSpec(
-                new OrderedKeyType(keys, sides),
-                new ValueType(probe, build),
-                new Partitioning.ByHash(),
-                Optional.empty());
+                shuffleKeys(keys), new ValueType(probe, build), new Partitioning.ByHash(), Optional.empty());
+    }
+
+    /** Returns the type that adds the side to each key. */
+    public static OrderedKeyType shuffleKeys(Type<Object> keys) {
+        return new OrderedKeyType(keys, Erasure.erase(Type.of(Boolean.class)));
     }
 
     public Node group(Node probe, Node build, Reduction reduction) {

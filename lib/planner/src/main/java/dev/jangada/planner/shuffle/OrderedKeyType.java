@@ -4,6 +4,8 @@ import dev.jangada.api.internal.codec.EscapedBytes;
 import dev.jangada.api.text.ByteSink;
 import dev.jangada.api.type.Type;
 import dev.jangada.planner.transform.Pair;
+import dev.jangada.planner.types.FixedLengths;
+import java.util.Arrays;
 
 /**
  * The key type of a secondary sort. It encodes a {@link Pair} of grouping key and sort key, so that the shuffle sorts
@@ -12,10 +14,12 @@ import dev.jangada.planner.transform.Pair;
 public final class OrderedKeyType implements Type<Object> {
     private final Type<Object> keys;
     private final Type<Object> order;
+    private final int fixedLength;
 
     public OrderedKeyType(Type<Object> keys, Type<Object> order) {
         this.keys = keys;
         this.order = order;
+        this.fixedLength = FixedLengths.of(keys);
     }
 
     @Override
@@ -28,7 +32,9 @@ public final class OrderedKeyType implements Type<Object> {
         Pair pair = (Pair) value;
         int start = out.length();
         keys.encode(pair.key(), out);
-        EscapedBytes.escape(out, start);
+        if (fixedLength == FixedLengths.VARIABLE) {
+            EscapedBytes.escape(out, start);
+        }
         order.encode(pair.value(), out);
     }
 
@@ -37,15 +43,20 @@ public final class OrderedKeyType implements Type<Object> {
      * group.
      */
     public int groupLength(byte[] bytes, int offset, int length) {
-        int end = EscapedBytes.end(bytes, offset, offset + length);
+        int end = fixedLength == FixedLengths.VARIABLE
+                ? EscapedBytes.end(bytes, offset, offset + length)
+                : offset + fixedLength;
         if (end < 0) {
             throw new IllegalArgumentException("the encoded key is truncated");
         }
         return end - offset;
     }
 
-    private byte[] key(byte[] bytes, int offset, int length) {
-        return EscapedBytes.unescape(bytes, offset, offset + groupLength(bytes, offset, length));
+    /** Returns a copy of the grouping key in its own encoding. */
+    public byte[] key(byte[] bytes, int offset, int length) {
+        return fixedLength == FixedLengths.VARIABLE
+                ? EscapedBytes.unescape(bytes, offset, offset + groupLength(bytes, offset, length))
+                : Arrays.copyOfRange(bytes, offset, offset + fixedLength);
     }
 
     @Override

@@ -3,6 +3,7 @@ package dev.jangada.planner.shuffle;
 import dev.jangada.api.Order;
 import dev.jangada.api.error.JobDefinitionException;
 import dev.jangada.api.function.MapFunction;
+import dev.jangada.api.internal.KeyBytes;
 import dev.jangada.api.internal.codec.EscapedBytes;
 import dev.jangada.api.text.ByteSink;
 import dev.jangada.api.text.Utf8;
@@ -12,6 +13,7 @@ import dev.jangada.planner.transform.FunctionResults;
 import dev.jangada.planner.transform.LazyType;
 import dev.jangada.planner.transform.TaggedValue;
 import dev.jangada.planner.transform.TypeSignature;
+import dev.jangada.planner.types.FixedLengths;
 import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.function.BiConsumer;
@@ -33,6 +35,7 @@ public record SortOrder<T>(List<Key> keys) implements Order<T> {
             MapFunction<Object, Object> function,
             BiConsumer<Object, ByteSink> encoder,
             boolean isDescending,
+            boolean isEscaped,
             String type) {}
 
     /** Describes the types and directions of the keys. */
@@ -64,7 +67,12 @@ public record SortOrder<T>(List<Key> keys) implements Order<T> {
 
     private Order<T> with(MapFunction<?, ?> function, boolean isDescending) {
         Type<Object> type = LazyType.resultOf(function).sorted().type();
-        Key key = new Key(Erasure.erase(function), type.asKey()::encode, isDescending, TypeSignature.of(type));
+        Key key = new Key(
+                Erasure.erase(function),
+                type.asKey()::encode,
+                isDescending,
+                FixedLengths.of(type) == FixedLengths.VARIABLE,
+                TypeSignature.of(type));
         return new SortOrder<>(Stream.concat(keys.stream(), Stream.of(key)).toList());
     }
 
@@ -78,7 +86,9 @@ public record SortOrder<T>(List<Key> keys) implements Order<T> {
                             FunctionResults.requireNonNull(
                                     "order", key.function().map(record)),
                             tag);
-            EscapedBytes.escape(tag, start);
+            if (key.isEscaped()) {
+                EscapedBytes.escape(tag, start);
+            }
             if (key.isDescending()) {
                 invert(tag.bytes(), start, tag.length());
             }
@@ -87,7 +97,11 @@ public record SortOrder<T>(List<Key> keys) implements Order<T> {
     }
 
     private static void invert(byte[] bytes, int from, int to) {
-        for (int i = from; i < to; i++) {
+        int i = from;
+        for (; i + Long.BYTES <= to; i += Long.BYTES) {
+            KeyBytes.putWord(bytes, i, ~KeyBytes.fullWord(bytes, i));
+        }
+        for (; i < to; i++) {
             bytes[i] = (byte) ~bytes[i];
         }
     }
