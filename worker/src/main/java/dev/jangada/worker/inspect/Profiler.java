@@ -8,6 +8,8 @@ import dev.jangada.protocol.v1.JobDescription;
 import dev.jangada.protocol.v1.Profile;
 import dev.jangada.protocol.v1.TaskStage;
 import java.lang.management.ManagementFactory;
+import java.lang.management.ThreadMXBean;
+import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -26,20 +28,20 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>It reads the stack of each attempt's thread 20 times a second. That costs almost nothing and also sees waiting
  * threads, but the JVM can stop a running thread only at certain points. Java Flight Recorder has no such bias, but takes a
- * second of CPU time to start. It is therefore started once a job has used a minute of task time here, or if the job asks
+ * second of CPU time to start. It is therefore started once a job has used a minute of CPU time here, or if the job asks
  * for it. Its samples then replace those of running code. See decision 123.
  */
 public final class Profiler implements AutoCloseable {
     /** Whether this JVM stops all threads to read the stack of one. */
     public static final boolean STOPS_ALL_THREADS = Runtime.version().feature() < 21;
 
+    private static final ThreadMXBean THREADS = ManagementFactory.getThreadMXBean();
     private static final long PERIOD_MILLIS = 50;
     /** If a sample has stopped all threads for this long, samples become rare. */
     private static final long LONG_WAIT_MILLIS = 500;
 
     private static final long MAX_PERIOD_MILLIS = 60_000;
     private static final long REPORT_INTERVAL_MILLIS = 2_000;
-    private static final long RECORDER_AFTER_MILLIS = 60_000;
     private static final long RECORDER_IDLE_MILLIS = 10_000;
 
     /** How long a sample of running code waits for the recorder to replace it. */
@@ -51,10 +53,11 @@ public final class Profiler implements AutoCloseable {
     private static final int MAX_JOBS = 64;
 
     private final Consumer<AttemptProfile> reports;
+    private final long recorderAfterNanos;
     private final Map<Long, Watch> watches = new ConcurrentHashMap<>();
 
-    /** The sampled time of recent jobs. Owned by the sampling thread, like {@link #recording}. */
-    private final Map<String, Long> taskMillis = new LinkedHashMap<>();
+    /** The CPU time of recent jobs. Owned by the sampling thread, like {@link #recording}. */
+    private final Map<String, Long> cpuNanos = new LinkedHashMap<>();
 
     private @Nullable FlightRecording recording;
     private long recorderWantedMillis;
@@ -66,7 +69,12 @@ public final class Profiler implements AutoCloseable {
 
     /** Creates a profiler that passes the samples of each attempt to {@code reports}, before the attempt's watch closes. */
     public Profiler(Consumer<AttemptProfile> reports) {
+        this(reports, Duration.ofMinutes(1));
+    }
+
+    Profiler(Consumer<AttemptProfile> reports, Duration recorderAfter) {
         this.reports = reports;
+        this.recorderAfterNanos = recorderAfter.toNanos();
     }
 
     /** Deletes the files of Java Flight Recorder, just before the JVM is halted. */
@@ -128,7 +136,7 @@ public final class Profiler implements AutoCloseable {
             if (!stacks.get(i).frames().isEmpty()) {
                 long millis = Math.min(interval, Math.max(2 * PERIOD_MILLIS, now + waited - watch.beganMillis));
                 watch.add(stacks.get(i), now, millis, recording != null);
-                noteTaskTime(watch, now, millis);
+                noteCpuTime(watch, now);
             }
         }
         if (now - recorderWantedMillis > RECORDER_IDLE_MILLIS) {
@@ -148,19 +156,23 @@ public final class Profiler implements AutoCloseable {
                     .toList();
         }
         long[] ids = of.stream().mapToLong(watch -> watch.threadId).toArray(); // One safepoint serves all.
-        return Arrays.stream(ManagementFactory.getThreadMXBean().getThreadInfo(ids, MAX_STACK_DEPTH))
+        return Arrays.stream(THREADS.getThreadInfo(ids, MAX_STACK_DEPTH))
                 .map(thread -> thread == null
                         ? new Stack(Thread.State.TERMINATED, List.of())
                         : new Stack(thread.getThreadState(), List.of(thread.getStackTrace())))
                 .toList();
     }
 
-    private void noteTaskTime(Watch watch, long now, long millis) {
-        if (taskMillis.merge(watch.job, millis, Long::sum) >= RECORDER_AFTER_MILLIS || watch.asksForRecorder) {
+    /** Elapsed time would start the recorder for a short job on a busy machine, or for a job that only waits. */
+    private void noteCpuTime(Watch watch, long now) {
+        long before = watch.cpuNanos;
+        watch.cpuNanos = Math.max(before, THREADS.getThreadCpuTime(watch.threadId));
+        if (cpuNanos.merge(watch.job, watch.cpuNanos - before, Long::sum) >= recorderAfterNanos
+                || watch.asksForRecorder) {
             recorderWantedMillis = now;
         }
-        if (taskMillis.size() > MAX_JOBS) {
-            taskMillis.remove(taskMillis.keySet().iterator().next());
+        if (cpuNanos.size() > MAX_JOBS) {
+            cpuNanos.remove(cpuNanos.keySet().iterator().next());
         }
     }
 
@@ -203,6 +215,7 @@ public final class Profiler implements AutoCloseable {
         @SuppressWarnings("deprecation") // Java 17 has no threadId().
         private final long threadId = thread.getId();
 
+        private long cpuNanos = THREADS.getThreadCpuTime(threadId); // Owned by the sampling thread.
         private final long beganMillis = System.currentTimeMillis();
         private final AttemptRef attempt;
         private final String job;

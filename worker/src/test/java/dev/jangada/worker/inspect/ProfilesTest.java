@@ -10,7 +10,11 @@ import dev.jangada.protocol.v1.ProfileFrame;
 import dev.jangada.protocol.v1.ProfileQuery;
 import dev.jangada.protocol.v1.TaskStage;
 import dev.jangada.testsupport.Timeouts;
+import java.math.BigInteger;
+import java.time.Duration;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import jdk.jfr.FlightRecorder;
 import org.junit.jupiter.api.Test;
 
 class ProfilesTest {
@@ -49,6 +53,27 @@ class ProfilesTest {
         }
         assertThat(frames("one", 0)).anyMatch(name -> name.contains("runningAttemptReportsWhereItWaits"));
         assertThat(frames("another", 0)).isEmpty();
+    }
+
+    private static boolean isRecording() {
+        return FlightRecorder.isInitialized()
+                && !FlightRecorder.getFlightRecorder().getRecordings().isEmpty();
+    }
+
+    @Test
+    void recorderStartsBecauseOfCpuTimeAndNotElapsedTime() {
+        CompletableFuture<AttemptProfile> report = new CompletableFuture<>();
+        try (Profiler profiler = new Profiler(report::complete, Duration.ofMillis(500))) {
+            Profiler.Watch watch = profiler.watch(job, attempt);
+            // The first report comes after two seconds.
+            assertThat(report).succeedsWithin(Timeouts.MEDIUM);
+            assertThat(isRecording()).isFalse();
+            await().pollInSameThread().atMost(Timeouts.MEDIUM).until(() -> {
+                assertThat(BigInteger.ONE.shiftLeft(512).nextProbablePrime()).isPositive();
+                return isRecording();
+            });
+            watch.close();
+        }
     }
 
     @Test
