@@ -58,7 +58,7 @@ final class ArchiveTraining {
                 && (client.isEmpty()
                         || succeeds(client, text, directory.resolve("apart").toString(), masters))
                 && commands.succeeds("run", "wordcount", text, "--output=" + directory.resolve("here"))
-                && commands.runsQuery(directory.resolve("here-query"));
+                && commands.runsTablePrograms(directory.resolve("tables"));
     }
 
     private static boolean succeeds(List<String> program, String... words) throws IOException, InterruptedException {

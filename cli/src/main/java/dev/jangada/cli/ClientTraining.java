@@ -7,6 +7,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
@@ -37,7 +38,9 @@ final class ClientTraining {
         LogProfile.chooseFor();
         haltAfter(() -> {
             ConnectionWarmUp.begin(new String[] {"run", arguments[2]});
-            return new ClientTraining().runCommands(arguments[0], Path.of(arguments[1]), arguments[2]);
+            ClientTraining commands = new ClientTraining();
+            return commands.runCommands(arguments[0], Path.of(arguments[1]), arguments[2])
+                    && commands.runsTablePrograms(Path.of(arguments[1] + "-tables"), arguments[2]);
         });
     }
 
@@ -53,32 +56,32 @@ final class ClientTraining {
         }
     }
 
-    /** Runs two jobs and two list commands on the cluster. Returns true if all succeeded. */
-    boolean runCommands(String text, Path output, String masters) throws IOException {
+    /** Runs a job and two list commands on the cluster. Returns true if all succeeded. */
+    boolean runCommands(String text, Path output, String masters) {
         return succeeds("run", "wordcount", text, "--output=" + output, masters)
-                && runsQuery(output.resolveSibling(output.getFileName() + "-query"), masters)
                 && succeeds("jobs", "list", masters)
                 && succeeds("masters", "list", masters);
     }
 
-    /** Runs a job of several steps that reads CSV files, joins, aggregates and sorts. */
-    boolean runsQuery(Path directory, String... options) throws IOException {
-        Path tables = Files.createDirectories(directory.resolve("tables"));
-        Files.writeString(tables.resolve("customer.csv"), "c_custkey,c_mktsegment\n1,BUILDING\n");
-        Files.writeString(
-                tables.resolve("orders.csv"), "o_orderkey,o_custkey,o_orderdate,o_shippriority\n1,1,1995-01-01,0\n");
+    /** Runs the programs of {@link TrainingJob} from a jar, as a user would. Each reads the output of the one before. */
+    boolean runsTablePrograms(Path directory, String... options) throws IOException {
         // From a few thousand records on, the engine generates code for their class.
-        Files.writeString(
-                tables.resolve("lineitem.csv"),
-                "l_orderkey,l_shipdate,l_extendedprice,l_discount\n" + "1,1996-01-01,9.50,0.10\n".repeat(5_000));
-        Stream<String> words = Stream.of(
-                "run",
-                "tpch",
-                tables.toString(),
-                "--arg=query=3",
-                "--reduce-tasks=2",
-                "--output=" + directory.resolve("out"));
-        return succeeds(Stream.concat(words, Stream.of(options)).toArray(String[]::new));
+        StringBuilder rows = new StringBuilder("id,shop,units,score,day\n");
+        for (int id = 0; id < 5_000; id++) {
+            rows.append(id).append(",shop").append(id % 9).append(",1,0.5,1996-01-01\n");
+        }
+        Path input = Files.writeString(Files.createDirectories(directory).resolve("sales.csv"), rows);
+        String jar = "--jar=" + System.getProperty("java.class.path"); // The launcher names only the jar of this class.
+        for (String format : List.of("csv", "json", "parquet")) {
+            Path output = directory.resolve("from-" + format);
+            Stream<String> words = Stream.of(
+                    "run", jar, TrainingJob.class.getName(), "" + input, "--arg=from=" + format, "--output=" + output);
+            if (!succeeds(Stream.concat(words, Stream.of(options)).toArray(String[]::new))) {
+                return false;
+            }
+            input = output;
+        }
+        return true;
     }
 
     boolean succeeds(String... words) {
