@@ -10,8 +10,8 @@ import java.io.IOException;
 import java.util.Arrays;
 
 /**
- * An open-addressing hash table that holds the {@link GroupStates state} of each key, without allocating objects. Keys of up
- * to 15 bytes are stored in the entry, so a lookup costs one cache miss. Longer keys are stored in an arena. Pairs are
+ * An open-addressing hash table that holds the {@link GroupStates state} of each key, without allocating objects. Short keys
+ * are stored in the entry, so a lookup costs one cache miss. They have up to 15 bytes, or up to 39 if the first key suggests that. Longer keys are stored in an arena. Pairs are
  * inserted in batches, so that their cache misses overlap. Owned by one thread.
  *
  * <p>With keys outside the entries, a pair took 20 ns instead of 10 ns (5 million words, 200,000 distinct). A cache of
@@ -22,13 +22,19 @@ import java.util.Arrays;
  * <li>The first 8 bytes of the key.
  * <li>For a short key, the next 7 bytes and then the length plus one. For a long key, some hash bits, the arena offset
  *   and {@link #LONG_KEY}. Zero marks a free entry.
+ * <li>Up to three longs with the further bytes of a short key, its <i>tail</i>.
  * <li>The state, in one or more longs.
  * </ol>
  */
 final class AggregationTable implements SortKeys {
 
-    /** The position of the state in an entry. */
-    private static final int STATE = 2;
+    /** The position of the tail in an entry. */
+    private static final int TAIL = 2;
+
+    private static final int MAX_TAIL = 3;
+
+    /** Later keys may be this much longer than the first, and still fit into an entry. */
+    private static final int SPARE_KEY_BYTES = 2;
 
     private static final int INLINE = 2 * Long.BYTES - 1;
     /** Marks a long key in the lowest byte of the second long. */
@@ -56,7 +62,10 @@ final class AggregationTable implements SortKeys {
     private static final long MIX_2 = 0xC2B2AE3D27D4EB4FL; // the second prime of xxHash64
 
     private final PartitionOrder order = new PartitionOrder();
-    private int entryLength = STATE + 1;
+    private int entryLength = TAIL + 1;
+    private int tailLength;
+    private int stateLength = 1;
+    private boolean hasFirstKey;
     private int batch = BATCH;
     private long budget;
 
@@ -72,6 +81,7 @@ final class AggregationTable implements SortKeys {
 
     private final long[] firsts = new long[BATCH];
     private final long[] seconds = new long[BATCH];
+    private final long[] tails = new long[BATCH * MAX_TAIL];
     private final int[] places = new int[BATCH];
     private final int[] displaced = new int[BATCH];
     private int waiting;
@@ -80,7 +90,7 @@ final class AggregationTable implements SortKeys {
 
     private final int[] starts = new int[BATCH];
     private final int[] ends = new int[BATCH];
-    private final byte[] inline = new byte[2 * Long.BYTES];
+    private final byte[] inline = new byte[(TAIL + MAX_TAIL) * Long.BYTES];
     private final ByteSink encoded = new ByteSink(64);
     /** Assigned so that the JIT compiler does not remove the prefetching loads. */
     @SuppressWarnings("UnusedVariable")
@@ -91,19 +101,34 @@ final class AggregationTable implements SortKeys {
      * full, because scanning a large, sparse table is slow.
      */
     void reset(GroupStates states, int partitions, long newBudget) {
-        boolean hasOtherEntries = entryLength != STATE + states.width();
-        entryLength = STATE + states.width();
+        stateLength = states.width();
         batch = states.batch();
         budget = Math.min(newBudget, 1 << 30);
+        hasFirstKey = false;
         order.reset(partitions);
-        if (hasOtherEntries || bytes(capacity()) > budget || Math.max(size, cleared) < capacity() >> 4) {
-            entries = new long[SMALLEST * entryLength];
-            mask = SMALLEST - 1;
-            arena = new byte[SMALLEST_ARENA];
-            partitionOf = new int[0];
-            order.shrink();
+        if (bytes(capacity()) > budget || Math.max(size, cleared) < capacity() >> 4) {
+            shrink();
         }
         clear();
+    }
+
+    private void shrink() {
+        entries = new long[SMALLEST * entryLength];
+        mask = SMALLEST - 1;
+        arena = new byte[SMALLEST_ARENA];
+        partitionOf = new int[0];
+        order.shrink();
+    }
+
+    /** Chooses the length of an entry, given the first key. */
+    private void layOut(int keyLength) {
+        hasFirstKey = true;
+        int words = Math.max(0, keyLength + SPARE_KEY_BYTES - INLINE + Long.BYTES - 1) / Long.BYTES;
+        tailLength = words <= MAX_TAIL ? words : 0;
+        if (entryLength != TAIL + tailLength + stateLength) {
+            entryLength = TAIL + tailLength + stateLength;
+            shrink();
+        }
     }
 
     private int capacity() {
@@ -141,8 +166,8 @@ final class AggregationTable implements SortKeys {
     /** Adds a key to the batch. Returns whether the batch has room for another key, and need not be {@link #flush flushed}. */
     boolean add(byte[] bytes, int offset, int length) {
         int row = waiting++;
-        if (length > INLINE) {
-            return addLongKey(row, bytes, offset, length);
+        if (length > INLINE || tailLength > 0 || !hasFirstKey) {
+            return addAnyKey(row, bytes, offset, length);
         }
         long second;
         if (offset + 2 * Long.BYTES <= bytes.length) {
@@ -154,6 +179,22 @@ final class AggregationTable implements SortKeys {
             second = KeyBytes.word(bytes, offset + Long.BYTES, length - Long.BYTES);
         }
         seconds[row] = second | (length + 1);
+        return waiting < batch;
+    }
+
+    private boolean addAnyKey(int row, byte[] bytes, int offset, int length) {
+        if (!hasFirstKey) {
+            layOut(length);
+        }
+        boolean isShort = length <= INLINE + tailLength * Long.BYTES;
+        for (int k = 0, at = INLINE; k < tailLength; k++, at += Long.BYTES) {
+            tails[row * MAX_TAIL + k] = isShort ? KeyBytes.word(bytes, offset + at, length - at) : 0;
+        }
+        if (!isShort) {
+            return addLongKey(row, bytes, offset, length);
+        }
+        firsts[row] = KeyBytes.word(bytes, offset, length);
+        seconds[row] = (KeyBytes.word(bytes, offset + Long.BYTES, length - Long.BYTES) & ~0xffL) | (length + 1);
         return waiting < batch;
     }
 
@@ -175,7 +216,7 @@ final class AggregationTable implements SortKeys {
     boolean flush(GroupStates states) throws Exception {
         findPlaces();
         findGroups();
-        states.update(entries, places, STATE, waiting);
+        states.update(entries, places, TAIL + tailLength, waiting);
         waiting = 0;
         if (longKeys.length() > 2 * MAX_BATCH_BYTES) {
             longKeys = new ByteSink(SMALLEST_ARENA); // Do not retain the memory of a huge key.
@@ -191,7 +232,7 @@ final class AggregationTable implements SortKeys {
     private void findPlaces() {
         int count = waiting;
         for (int i = 0; i < count; i++) {
-            places[i] = entryOf(hash(firsts[i], seconds[i]));
+            places[i] = entryOf(hash(withTail(firsts[i], tails, i * MAX_TAIL), seconds[i]));
         }
         long[] table = entries;
         long sum = 0;
@@ -210,7 +251,8 @@ final class AggregationTable implements SortKeys {
         int count = waiting;
         int left = 0;
         for (int i = 0; i < count; i++) {
-            long difference = (table[places[i]] ^ firsts[i]) | (table[places[i] + 1] ^ seconds[i]);
+            long difference =
+                    (table[places[i]] ^ firsts[i]) | (table[places[i] + 1] ^ seconds[i]) | tailDifference(places[i], i);
             displaced[left] = i;
             left += (int) ((difference | -difference) >>> (Long.SIZE - 1));
         }
@@ -232,17 +274,39 @@ final class AggregationTable implements SortKeys {
         long second = seconds[row];
         for (int entry = places[row]; ; entry = next(entry)) {
             long found = entries[entry + 1];
-            if (entries[entry] == first && (found == second || (isLong(second) && isLongKey(found, row)))) {
+            if (entries[entry] == first
+                    && ((found == second && tailDifference(entry, row) == 0)
+                            || (isLong(second) && isLongKey(found, row)))) {
                 return entry;
             } else if (found == 0) {
                 entries[entry] = first;
                 entries[entry + 1] = isLong(second)
                         ? second | (long) append(longKeys.bytes(), starts[row], ends[row] - starts[row]) << Byte.SIZE
                         : second;
+                for (int k = 0; k < tailLength; k++) {
+                    entries[entry + TAIL + k] = tails[row * MAX_TAIL + k];
+                }
                 size++;
                 return entry;
             }
         }
+    }
+
+    /** Returns 0 if an entry has the tail of a row. Like {@link #withTail}, it has no loop, which would be slow for 0 or 1 words. */
+    private long tailDifference(int entry, int row) {
+        int at = row * MAX_TAIL;
+        return tailLength == 0
+                ? 0
+                : (entries[entry + TAIL] ^ tails[at])
+                        | (tailLength < 2 ? 0 : entries[entry + TAIL + 1] ^ tails[at + 1])
+                        | (tailLength < 3 ? 0 : entries[entry + TAIL + 2] ^ tails[at + 2]);
+    }
+
+    /** Mixes a tail into the first word of its key. */
+    private long withTail(long first, long[] words, int at) {
+        long mixed = tailLength == 0 ? first : hash(first, words[at]);
+        mixed = tailLength < 2 ? mixed : hash(mixed, words[at + 1]);
+        return tailLength < 3 ? mixed : hash(mixed, words[at + 2]);
     }
 
     private boolean isLongKey(long second, int row) {
@@ -318,7 +382,7 @@ final class AggregationTable implements SortKeys {
         for (int from = 0; from < old.length; from += entryLength) {
             long second = old[from + 1];
             if (second != 0) {
-                int entry = entryOf(hash(old[from], withoutOffset(second)));
+                int entry = entryOf(hash(withTail(old[from], old, from + TAIL), withoutOffset(second)));
                 while (entries[entry + 1] != 0) {
                     entry = next(entry);
                 }
@@ -366,7 +430,7 @@ final class AggregationTable implements SortKeys {
     private boolean encode(int id, GroupStates states) throws TaskException {
         encoded.clear();
         try {
-            return states.write(entries, id * entryLength + STATE, encoded);
+            return states.write(entries, id * entryLength + TAIL + tailLength, encoded);
         } catch (Throwable e) {
             throw UserCodeException.of("the reduce function failed for a key", e);
         }
@@ -418,6 +482,9 @@ final class AggregationTable implements SortKeys {
         }
         KeyBytes.putWord(inline, 0, entries[entry]);
         KeyBytes.putWord(inline, Long.BYTES, entries[entry + 1]);
+        for (int k = 0; k < tailLength; k++) {
+            KeyBytes.putWord(inline, INLINE + k * Long.BYTES, entries[entry + TAIL + k]);
+        }
         return inline;
     }
 
@@ -434,7 +501,7 @@ final class AggregationTable implements SortKeys {
 
     /** Returns the first long of the state of a key. */
     long value(int id) {
-        return entries[id * entryLength + STATE];
+        return entries[id * entryLength + TAIL + tailLength];
     }
 
     @Override
@@ -448,26 +515,22 @@ final class AggregationTable implements SortKeys {
     long word(int id, int depth) {
         long second = entries[id * entryLength + 1];
         if (!isLong(second)) {
-            return sortWord(entries[id * entryLength], second, depth);
+            return depth + KeyBytes.SORT_BYTES <= INLINE
+                    ? sortWord(entries[id * entryLength], second, depth)
+                    : KeyBytes.sortWord(keyArray(id), depth, length(id) - depth);
         } else if (depth == 0) {
             return (entries[id * entryLength] & ~0xffL) | Long.BYTES;
         }
         return KeyBytes.sortWord(arena, arenaOffset(second) + depth, arenaKeyLength(second) - depth);
     }
 
-    /** Returns the {@link KeyBytes#sortWord} of a short key that is stored in two longs. */
+    /** Returns the {@link KeyBytes#sortWord} at byte offset 0 or 7 of a short key, given its first two longs. */
     private static long sortWord(long first, long second, int depth) {
         int length = (int) (second & 0xff) - 1;
         if (length <= depth) {
             return 0;
         }
-        long eight = depth == 0 ? first : later(first, second & ~0xffL, depth);
+        long eight = depth == 0 ? first : (first << (depth * Byte.SIZE)) | (second >>> (Long.SIZE - depth * Byte.SIZE));
         return (eight & ~0xffL) | Math.min(length - depth, Long.BYTES);
-    }
-
-    /** Returns 8 bytes of the two words, starting at byte offset 7 or 14. */
-    private static long later(long first, long second, int depth) {
-        int bits = depth * Byte.SIZE;
-        return depth < Long.BYTES ? (first << bits) | (second >>> (Long.SIZE - bits)) : second << (bits - Long.SIZE);
     }
 }

@@ -15,6 +15,8 @@ import java.util.Random;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class AggregationTableTest {
     private final GroupStates sums = Aggregation.ofValues(AggregateColumn.Kind.SUM, Erasure.erase(Type.LONG))
@@ -27,9 +29,9 @@ class AggregationTableTest {
 
     /** Returns keys that differ only in length, in a trailing zero, or beyond the inline bytes of an entry. */
     private static byte[] key(Random random) {
-        byte[] key = new byte[random.nextInt(random.nextInt(8) == 0 ? 40 : 18)];
+        byte[] key = new byte[random.nextInt(random.nextInt(3) == 0 ? 48 : 18)];
         for (int i = 0; i < key.length; i++) {
-            key[i] = (byte) (random.nextInt(3) - 1);
+            key[i] = (byte) (i < key.length - 3 && random.nextInt(20) > 0 ? 0 : random.nextInt(3) - 1);
         }
         return key;
     }
@@ -71,11 +73,13 @@ class AggregationTableTest {
         }
     }
 
-    @Test
-    void keysAreSortedByTheirBytes() throws Exception {
+    @ParameterizedTest
+    @ValueSource(ints = {1, 16, 24, 32, 64})
+    void keysAreSortedByTheirBytes(int firstLength) throws Exception {
         Random random = new Random(5);
         AggregationTable table = new AggregationTable();
         table.reset(sums, 1, 1 << 20);
+        add(table, new byte[firstLength], firstLength, 1);
         for (int i = 0; i < 500; i++) {
             byte[] key = key(random);
             add(table, key, key.length, 1);
