@@ -1,6 +1,7 @@
 package dev.jangada.api.type;
 
 import dev.jangada.api.internal.codec.ExactAccumulator;
+import dev.jangada.api.internal.text.ShortestDigits;
 import java.util.Arrays;
 
 /**
@@ -121,6 +122,6 @@ public final class ExactSum implements Comparable<ExactSum> {
     /** Formats the rounded {@link #value()} as {@link Double#toString(double)} does. */
     @Override
     public String toString() {
-        return Double.toString(value());
+        return ShortestDigits.of(value());
     }
 }
