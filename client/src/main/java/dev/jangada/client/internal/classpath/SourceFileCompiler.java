@@ -80,6 +80,7 @@ public final class SourceFileCompiler {
         try (StandardJavaFileManager files = compiler.getStandardFileManager(null, null, null)) {
             List<String> options = List.of(
                     "-proc:none",
+                    "-g",
                     "-nowarn",
                     "-Xdiags:verbose",
                     "-d",

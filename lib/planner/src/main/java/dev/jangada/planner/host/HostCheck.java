@@ -6,14 +6,18 @@ import dev.jangada.planner.host.ReachableCode.Site;
 import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.objectweb.asm.Type;
+import org.objectweb.asm.tree.AbstractInsnNode;
 import org.objectweb.asm.tree.LdcInsnNode;
 import org.objectweb.asm.tree.MethodInsnNode;
+import org.objectweb.asm.tree.TypeInsnNode;
 
 /**
  * Checks that the code of a job sees the same things in the submitter's JVM and on every worker. The result comes from
@@ -35,6 +39,8 @@ public final class HostCheck {
             Pattern.compile(GENERATOR + "\\.(<init>\\(\\)|current|getDefault|getInstance|of\\()");
 
     private static final Pattern TEMPORARY_FILE = Pattern.compile("[^(]*\\.createTemp(File|Directory)");
+    private static final Pattern BUILDS_PATH = Pattern.compile("java/(nio/file/Paths?|io/File)\\.");
+    private static final Pattern OPENS_BY_NAME = Pattern.compile("java/io/\\w+\\.<init>\\(Ljava/lang/String;");
 
     /** Something that differs between hosts, with the methods that read it. */
     private enum Source {
@@ -95,35 +101,52 @@ public final class HostCheck {
 
     private final Charset charset;
     private final OwnClasses classes;
+    private final Operands operands = new Operands();
     private final Set<Site> code;
 
-    private HostCheck(Class<?> definition, OwnClasses classes, Charset charset) {
+    private HostCheck(Class<?> definition, Charset charset) {
         this.charset = charset;
-        this.classes = classes;
-        this.code = ReachableCode.of(classes, Type.getInternalName(definition));
+        // The name of a lambda's class is that of the class with its code, followed by a suffix.
+        String name = Type.getInternalName(definition).replaceFirst("\\$\\$Lambda.*", "");
+        this.classes = new OwnClasses(definition.getClassLoader(), name);
+        this.code = definition.isHidden()
+                ? classes.methods(name).flatMap(ReachableCode::of).collect(Collectors.toCollection(LinkedHashSet::new))
+                : ReachableCode.of(classes, name);
     }
 
     /**
-     * Checks a job's class. A lambda, or a class without a constructor for the workers, runs only in this JVM and passes.
+     * Checks a job's class. A lambda, or a class without a constructor for the workers, runs only in this JVM and may read
+     * its host.
      *
-     * @throws JobDefinitionException if the job reads something that differs between hosts
+     * @throws JobDefinitionException if the job reads something that differs between hosts, or compares a {@code Utf8}
+     *     with a {@code String}
      */
     public static void check(Class<?> definition) {
         check(definition, Charset.defaultCharset());
     }
 
     static void check(Class<?> definition, Charset charset) {
-        OwnClasses classes = new OwnClasses(definition);
+        HostCheck check = new HostCheck(definition, charset);
+        Optional<Site> mixed = check.code.stream()
+                .filter(new TextComparisons(check.classes, check.operands)::isMixed)
+                .findFirst();
+        if (mixed.isPresent()) {
+            throw new JobDefinitionException(mixed.get().line()
+                    + " compares a Utf8 with a String, which it never equals: use contentEquals(...) or toString(), or"
+                    + " give the collection and the key one type");
+        }
         if (definition.isHidden()
                 || Stream.of(definition.getDeclaredConstructors()).noneMatch(each -> each.getParameterCount() == 0)) {
             return;
         }
-        HostCheck check = new HostCheck(definition, classes, charset);
+        StaticFields fields = new StaticFields(check.classes, check.operands, check.code);
         Optional<String> problem = check.code.stream()
                 .flatMap(check::problems)
                 .findFirst()
-                .or(() -> new StaticFields(check.classes, check.code)
-                        .setElsewhere(program(definition))
+                .or(() -> fields.drawnFrom(Source.DRAW.methods)
+                        .map(field -> field
+                                + ", so that each call of define gets other numbers: create the generator in define"))
+                .or(() -> fields.setElsewhere(program(definition))
                         .map(field ->
                                 field + ". Workers do not run main, so they would not see its value: " + ARGUMENT));
         if (problem.isPresent()) {
@@ -155,7 +178,7 @@ public final class HostCheck {
                         site.phase() != Phase.EXEMPT && classes.type(call.owner).isEmpty())
                 .stream()
                 .flatMap(call -> Stream.of(Source.values())
-                        .filter(source -> calls(site, source.methods) && differs(source, site))
+                        .filter(source -> site.calls(source.methods) && differs(source, site))
                         .map(source -> site.line() + " calls " + name(call) + " and so reads " + source.what + ": "
                                 + source.remedy));
     }
@@ -168,23 +191,32 @@ public final class HostCheck {
                 !(site.instruction().getPrevious() instanceof LdcInsnNode key && HARMLESS_PROPERTIES.contains(key.cst));
             case LOCAL_FILE ->
                 code.stream()
-                        .noneMatch(other ->
-                                other.method().owner() == site.method().owner() && calls(other, TEMPORARY_FILE));
+                                .noneMatch(other ->
+                                        other.method().owner() == site.method().owner() && other.calls(TEMPORARY_FILE))
+                        || operands.of(site).anyMatch(path -> isConstantPath(path, 0))
+                        || (site.calls(OPENS_BY_NAME)
+                                && operands.of(site, 1).anyMatch(name -> name.instruction() instanceof LdcInsnNode));
             case CHARSET -> !charset.equals(StandardCharsets.UTF_8);
             case CLOCK, RANDOM, MACHINE -> isSetup(site);
-            case DRAW -> isSetup(site) && code.stream().anyMatch(other -> isSetup(other) && calls(other, UNSEEDED));
+            case DRAW -> isSetup(site) && code.stream().anyMatch(other -> isSetup(other) && other.calls(UNSEEDED));
         };
     }
 
-    private static boolean isSetup(Site site) {
-        return ReachableCode.phaseOfCallee(site) == Phase.SETUP;
+    /** A path that starts with a constant is not that of a temporary file. */
+    private boolean isConstantPath(Site path, int depth) {
+        AbstractInsnNode start = path.instruction();
+        if (start instanceof TypeInsnNode created && created.desc.equals("java/io/File")) {
+            return created.getNext().getNext() instanceof LdcInsnNode;
+        }
+        return depth < StaticFields.MAX_DEPTH
+                && path.calls(BUILDS_PATH)
+                && operands.of(path, 0)
+                        .anyMatch(first ->
+                                first.instruction() instanceof LdcInsnNode || isConstantPath(first, depth + 1));
     }
 
-    private static boolean calls(Site site, Pattern methods) {
-        return site.callee()
-                .filter(call -> methods.matcher(call.owner + "." + call.name + call.desc)
-                        .lookingAt())
-                .isPresent();
+    private static boolean isSetup(Site site) {
+        return ReachableCode.phaseOfCallee(site).isOutsideFunctions();
     }
 
     private static String name(MethodInsnNode call) {

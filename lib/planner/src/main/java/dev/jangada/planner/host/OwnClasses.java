@@ -48,9 +48,9 @@ final class OwnClasses {
     /** A field with the class that declares it. */
     record Field(ClassNode owner, FieldNode node) {}
 
-    OwnClasses(Class<?> definition) {
-        this.loader = definition.getClassLoader();
-        this.job = Type.getInternalName(definition);
+    OwnClasses(ClassLoader loader, String job) {
+        this.loader = loader;
+        this.job = job;
     }
 
     /** Returns the class with an internal name, or empty if it is not one of the job's own. */

@@ -35,11 +35,17 @@ final class ReachableCode {
 
     /** When an instruction runs. */
     enum Phase {
-        /** In {@code define}, in the job's constructor or in a static initializer. */
+        /** In {@code define} or in the job's constructor, which may run several times in one JVM. */
         SETUP,
+        /** In a static initializer. */
+        INITIALIZER,
         FUNCTION,
         /** In code that is marked as host-dependent, or that computes a constant which the job does not use. */
-        EXEMPT
+        EXEMPT;
+
+        boolean isOutsideFunctions() {
+            return this == SETUP || this == INITIALIZER;
+        }
     }
 
     /** An instruction that can run in a phase. */
@@ -217,12 +223,12 @@ final class ReachableCode {
         }
         for (Site lambda : lambdas) {
             InvokeDynamicInsnNode creation = (InvokeDynamicInsnNode) lambda.instruction();
-            if (lambda.phase() == Phase.SETUP
-                    && call.phase == Phase.SETUP
+            if (lambda.phase().isOutsideFunctions()
+                    && call.phase.isOutsideFunctions()
                     && creation.name.equals(call.name)
                     && creation.desc.endsWith(")L" + call.owner + ";")
-                    && visits.add(new Visit(lambda, Phase.SETUP))) {
-                add(new Site(lambda.method(), lambda.callee().orElseThrow(), Phase.SETUP));
+                    && visits.add(new Visit(lambda, call.phase))) {
+                add(new Site(lambda.method(), lambda.callee().orElseThrow(), call.phase));
             }
         }
     }
@@ -268,7 +274,7 @@ final class ReachableCode {
                                     .map(field -> field.node().invisibleAnnotations)
                                     .orElse(null));
                     parts.add(part.stream()
-                            .map(member -> new Site(initializer, member, isExempt ? Phase.EXEMPT : Phase.SETUP))
+                            .map(member -> new Site(initializer, member, isExempt ? Phase.EXEMPT : Phase.INITIALIZER))
                             .toList());
                     part.clear();
                 }

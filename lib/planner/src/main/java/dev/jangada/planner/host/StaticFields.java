@@ -1,11 +1,12 @@
 package dev.jangada.planner.host;
 
+import dev.jangada.planner.host.Operands.Parameter;
 import dev.jangada.planner.host.OwnClasses.Field;
 import dev.jangada.planner.host.OwnClasses.Method;
 import dev.jangada.planner.host.ReachableCode.Phase;
 import dev.jangada.planner.host.ReachableCode.Site;
 import java.util.ArrayDeque;
-import java.util.Arrays;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -14,21 +15,18 @@ import java.util.Optional;
 import java.util.Queue;
 import java.util.Set;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.objectweb.asm.Opcodes;
-import org.objectweb.asm.Type;
 import org.objectweb.asm.tree.AbstractInsnNode;
 import org.objectweb.asm.tree.FieldInsnNode;
 import org.objectweb.asm.tree.MethodInsnNode;
-import org.objectweb.asm.tree.MethodNode;
-import org.objectweb.asm.tree.analysis.Analyzer;
-import org.objectweb.asm.tree.analysis.AnalyzerException;
-import org.objectweb.asm.tree.analysis.Frame;
-import org.objectweb.asm.tree.analysis.SourceInterpreter;
-import org.objectweb.asm.tree.analysis.SourceValue;
 
-/** Finds a static field that a job reads, and that gets its value from code that no worker runs. Not thread-safe. */
+/** Finds a static field that a job reads, and whose value depends on what has run in the JVM before. Not thread-safe. */
 final class StaticFields {
+    /** Bounds the calls, fields and elements through which an object is followed. */
+    static final int MAX_DEPTH = 8;
+
     /** Bounds the time for a job in a large application. The classes nearest to the submission come first. */
     private static final int MAX_CLASSES = 300;
 
@@ -36,17 +34,28 @@ final class StaticFields {
     private static final Pattern MODIFIES = Pattern.compile("java/(util/(?!logging/)[\\w/$]+|lang/StringBu\\w+)\\."
             + "(add|put|set|remove|clear|load|append|offer|push|merge|compute|retain|fill|increment|getAnd).*");
 
+    /** The methods of the JDK that return a part or a view of their receiver. */
+    private static final Pattern RETURNS_PART = Pattern.compile("java/util/[\\w/]+\\.(get|values|keySet)\\(");
+
+    private static final Pattern SEEDS = Pattern.compile("java/[\\w/]+\\.setSeed");
+
     private final OwnClasses classes;
+    private final Operands operands;
+    /** The instructions that {@code define} and the job's constructor run. */
+    private final List<Site> setup;
     /** The first read of each field. */
     private final Map<Field, Site> reads = new LinkedHashMap<>();
 
     private final Set<Field> assigned = new HashSet<>();
-    private final Set<MethodNode> reachable = new HashSet<>();
+    private final Set<Method> reachable = new HashSet<>();
+    private final Map<Method, List<Site>> effects = new HashMap<>();
 
-    StaticFields(OwnClasses classes, Set<Site> code) {
+    StaticFields(OwnClasses classes, Operands operands, Set<Site> code) {
         this.classes = classes;
+        this.operands = operands;
+        this.setup = code.stream().filter(site -> site.phase() == Phase.SETUP).toList();
         for (Site site : code) {
-            reachable.add(site.method().node());
+            reachable.add(site.method());
             accessed(site.instruction(), Opcodes.PUTSTATIC).ifPresent(assigned::add);
             accessed(site.instruction(), Opcodes.GETSTATIC)
                     .filter(field -> site.phase() != Phase.EXEMPT)
@@ -61,8 +70,40 @@ final class StaticFields {
                 : Optional.empty();
     }
 
+    /** Describes the first generator in a static field from which {@code define} draws without seeding it. */
+    Optional<String> drawnFrom(Pattern draws) {
+        Set<Field> seeded = Stream.concat(receivers(SEEDS), assignedInSetup()).collect(Collectors.toSet());
+        return receivers(draws)
+                .filter(field ->
+                        field.node().desc.contains("Random") && reads.containsKey(field) && !seeded.contains(field))
+                .findFirst()
+                .map(field -> describe(field, "from which define draws"));
+    }
+
+    private Stream<Field> assignedInSetup() {
+        return setup.stream().flatMap(site -> accessed(site.instruction(), Opcodes.PUTSTATIC).stream());
+    }
+
+    /** Returns the static fields whose objects {@code define} passes to certain methods, also through its helpers. */
+    private Stream<Field> receivers(Pattern methods) {
+        return setup.stream()
+                .filter(site -> site.calls(methods) && ReachableCode.phaseOfCallee(site) == Phase.SETUP)
+                .flatMap(operands::of)
+                .flatMap(source -> fieldsInSetup(source, 0));
+    }
+
+    private Stream<Field> fieldsInSetup(Site source, int depth) {
+        return roots(source, depth)
+                .flatMap(root -> root.instruction() instanceof Parameter parameter
+                        ? setup.stream()
+                                .filter(call -> callee(call).equals(Optional.of(root.method())))
+                                .flatMap(call -> operands.of(call, parameter.index))
+                                .flatMap(argument -> fieldsInSetup(argument, depth + 1))
+                        : field(root).stream());
+    }
+
     /**
-     * Describes the first such field.
+     * Describes the first field that gets its value from code that no worker runs.
      *
      * @param program the classes from which to search for assignments, by their internal names
      */
@@ -71,16 +112,24 @@ final class StaticFields {
         reads.keySet().forEach(field -> pending.add(field.owner().name));
         Set<String> seen = new HashSet<>();
         while (!pending.isEmpty() && seen.size() < MAX_CLASSES) {
-            List<Method> methods = classes.type(pending.remove()).filter(type -> seen.add(type.name)).stream()
-                    .flatMap(type -> type.methods.stream().map(node -> new Method(type, node)))
-                    .filter(method -> !reachable.contains(method.node()))
-                    .toList();
-            for (Method method : methods) {
-                for (AbstractInsnNode instruction : method.node().instructions) {
-                    Site site = new Site(method, instruction, Phase.SETUP);
+            String name = pending.remove();
+            if (classes.type(name).isEmpty() || !seen.add(name)) {
+                continue;
+            }
+            for (Method method : classes.methods(name)
+                    .filter(each -> !reachable.contains(each))
+                    .toList()) {
+                // This saves the analysis of nearly all methods.
+                boolean isSuspect = ReachableCode.of(method)
+                        .flatMap(site -> Stream.concat(
+                                Stream.of(site), callee(site).stream().flatMap(ReachableCode::of)))
+                        .anyMatch(site -> field(site).filter(reads::containsKey).isPresent());
+                for (Site site : ReachableCode.of(method).toList()) {
                     site.callee().ifPresent(callee -> pending.add(callee.owner));
-                    Optional<Field> field =
-                            modifiedBy(site).filter(reads::containsKey).findFirst();
+                    Optional<Field> field = (isSuspect ? modifiedBy(site, 0) : Stream.<Site>empty())
+                            .flatMap(root -> field(root).stream())
+                            .filter(reads::containsKey)
+                            .findFirst();
                     if (field.isPresent()) {
                         return Optional.of(describe(field.get(), "which " + site.line() + " sets outside the job"));
                     }
@@ -99,88 +148,96 @@ final class StaticFields {
                 + field.node().name + ", " + origin;
     }
 
-    /** Returns the static fields that an instruction assigns, or whose objects it modifies. */
-    private Stream<Field> modifiedBy(Site site) {
-        AbstractInsnNode instruction = site.instruction();
-        int opcode = instruction.getOpcode();
-        if (opcode == Opcodes.PUTFIELD) {
-            return operand(site, 2);
-        } else if (opcode >= Opcodes.IASTORE && opcode <= Opcodes.SASTORE) {
-            return operand(site, 3);
-        } else if (site.callee().filter(this::modifies).isEmpty()) {
-            return accessed(instruction, Opcodes.PUTSTATIC).stream();
-        } else if (instruction instanceof MethodInsnNode call) {
-            return operand(site, Type.getArgumentTypes(call.desc).length + (opcode == Opcodes.INVOKESTATIC ? 0 : 1));
+    /** Returns the assignments of static fields that an instruction makes, and the roots of the objects that it modifies. */
+    private Stream<Site> modifiedBy(Site site, int depth) {
+        int opcode = site.instruction().getOpcode();
+        if (opcode == Opcodes.PUTSTATIC) {
+            return Stream.of(site);
+        } else if (opcode == Opcodes.PUTFIELD
+                || (opcode >= Opcodes.IASTORE && opcode <= Opcodes.SASTORE)
+                || site.calls(MODIFIES)) {
+            return operands.of(site, 0).flatMap(source -> roots(source, 0));
         }
-        return operand(site, 1); // A method reference, such as WORDS::add.
+        return callee(site)
+                .filter(method -> depth < MAX_DEPTH && (!reachable.contains(method) || isSetter(site)))
+                .stream()
+                .flatMap(method -> effects(method, depth + 1).stream())
+                .flatMap(root -> inCaller(site, root, 0));
     }
 
-    private boolean modifies(MethodInsnNode call) {
-        return isModifierOfJdk(call)
-                || (call.getOpcode() != Opcodes.INVOKESTATIC
-                        && classes.method(call.owner, call.name, call.desc).stream()
-                                .filter(method -> !reachable.contains(method.node()))
-                                .flatMap(StaticFields::instructions)
-                                .anyMatch(each -> each.getOpcode() == Opcodes.PUTFIELD
-                                        || (each instanceof MethodInsnNode inner
-                                                && inner.owner.startsWith("java/util/")
-                                                && isModifierOfJdk(inner))));
+    /**
+     * A method that the job calls too may fill a cache, which gives the same results on a worker. A call is taken for
+     * that of a setter if it has arguments and its result is not used.
+     */
+    private static boolean isSetter(Site site) {
+        String descriptor = site.callee().orElseThrow().desc;
+        return !descriptor.startsWith("()")
+                && (descriptor.endsWith(")V") || site.instruction().getNext().getOpcode() == Opcodes.POP);
     }
 
-    private static boolean isModifierOfJdk(MethodInsnNode call) {
-        return MODIFIES.matcher(call.owner + "." + call.name).matches();
+    /** Of the static fields that a method of the job sets, only those count that store an argument, and that {@code define} does not assign. */
+    private List<Site> effects(Method method, int depth) {
+        if (effects.putIfAbsent(method, List.of()) == null) {
+            effects.put(
+                    method,
+                    ReachableCode.of(method)
+                            .flatMap(site -> modifiedBy(site, depth)
+                                    .filter(root -> !reachable.contains(method)
+                                            || root.instruction() instanceof Parameter
+                                            || (method.node().desc.endsWith(")V")
+                                                    && usesParameter(site, new HashSet<>())
+                                                    && assignedInSetup()
+                                                            .noneMatch(each ->
+                                                                    field(root).equals(Optional.of(each))))))
+                            .distinct()
+                            .toList());
+        }
+        return effects.getOrDefault(method, List.of());
     }
 
-    private static Stream<AbstractInsnNode> instructions(Method method) {
-        return Arrays.stream(method.node().instructions.toArray());
+    private boolean usesParameter(Site site, Set<Site> seen) {
+        return site.instruction() instanceof Parameter
+                || (seen.add(site) && operands.of(site).anyMatch(source -> usesParameter(source, seen)));
     }
 
-    /** Returns the static fields from which an operand comes. A depth of 1 is the top of the stack. */
-    private Stream<Field> operand(Site site, int depth) {
-        MethodNode method = site.method().node();
-        if (instructions(site.method()).flatMap(this::loadedBy).noneMatch(reads::containsKey)) {
-            return Stream.empty(); // This saves the analysis of nearly all methods.
+    /** Follows an object back through casts, fields, elements and getters, to a static field, a parameter or its creation. */
+    private Stream<Site> roots(Site source, int depth) {
+        int opcode = source.instruction().getOpcode();
+        if (depth >= MAX_DEPTH || opcode == Opcodes.ALOAD) {
+            return Stream.empty();
+        } else if (opcode == Opcodes.GETFIELD
+                || opcode == Opcodes.CHECKCAST
+                || opcode == Opcodes.AALOAD
+                || source.calls(RETURNS_PART)) {
+            return operands.of(source, 0).flatMap(whole -> roots(whole, depth + 1));
+        } else if (source.instruction() instanceof MethodInsnNode) {
+            return callee(source).stream()
+                    .flatMap(ReachableCode::of)
+                    .filter(each -> each.instruction().getOpcode() == Opcodes.ARETURN)
+                    .flatMap(operands::of)
+                    .flatMap(result -> roots(result, depth + 1))
+                    .distinct()
+                    .flatMap(root -> inCaller(source, root, depth + 1));
         }
-        try {
-            Frame<SourceValue> frame = new Analyzer<>(new Origins())
-                    .analyze(site.method().owner().name, method)[method.instructions.indexOf(site.instruction())];
-            return frame == null || depth < 1 || depth > frame.getStackSize()
-                    ? Stream.empty()
-                    : frame.getStack(frame.getStackSize() - depth).insns.stream()
-                            .flatMap(this::loadedBy);
-        } catch (AnalyzerException invalid) {
-            return Stream.empty(); // The JVM cannot run it either.
-        }
+        return Stream.of(source);
     }
 
-    /** Returns the static fields that an instruction reads, directly or through a method such as {@code getInstance}. */
-    private Stream<Field> loadedBy(AbstractInsnNode instruction) {
-        if (instruction instanceof MethodInsnNode call) {
-            return classes.method(call.owner, call.name, call.desc).stream()
-                    .flatMap(StaticFields::instructions)
-                    .filter(each -> each.getNext() != null && each.getNext().getOpcode() == Opcodes.ARETURN)
-                    .flatMap(each -> accessed(each, Opcodes.GETSTATIC).stream());
-        }
-        return accessed(instruction, Opcodes.GETSTATIC).stream();
+    /** Replaces a parameter of the called method with the roots of the argument. */
+    private Stream<Site> inCaller(Site call, Site root, int depth) {
+        return root.instruction() instanceof Parameter parameter
+                ? operands.of(call, parameter.index).flatMap(argument -> roots(argument, depth))
+                : Stream.of(root).filter(each -> field(each).isPresent());
     }
 
-    /** Follows an object through local variables and casts, and to the objects in its fields. */
-    private static final class Origins extends SourceInterpreter {
-        Origins() {
-            super(Opcodes.ASM9);
-        }
+    private Optional<Method> callee(Site site) {
+        return site.callee()
+                .filter(call -> !call.name.equals("<init>"))
+                .flatMap(call -> classes.method(call.owner, call.name, call.desc));
+    }
 
-        @Override
-        public SourceValue copyOperation(AbstractInsnNode instruction, SourceValue value) {
-            return value;
-        }
-
-        @Override
-        public SourceValue unaryOperation(AbstractInsnNode instruction, SourceValue value) {
-            SourceValue result = super.unaryOperation(instruction, value);
-            boolean isPart =
-                    instruction.getOpcode() == Opcodes.GETFIELD || instruction.getOpcode() == Opcodes.CHECKCAST;
-            return isPart ? new SourceValue(result.getSize(), value.insns) : result;
-        }
+    /** Returns the static field that an instruction reads or assigns. */
+    private Optional<Field> field(Site site) {
+        return accessed(site.instruction(), Opcodes.GETSTATIC)
+                .or(() -> accessed(site.instruction(), Opcodes.PUTSTATIC));
     }
 }

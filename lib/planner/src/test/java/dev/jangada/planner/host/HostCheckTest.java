@@ -23,7 +23,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 class HostCheckTest {
     private static final String JOB = """
             package com.acme.jobs;
-            import dev.jangada.api.*; import dev.jangada.api.function.*;
+            import dev.jangada.api.*; import dev.jangada.api.function.*; import dev.jangada.api.text.*;
             import java.nio.file.*; import java.time.*; import java.util.*; import java.util.function.*;
             public class Job implements JobDefinition { %s
                 public static void main(String[] args) throws Exception { %s }
@@ -62,6 +62,18 @@ class HostCheckTest {
             static final long[] T = {1}; | T[0] = 2; | | n -> n > T[0] | static field T
             static class C { long t; } static final C T = new C(); | C c = T; c.t = 2; | | n -> n > T.t | static field T
             static class C { static final C I = new C(); long t; static C get() { return I; } void t(long x) { t = x; } } | C.get().t(2); | | n -> n > C.get().t | static field I
+            static final Set<Long> S = new HashSet<>(); static void fill(long x, Set<Long> to) { to.add(x); } | fill(1, S); | | S::contains | static field S
+            static final Set<Long> S = new HashSet<>(); static int a(Set<Long> to) { b(to); return 1; } static void b(Set<Long> to) { List.of(1L).forEach(x -> to.add(x)); } | a(S); | | S::contains | static field S
+            static final Set<Long> S = new HashSet<>(); static void fill(Set<Long> to) { to.add(1L); } | fill(S); | fill(new HashSet<>()); | S::contains | static field S
+            static final Set<Long> S = new HashSet<>(); static void stop(long x) { S.add(x); } | stop(1); | stop(2); | S::contains | static field S
+            static long t; static void set(long x) { t = x; } static { set(1); } | set(2); | | n -> n > t | static field t
+            static class C { long t; C t(long x) { t = x; return this; } } static final C T = new C().t(1); | T.t(2); | | n -> n > T.t | static field T
+            static final Map<String, List<Long>> M = Map.of("a", new ArrayList<>()); | M.get("a").add(1L); | | n -> M.get("a").contains(n) | static field M
+            static final Random R = new Random(42); | | long x = R.nextLong(); | n -> n > x | static field R
+            static final Random R = new Random(42); static long pick(Random r) { return r.nextLong(); } | | long x = pick(R); | n -> n > x | static field R
+            static final Random R = new Random(42); | | List<Long> l = new ArrayList<>(); Collections.shuffle(l, R); | l::contains | static field R
+            | | | n -> Files.readString(Files.createTempFile("a", "b")).equals(Files.readString(Path.of("stop.txt"))) | local file
+            | | | n -> Files.createTempFile("a", "b") != null && new java.io.File("stop.txt").exists() | local file
             | | boolean b = Files.exists(Path.of("stop.txt")); | n -> b | named input
             | | | n -> Files.readAllLines(Path.of("stop.txt")).isEmpty() | local file
             | | LocalDate today = LocalDate.now(); | n -> today.getYear() > n | the clock
@@ -94,6 +106,16 @@ class HostCheckTest {
             | | | n -> Math.random() < 0.5 && System.nanoTime() > 0 && LocalDate.now() != null
             static final Random R = new Random(); | | Random r = new Random(); | n -> R.nextBoolean() && r.nextBoolean()
             static final Clock C = Clock.systemUTC(); | | | n -> Instant.now(C) == null
+            static final Set<Long> S = Set.of(1L); static void copy(Set<Long> from, Set<Long> to) { to.addAll(from); copy(from, to); } | copy(S, new HashSet<>()); | | S::contains
+            static final Map<Long, Long> M = new HashMap<>(); static long square(long x) { return M.computeIfAbsent(x, k -> k * k); } | square(2); | | n -> square(n) > 1
+            static long t; static void set(long x) { t = x; } | set(1); | set(2); | n -> n > t
+            static final Set<Long> S = new HashSet<>(); static void load() { S.add(1L); } | load(); | load(); | S::contains
+            static final Random R = new Random(42); static long draw() { return R.nextLong(); } static final long X = draw(); | | long x = X; | n -> n > x
+            static final Random R = new Random(42); | | R.setSeed(1); long x = R.nextLong(); | n -> n > x
+            | | | n -> Files.exists(Path.of(Files.createTempDirectory("a").toString(), "b").resolve("c"))
+            | | Set<Utf8> s = Set.of(Utf8.of("a")); Utf8 w = Utf8.of("a"); | n -> s.contains(w) && Objects.equals(w, w.copy()) && "a".equals(w.toString())
+            static final Map<Utf8, String> M = new HashMap<>(); | | | n -> "a".equals(M.get(Utf8.of("a"))) && M.containsValue("a")
+            static final List<Set<String>> L = List.of(); | | Object o = job == null ? "a" : Utf8.of("a"); | n -> L.contains(Set.of(Utf8.of("a"))) || "a".equals(o)
             | | long x = new Random(42).nextLong(); | n -> n > x
             static final Supplier<UUID> ID = UUID::randomUUID; | | | n -> ID.get() == null
             static class F implements FilterFunction<Long> { public boolean test(Long n) { return System.nanoTime() > n; } } | | | new F()
@@ -109,6 +131,48 @@ class HostCheckTest {
         withJob(JOB.formatted(text(members), text(main), text(define), function), job -> HostCheck.check(job, UTF_8));
     }
 
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            | | w -> "raft".equals(w)
+            | | "raft"::equals
+            | String s = job.toString(); | w -> !s.equals(w.slice(1))
+            | | w -> Objects.equals("a" + w.length(), w)
+            | | w -> { for (Utf8 x : w.words()) { if ("a".equals(x)) return true; } return false; }
+            record R(Utf8 name) {} | | w -> "a".equals(new R(w).name())
+            | String[] all2 = {"a"}; | w -> all2[0].equals(w)
+            static final Set<String> S = new HashSet<>(); | | S::contains
+            static final Hashtable<String, Long> M = new Hashtable<>(); | | w -> M.get(w) != null
+            static final Set<Utf8> S = new HashSet<>(); | | w -> S.contains(w.toString())
+            static Map<Utf8, Long> m() { return Map.of(); } | | w -> m().getOrDefault("a", 0L) > 0
+            | List<Utf8> l = new ArrayList<>(); | w -> l.contains("a")
+            """)
+    void refusesAComparisonOfUtf8WithString(String members, String define, String function) throws Exception {
+        String texts = "job.read(Text.utf8()).filter(%s).writeText();".formatted(function);
+        withJob(
+                JOB.formatted(text(members), "", text(define) + texts, "n -> true"),
+                job -> assertThatThrownBy(() -> HostCheck.check(job, UTF_8))
+                        .hasMessageContainingAll("Job.java:6 compares a Utf8 with a String", "contentEquals"));
+    }
+
+    @Test
+    void refusesAComparisonInAJobThatIsALambda() throws Exception {
+        String source = """
+                package com.acme.jobs;
+                import dev.jangada.api.*;
+                public enum Job {
+                    A(job -> job.read(Text.utf8()).filter(w -> "a".equals(w)).writeText());
+                    Job(JobDefinition definition) { this.definition = definition; }
+                    final JobDefinition definition;
+                    public static Object get() { return A.definition; }
+                }
+                """;
+        withJob(
+                source,
+                job -> assertThatThrownBy(() -> HostCheck.check(
+                                job.getMethod("get").invoke(null).getClass()))
+                        .hasMessageContaining("Job.java:4 compares a Utf8 with a String"));
+    }
+
     @Test
     void refusesTheDefaultCharsetIfItIsNotThatOfTheWorkers() throws Exception {
         Charset laptop = ISO_8859_1;
@@ -122,7 +186,7 @@ class HostCheckTest {
     }
 
     private void withJob(String source, Consumer<Class<?>> action) throws Exception {
-        List<String> arguments = new ArrayList<>(List.of("-proc:none", "-d", directory.toString()));
+        List<String> arguments = new ArrayList<>(List.of("-proc:none", "-g", "-d", directory.toString()));
         arguments.add(Files.writeString(directory.resolve("Job.java"), source).toString());
         for (String name : List.of("com.acme.util", "util", "org.library")) {
             Path file =
