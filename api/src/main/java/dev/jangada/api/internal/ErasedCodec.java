@@ -131,7 +131,7 @@ final class ErasedCodec implements FieldCodec {
                     value instanceof BigDecimal ? checked(BigDecimal.class) : null);
         }
         FieldCodec codec = codecOf(type);
-        if (isKey && type.getTypeParameters().length == 0) {
+        if (isKey) {
             RecordComparisons.check(type, false);
         }
         byName.put(Utf8.of(type.getName()), codec);

@@ -1,17 +1,22 @@
 package dev.jangada.api.internal;
 
 import dev.jangada.api.error.JobDefinitionException;
+import dev.jangada.api.internal.codec.RecordCodec;
+import dev.jangada.api.text.ByteSink;
 import dev.jangada.api.text.Utf8;
+import dev.jangada.api.type.JsonValue;
 import dev.jangada.api.type.RecordType;
 import dev.jangada.api.type.Type;
 import java.io.IOException;
 import java.io.InputStream;
 import java.lang.invoke.MethodType;
 import java.lang.reflect.ParameterizedType;
+import java.lang.reflect.TypeVariable;
 import java.math.BigDecimal;
 import java.nio.charset.StandardCharsets;
 import java.time.LocalDateTime;
 import java.time.ZoneOffset;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -48,6 +53,7 @@ public final class RecordComparisons {
                         (double) n,
                         (float) n,
                         BigDecimal.valueOf(n),
+                        JsonValue.parse("" + n),
                         Utf8.of("" + n)),
                 Stream.of(
                         new byte[] {(byte) Math.abs(n)},
@@ -120,14 +126,27 @@ public final class RecordComparisons {
                     : parts.map(part -> generic.getRawType() == List.class ? List.of(part) : Optional.of(part))
                             .toList();
         }
-        Class<?> plain = MethodType.methodType((Class<?>) type).wrap().returnType();
+        if (!(type instanceof Class<?> declared)) {
+            // A type variable stands for one class.
+            List<?> all = type instanceof TypeVariable<?> variable && variable.getBounds()[0] instanceof Class<?> bound
+                    ? SCALARS.stream().filter(bound::isInstance).toList()
+                    : SCALARS;
+            return all.stream()
+                    .filter(each -> each.getClass() == all.get(0).getClass())
+                    .toList();
+        }
+        Class<?> plain = MethodType.methodType(declared).wrap().returnType();
         if (!plain.isRecord()) {
             return plain.isEnum()
                     ? List.of(plain.getEnumConstants())
                     : SCALARS.stream().filter(plain::isInstance).toList();
         }
-        @SuppressWarnings("unchecked") // It only encodes what it has constructed.
-        RecordType<Record> records = Type.record((Class<Record>) plain);
+        RecordCodec codec = plain.getTypeParameters().length == 0
+                ? (RecordCodec) EngineAccess.codecOf(plain, true)
+                : RecordCodec.of(
+                        plain,
+                        Collections.nCopies(
+                                plain.getRecordComponents().length, new ErasedCodec(List.of(), false, false, "")));
         List<? extends List<?>> parts = Stream.of(plain.getRecordComponents())
                 .map(part -> examples(part.getGenericType()))
                 .toList();
@@ -144,8 +163,10 @@ public final class RecordComparisons {
                 }
             }
             try {
-                Record example = records.construct(next);
-                sorted.put(Encoding.encode(records.asKey(), example), example);
+                Object example = codec.constructChecked(next);
+                ByteSink bytes = new ByteSink(32);
+                codec.encode(example, bytes);
+                sorted.put(Utf8.wrap(bytes.bytes(), 0, bytes.length()), example);
                 values = next;
             } catch (RuntimeException | AssertionError invalid) {
                 // The constructor accepts only some values.

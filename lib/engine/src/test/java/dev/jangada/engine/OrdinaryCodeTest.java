@@ -1,14 +1,17 @@
 package dev.jangada.engine;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.jangada.api.Aggregates;
 import dev.jangada.api.DataSet;
 import dev.jangada.api.JobBuilder;
+import dev.jangada.api.JobDefinition;
 import dev.jangada.api.KeyValue;
 import dev.jangada.api.KeyedDataSet;
 import dev.jangada.api.Text;
 import dev.jangada.api.function.AggregateFunction;
+import dev.jangada.api.function.FilterFunction;
 import dev.jangada.api.function.MapFunction;
 import dev.jangada.testing.LocalRun;
 import java.math.BigDecimal;
@@ -25,6 +28,8 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Code that users of Spark and of Java streams write without reading the reference. The input is the lines b, a, c, a. */
 class OrdinaryCodeTest {
+    private static final Set<String> SEEN = new HashSet<>();
+
     private EngineAndLocalRun both;
 
     @BeforeEach
@@ -63,12 +68,48 @@ class OrdinaryCodeTest {
     @SuppressWarnings("EqualsIncompatibleType")
     void comparingUtf8WithAStringFails() {
         both.assertFails(
-                job -> job.read(Text.utf8()).filter(line -> line.equals("a")).writeText(), "contentEquals");
+                job -> job.read(Text.utf8()).filter(line -> isEqual(line, "a")).writeText(), "contentEquals");
         both.assertFails(
                 job -> job.read(Text.utf8())
                         .filter(Set.<Object>of("a")::contains)
                         .writeText(),
                 "contentEquals");
+    }
+
+    private static boolean isEqual(Object first, Object second) {
+        return first.equals(second);
+    }
+
+    @Test
+    @SuppressWarnings("EqualsIncompatibleType")
+    void theBytecodeOfAJobThatIsALambdaIsChecked() {
+        assertRefused(
+                job -> job.read(Text.utf8()).filter(line -> "a".equals(line)).writeText(),
+                "compares a Utf8 with a String");
+        assertRefused(job -> job.readText().filter(line -> SEEN.add(line)).writeText(), "static field SEEN");
+        assertRefused(job -> filtered(job, SEEN::add), "static field SEEN");
+        assertRefused(OrdinaryCodeTest::testsForNull, "never null");
+        assertThat(LocalRun.of(job -> filtered(job, "a"::equals))
+                        .input("a\nb\n")
+                        .run()
+                        .output())
+                .containsExactly("a");
+    }
+
+    private static void filtered(JobBuilder job, FilterFunction<String> condition) {
+        job.readText().filter(condition).writeText();
+    }
+
+    @SuppressWarnings("NullOptional")
+    private static void testsForNull(JobBuilder job) {
+        job.readText()
+                .leftJoin(job.readText(), a -> a, b -> b)
+                .map((a, b) -> b == null ? 0 : 1)
+                .writeText();
+    }
+
+    private static void assertRefused(JobDefinition job, String message) {
+        assertThatThrownBy(() -> LocalRun.of(job).input("a\n").run()).hasMessageContaining(message);
     }
 
     @Test

@@ -1,5 +1,6 @@
 package dev.jangada.engine;
 
+import dev.jangada.api.type.JsonValue;
 import dev.jangada.api.type.Type;
 import java.math.BigDecimal;
 import java.nio.file.Path;
@@ -32,7 +33,7 @@ class RecordKeysTest {
         }
     }
 
-    record ById(Optional<String> note, long id) {
+    record ById(Optional<String> note, long id, JsonValue more) {
         ById {
             if (id < 2) {
                 throw new IllegalArgumentException("too small");
@@ -42,6 +43,34 @@ class RecordKeysTest {
         @Override
         public final boolean equals(Object other) {
             return other instanceof ById that && that.id == id;
+        }
+
+        @Override
+        public int hashCode() {
+            return 0;
+        }
+    }
+
+    record Edge<T>(T from, T to) {
+        @Override
+        public boolean equals(Object other) {
+            return other instanceof Edge<?> that
+                    && ((from.equals(that.from) && to.equals(that.to))
+                            || (from.equals(that.to) && to.equals(that.from)));
+        }
+
+        @Override
+        public int hashCode() {
+            return 0;
+        }
+    }
+
+    record Box<T extends Number>(T content, List<T> more) {
+        @Override
+        public boolean equals(Object other) {
+            return other instanceof Box<?> that
+                    && content.doubleValue() == that.content.doubleValue()
+                    && more.equals(that.more);
         }
 
         @Override
@@ -94,7 +123,7 @@ class RecordKeysTest {
                 "Name has its own equals");
         both.assertFails(
                 job -> job.readText()
-                        .keyBy(line -> new ById(Optional.of(line), 5))
+                        .keyBy(line -> new ById(Optional.of(line), 5, JsonValue.NULL))
                         .count()
                         .writeText(),
                 "ById has its own equals");
@@ -121,6 +150,23 @@ class RecordKeysTest {
                         .count()
                         .writeText(),
                 "Name has its own equals");
+    }
+
+    @Test
+    void aGenericKeyIsRefusedOnlyIfItsEqualsDisagrees() throws Exception {
+        both.assertFails(
+                job -> job.readText()
+                        .map(line -> new Edge<>(line, "a"))
+                        .distinct()
+                        .writeText(),
+                "Edge has its own equals");
+        both.assertOutput(
+                job -> job.readText()
+                        .map(line -> new Box<>(line.length(), List.of(1)))
+                        .distinct()
+                        .count()
+                        .writeText(),
+                "1");
     }
 
     @Test

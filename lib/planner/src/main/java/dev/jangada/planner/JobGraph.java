@@ -18,6 +18,7 @@ import dev.jangada.planner.graph.OutputSpec;
 import dev.jangada.planner.graph.SinkNode;
 import dev.jangada.planner.graph.SourceKind;
 import dev.jangada.planner.graph.StepResults;
+import dev.jangada.planner.host.HostCheck;
 import dev.jangada.planner.join.Join;
 import dev.jangada.planner.join.JoinSide;
 import dev.jangada.planner.physical.GraphFingerprint;
@@ -104,6 +105,11 @@ public final class JobGraph {
      */
     public static JobGraph of(JobDefinition definition, Arguments arguments) {
         return DefinitionRunner.run(definition, arguments, OutputOptions.NONE);
+    }
+
+    /** Checks the bytecode of a job that is a lambda. Only a call reveals which of the lambdas in a class it is. */
+    public void checkLambda() {
+        nodes.definition().ifPresent(body -> HostCheck.checkLambda(body.type(), body.method()));
     }
 
     /**

@@ -208,6 +208,9 @@ public final class LocalRun {
     private LocalResult runTwice() {
         HostCheck.check(definition.getClass());
         ProgramGraph program = new ProgramGraph(definition, arguments);
+        if (definition.getClass().isHidden()) {
+            program.graph().checkLambda();
+        }
         checkInputs(program.inputNames());
         EngineAccess.takeMisuse(); // Discard any misuse from an earlier run.
         InputReader reader = new InputReader(program.inputNames(), inputs, new StoredObjects(dataSets));

@@ -42,6 +42,14 @@ public record CallSite(String method, String line, Optional<Instruction> instruc
                 .walk(frames -> of(frames.iterator()));
     }
 
+    /** Returns the position in the job's {@code define} method, or in the lambda that stands for it. */
+    static Optional<Instruction> inDefinition() {
+        return StackWalker.getInstance(StackWalker.Option.RETAIN_CLASS_REFERENCE)
+                .walk(frames -> frames.takeWhile(frame -> !frame.getClassName().equals(OURS + "DefinitionRunner"))
+                        .reduce((inner, outer) -> outer))
+                .map(Instruction::of);
+    }
+
     /** Attributes the API calls that {@code calls} makes to a place outside Java code, such as a line of a script. */
     public static <T> T as(String method, String line, Supplier<T> calls) {
         CallSite enclosing = FOREIGN.get();

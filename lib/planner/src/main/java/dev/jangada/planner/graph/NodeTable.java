@@ -24,6 +24,7 @@ public final class NodeTable {
     private final List<Node> inOrder = new ArrayList<>();
 
     private final IdentityHashMap<Node, String> sortKeys = new IdentityHashMap<>();
+    private Optional<CallSite.Instruction> definition = Optional.empty();
 
     private record Entry(
             int number,
@@ -32,6 +33,11 @@ public final class NodeTable {
             LazyType valueType,
             CallSite callSite,
             List<Node> consumers) {}
+
+    /** Returns the position in {@code define} at which the first node was added. */
+    public Optional<CallSite.Instruction> definition() {
+        return definition;
+    }
 
     /** Adds a node unless it is present. Its inputs must have been added before. */
     public void add(Node node, Optional<LazyType> keyType, LazyType valueType) {
@@ -55,6 +61,7 @@ public final class NodeTable {
                         + " operations without a grouping: repeat the work"
                         + " inside one function, or use iterate(...)");
             }
+            definition = definition.or(CallSite::inDefinition);
             entries.put(node, new Entry(inOrder.size(), chain, keyType, valueType, call, new ArrayList<>()));
             inOrder.add(node);
             node.inputs().forEach(source -> entry(source).consumers().add(node));

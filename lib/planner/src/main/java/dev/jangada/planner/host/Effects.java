@@ -33,7 +33,7 @@ public final class Effects {
         if (type.getClassLoader() == null) {
             return true;
         }
-        OwnClasses classes = new OwnClasses(type.getNestHost());
+        OwnClasses classes = new OwnClasses(type.getClassLoader(), Type.getInternalName(type.getNestHost()));
         String owner = Type.getInternalName(type).replaceFirst("\\$\\$Lambda.*", "");
         List<MethodInsnNode> roots = type.isHidden()
                 ? bodies(classes, owner, function)

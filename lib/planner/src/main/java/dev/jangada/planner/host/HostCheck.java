@@ -6,18 +6,16 @@ import dev.jangada.planner.host.ReachableCode.Site;
 import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.objectweb.asm.Opcodes;
 import org.objectweb.asm.Type;
-import org.objectweb.asm.tree.AbstractInsnNode;
 import org.objectweb.asm.tree.LdcInsnNode;
 import org.objectweb.asm.tree.MethodInsnNode;
-import org.objectweb.asm.tree.TypeInsnNode;
 
 /**
  * Checks that the code of a job sees the same things in the submitter's JVM and on every worker. The result comes from
@@ -39,8 +37,7 @@ public final class HostCheck {
             Pattern.compile(GENERATOR + "\\.(<init>\\(\\)|current|getDefault|getInstance|of\\()");
 
     private static final Pattern TEMPORARY_FILE = Pattern.compile("[^(]*\\.createTemp(File|Directory)");
-    private static final Pattern BUILDS_PATH = Pattern.compile("java/(nio/file/Paths?|io/File)\\.");
-    private static final Pattern OPENS_BY_NAME = Pattern.compile("java/io/\\w+\\.<init>\\(Ljava/lang/String;");
+    private static final Pattern BUILDS_PATH = Pattern.compile("java/(nio/file/Paths?|io/\\w+)\\.(?!createTemp)");
 
     /** Something that differs between hosts, with the methods that read it. */
     private enum Source {
@@ -104,44 +101,46 @@ public final class HostCheck {
     private final Operands operands = new Operands();
     private final Set<Site> code;
 
-    private HostCheck(Class<?> definition, Charset charset) {
+    private HostCheck(OwnClasses classes, Set<Site> code, Charset charset) {
+        this.classes = classes;
+        this.code = code;
         this.charset = charset;
-        // The name of a lambda's class is that of the class with its code, followed by a suffix.
-        String name = Type.getInternalName(definition).replaceFirst("\\$\\$Lambda.*", "");
-        this.classes = new OwnClasses(definition.getClassLoader(), name);
-        this.code = definition.isHidden()
-                ? classes.methods(name).flatMap(ReachableCode::of).collect(Collectors.toCollection(LinkedHashSet::new))
-                : ReachableCode.of(classes, name);
     }
 
     /**
-     * Checks a job's class. A lambda, or a class without a constructor for the workers, runs only in this JVM and may read
-     * its host.
+     * Checks a job's class. A class without a constructor for the workers runs only in this JVM and may read its host.
      *
-     * @throws JobDefinitionException if the job reads something that differs between hosts, or compares a {@code Utf8}
-     *     with a {@code String}
+     * @throws JobDefinitionException if the job reads something that differs between hosts, or has a mistake in a function
      */
     public static void check(Class<?> definition) {
         check(definition, Charset.defaultCharset());
     }
 
+    /** Checks a job that is a lambda, given the name and descriptor of its body. It may read its host. */
+    public static void checkLambda(Class<?> owner, String body) {
+        String name = Type.getInternalName(owner);
+        OwnClasses classes = new OwnClasses(owner.getClassLoader(), name);
+        String[] parts = body.split("(?=\\()", 2);
+        Set<Site> code = ReachableCode.of(
+                classes, Phase.SETUP, List.of(new MethodInsnNode(Opcodes.INVOKESPECIAL, name, parts[0], parts[1])));
+        code.removeIf(site -> site.phase() == Phase.EXEMPT); // The constants of the class may be other jobs.
+        new HostCheck(classes, code, StandardCharsets.UTF_8).checkFunctions(name);
+    }
+
     static void check(Class<?> definition, Charset charset) {
-        HostCheck check = new HostCheck(definition, charset);
-        Optional<Site> mixed = check.code.stream()
-                .filter(new TextComparisons(check.classes, check.operands)::isMixed)
-                .findFirst();
-        if (mixed.isPresent()) {
-            throw new JobDefinitionException(mixed.get().line()
-                    + " compares a Utf8 with a String, which it never equals: use contentEquals(...) or toString(), or"
-                    + " give the collection and the key one type");
+        String name = Type.getInternalName(definition);
+        OwnClasses classes = new OwnClasses(definition.getClassLoader(), name);
+        HostCheck check = new HostCheck(classes, ReachableCode.of(classes, name), charset);
+        if (Stream.of(definition.getDeclaredConstructors()).anyMatch(each -> each.getParameterCount() == 0)) {
+            check.checkHost(definition);
         }
-        if (definition.isHidden()
-                || Stream.of(definition.getDeclaredConstructors()).noneMatch(each -> each.getParameterCount() == 0)) {
-            return;
-        }
-        StaticFields fields = new StaticFields(check.classes, check.operands, check.code);
-        Optional<String> problem = check.code.stream()
-                .flatMap(check::problems)
+        check.checkFunctions(name);
+    }
+
+    private void checkHost(Class<?> definition) {
+        StaticFields fields = new StaticFields(classes, operands, code);
+        Optional<String> problem = code.stream()
+                .flatMap(this::problems)
                 .findFirst()
                 .or(() -> fields.drawnFrom(Source.DRAW.methods)
                         .map(field -> field
@@ -154,10 +153,13 @@ public final class HostCheck {
                     problem.get()
                             + ". If each worker should use its own, mark the method, class or static field with @HostDependent");
         }
-        Operands operands = new Operands();
-        Optional<String> mistake = new StaticState(check.classes, operands, check.code)
-                .used(Type.getInternalName(definition))
-                .or(new NullTests(check.classes, operands, check.code)::first);
+    }
+
+    private void checkFunctions(String job) {
+        Optional<String> mistake = new StaticState(classes, operands, code)
+                .used(job)
+                .or(new NullTests(classes, operands, code)::first)
+                .or(new TextComparisons(classes, operands, code)::first);
         if (mistake.isPresent()) {
             throw new JobDefinitionException(mistake.get());
         }
@@ -189,30 +191,24 @@ public final class HostCheck {
             case ENVIRONMENT -> true;
             case PROPERTY ->
                 !(site.instruction().getPrevious() instanceof LdcInsnNode key && HARMLESS_PROPERTIES.contains(key.cst));
-            case LOCAL_FILE ->
-                code.stream()
-                                .noneMatch(other ->
-                                        other.method().owner() == site.method().owner() && other.calls(TEMPORARY_FILE))
-                        || operands.of(site).anyMatch(path -> isConstantPath(path, 0))
-                        || (site.calls(OPENS_BY_NAME)
-                                && operands.of(site, 1).anyMatch(name -> name.instruction() instanceof LdcInsnNode));
+            case LOCAL_FILE -> !mayReadTemporaryFile(site);
             case CHARSET -> !charset.equals(StandardCharsets.UTF_8);
             case CLOCK, RANDOM, MACHINE -> isSetup(site);
             case DRAW -> isSetup(site) && code.stream().anyMatch(other -> isSetup(other) && other.calls(UNSEEDED));
         };
     }
 
-    /** A path that starts with a constant is not that of a temporary file. */
-    private boolean isConstantPath(Site path, int depth) {
-        AbstractInsnNode start = path.instruction();
-        if (start instanceof TypeInsnNode created && created.desc.equals("java/io/File")) {
-            return created.getNext().getNext() instanceof LdcInsnNode;
-        }
-        return depth < StaticFields.MAX_DEPTH
-                && path.calls(BUILDS_PATH)
-                && operands.of(path, 0)
-                        .anyMatch(first ->
-                                first.instruction() instanceof LdcInsnNode || isConstantPath(first, depth + 1));
+    /** A path that is built from constants is not that of a temporary file. */
+    private boolean mayReadTemporaryFile(Site site) {
+        Predicate<Site> varies = part -> part.callee().isPresent()
+                ? !part.calls(BUILDS_PATH)
+                : part.instruction() instanceof Operands.Parameter
+                        || classes.staticField(part.instruction()).isPresent();
+        List<Site> path = operands.origins(operands.of(site), false);
+        return code.stream()
+                        .anyMatch(
+                                other -> other.method().owner() == site.method().owner() && other.calls(TEMPORARY_FILE))
+                && (path.isEmpty() || path.stream().anyMatch(varies));
     }
 
     private static boolean isSetup(Site site) {

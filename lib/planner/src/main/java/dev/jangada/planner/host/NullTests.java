@@ -26,16 +26,15 @@ record NullTests(OwnClasses classes, Operands operands, Set<Site> code) {
 
     /** Returns whether a method's only test of an {@code Optional} from the engine is one for null, which is not a mere assertion. */
     private boolean testsOptionalForNull(Site site) {
-        int opcode = site.instruction().getOpcode();
+        int opcode = site.opcode();
         return (opcode == Opcodes.IFNULL || opcode == Opcodes.IFNONNULL || site.calls(TESTS_NULL))
                 && operands.of(site, 0)
-                        .filter(value -> value.instruction().getOpcode() != Opcodes.ALOAD)
+                        .filter(value -> value.opcode() != Opcodes.ALOAD)
                         .map(this::isOptionalOfEngine)
                         .reduce(Boolean::logicalAnd)
                         .orElse(false)
                 && ReachableCode.of(site.method())
-                        .noneMatch(each ->
-                                each.instruction().getOpcode() == Opcodes.ATHROW || each.calls(HANDLES_OPTIONAL));
+                        .noneMatch(each -> each.opcode() == Opcodes.ATHROW || each.calls(HANDLES_OPTIONAL));
     }
 
     /** The engine provides the arguments of functions and the components of records. */

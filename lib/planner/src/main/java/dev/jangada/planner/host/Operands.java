@@ -2,6 +2,7 @@ package dev.jangada.planner.host;
 
 import dev.jangada.planner.host.OwnClasses.Method;
 import dev.jangada.planner.host.ReachableCode.Site;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -12,7 +13,9 @@ import java.util.stream.Stream;
 import org.objectweb.asm.Opcodes;
 import org.objectweb.asm.Type;
 import org.objectweb.asm.tree.AbstractInsnNode;
+import org.objectweb.asm.tree.InsnList;
 import org.objectweb.asm.tree.InsnNode;
+import org.objectweb.asm.tree.JumpInsnNode;
 import org.objectweb.asm.tree.analysis.Analyzer;
 import org.objectweb.asm.tree.analysis.AnalyzerException;
 import org.objectweb.asm.tree.analysis.SourceInterpreter;
@@ -54,6 +57,36 @@ final class Operands extends SourceInterpreter {
     /** Returns the producers of all operands. */
     Stream<Site> of(Site site) {
         return IntStream.range(0, inputs(site).size()).boxed().flatMap(index -> of(site, index));
+    }
+
+    /** Returns some instructions of a method, those that compute their operands, and optionally the jumps that can skip any of them. */
+    List<Site> origins(Stream<Site> ends, boolean withJumps) {
+        List<Site> all = new ArrayList<>(ends.toList());
+        for (int i = 0; i < all.size(); i++) {
+            Site site = all.get(i);
+            Stream.concat(
+                            of(site),
+                            ReachableCode.of(site.method())
+                                    .filter(other -> (withJumps || !(other.instruction() instanceof JumpInsnNode))
+                                            && affects(other, site.instruction())))
+                    .filter(origin -> !all.contains(origin))
+                    .forEach(all::add);
+        }
+        return all;
+    }
+
+    /** Returns whether an instruction jumps over another, or calls a method of the object that the other creates. */
+    private boolean affects(Site site, AbstractInsnNode other) {
+        InsnList order = site.method().node().instructions;
+        return site.instruction() instanceof JumpInsnNode jump
+                ? order.indexOf(jump) < order.indexOf(other) && order.indexOf(other) < order.indexOf(jump.label)
+                : other.getOpcode() == Opcodes.NEW
+                        && site.callee().isPresent()
+                        && of(site, 0).anyMatch(each -> each.instruction() == other);
+    }
+
+    boolean dependsOnParameter(Stream<Site> ends) {
+        return origins(ends, false).stream().anyMatch(each -> each.instruction() instanceof Parameter);
     }
 
     private List<? extends SourceValue> inputs(Site site) {

@@ -16,8 +16,10 @@ import org.jspecify.annotations.Nullable;
 import org.objectweb.asm.ClassReader;
 import org.objectweb.asm.Opcodes;
 import org.objectweb.asm.Type;
+import org.objectweb.asm.tree.AbstractInsnNode;
 import org.objectweb.asm.tree.AnnotationNode;
 import org.objectweb.asm.tree.ClassNode;
+import org.objectweb.asm.tree.FieldInsnNode;
 import org.objectweb.asm.tree.FieldNode;
 import org.objectweb.asm.tree.MethodNode;
 
@@ -123,6 +125,13 @@ final class OwnClasses {
                 .filter(method -> method.node.name.equals(name) && method.node.desc.equals(descriptor))
                 .filter(method -> method.node.instructions.size() > 0)
                 .findFirst();
+    }
+
+    /** Returns the static field that an instruction reads or assigns. */
+    Optional<Field> staticField(AbstractInsnNode instruction) {
+        return instruction instanceof FieldInsnNode access && access.getOpcode() <= Opcodes.PUTSTATIC
+                ? field(access.owner, access.name)
+                : Optional.empty();
     }
 
     /** Returns the field that a class declares or inherits. */

@@ -68,6 +68,10 @@ final class ReachableCode {
                     .isPresent();
         }
 
+        int opcode() {
+            return instruction.getOpcode();
+        }
+
         Site at(AbstractInsnNode other) {
             return new Site(method, other, phase);
         }
@@ -255,9 +259,7 @@ final class ReachableCode {
     }
 
     private Optional<Field> assignedBy(AbstractInsnNode instruction) {
-        return instruction instanceof FieldInsnNode store && store.getOpcode() == Opcodes.PUTSTATIC
-                ? classes.field(store.owner, store.name)
-                : Optional.empty();
+        return classes.staticField(instruction).filter(field -> instruction.getOpcode() == Opcodes.PUTSTATIC);
     }
 
     /** Splits the static initializer of a class after each assignment to a static field. */

@@ -15,17 +15,14 @@ import java.util.Optional;
 import java.util.Queue;
 import java.util.Set;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.objectweb.asm.Opcodes;
-import org.objectweb.asm.tree.AbstractInsnNode;
-import org.objectweb.asm.tree.FieldInsnNode;
 import org.objectweb.asm.tree.MethodInsnNode;
 
 /** Finds a static field that a job reads, and whose value depends on what has run in the JVM before. Not thread-safe. */
 final class StaticFields {
     /** Bounds the calls, fields and elements through which an object is followed. */
-    static final int MAX_DEPTH = 8;
+    private static final int MAX_DEPTH = 8;
 
     /** Bounds the time for a job in a large application. The classes nearest to the submission come first. */
     private static final int MAX_CLASSES = 300;
@@ -47,6 +44,7 @@ final class StaticFields {
     private final Map<Field, Site> reads = new LinkedHashMap<>();
 
     private final Set<Field> assigned = new HashSet<>();
+    private final Set<Field> assignedInSetup = new HashSet<>();
     private final Set<Method> reachable = new HashSet<>();
     private final Map<Method, List<Site>> effects = new HashMap<>();
 
@@ -56,32 +54,27 @@ final class StaticFields {
         this.setup = code.stream().filter(site -> site.phase() == Phase.SETUP).toList();
         for (Site site : code) {
             reachable.add(site.method());
-            accessed(site.instruction(), Opcodes.PUTSTATIC).ifPresent(assigned::add);
-            accessed(site.instruction(), Opcodes.GETSTATIC)
-                    .filter(field -> site.phase() != Phase.EXEMPT)
+            field(site).filter(field -> site.opcode() == Opcodes.PUTSTATIC).ifPresent(field -> {
+                assigned.add(field);
+                if (site.phase() == Phase.SETUP) {
+                    assignedInSetup.add(field);
+                }
+            });
+            field(site)
+                    .filter(field -> site.opcode() == Opcodes.GETSTATIC && site.phase() != Phase.EXEMPT)
                     .filter(field -> !classes.isHostDependent(field.owner(), field.node().invisibleAnnotations))
                     .ifPresent(field -> reads.putIfAbsent(field, site));
         }
     }
 
-    private Optional<Field> accessed(AbstractInsnNode instruction, int opcode) {
-        return instruction instanceof FieldInsnNode access && access.getOpcode() == opcode
-                ? classes.field(access.owner, access.name)
-                : Optional.empty();
-    }
-
     /** Describes the first generator in a static field from which {@code define} draws without seeding it. */
     Optional<String> drawnFrom(Pattern draws) {
-        Set<Field> seeded = Stream.concat(receivers(SEEDS), assignedInSetup()).collect(Collectors.toSet());
         return receivers(draws)
+                .filter(field -> field.node().desc.contains("Random") && reads.containsKey(field))
                 .filter(field ->
-                        field.node().desc.contains("Random") && reads.containsKey(field) && !seeded.contains(field))
+                        !assignedInSetup.contains(field) && receivers(SEEDS).noneMatch(field::equals))
                 .findFirst()
                 .map(field -> describe(field, "from which define draws"));
-    }
-
-    private Stream<Field> assignedInSetup() {
-        return setup.stream().flatMap(site -> accessed(site.instruction(), Opcodes.PUTSTATIC).stream());
     }
 
     /** Returns the static fields whose objects {@code define} passes to certain methods, also through its helpers. */
@@ -150,7 +143,7 @@ final class StaticFields {
 
     /** Returns the assignments of static fields that an instruction makes, and the roots of the objects that it modifies. */
     private Stream<Site> modifiedBy(Site site, int depth) {
-        int opcode = site.instruction().getOpcode();
+        int opcode = site.opcode();
         if (opcode == Opcodes.PUTSTATIC) {
             return Stream.of(site);
         } else if (opcode == Opcodes.PUTFIELD
@@ -175,34 +168,29 @@ final class StaticFields {
                 && (descriptor.endsWith(")V") || site.instruction().getNext().getOpcode() == Opcodes.POP);
     }
 
-    /** Of the static fields that a method of the job sets, only those count that store an argument, and that {@code define} does not assign. */
     private List<Site> effects(Method method, int depth) {
         if (effects.putIfAbsent(method, List.of()) == null) {
-            effects.put(
-                    method,
-                    ReachableCode.of(method)
-                            .flatMap(site -> modifiedBy(site, depth)
-                                    .filter(root -> !reachable.contains(method)
-                                            || root.instruction() instanceof Parameter
-                                            || (method.node().desc.endsWith(")V")
-                                                    && usesParameter(site, new HashSet<>())
-                                                    && assignedInSetup()
-                                                            .noneMatch(each ->
-                                                                    field(root).equals(Optional.of(each))))))
-                            .distinct()
-                            .toList());
+            List<Site> roots = ReachableCode.of(method)
+                    .flatMap(site -> modifiedBy(site, depth).filter(root -> counts(site, root)))
+                    .distinct()
+                    .toList();
+            effects.put(method, roots);
         }
         return effects.getOrDefault(method, List.of());
     }
 
-    private boolean usesParameter(Site site, Set<Site> seen) {
-        return site.instruction() instanceof Parameter
-                || (seen.add(site) && operands.of(site).anyMatch(source -> usesParameter(source, seen)));
+    /** Of the static fields that a method of the job sets, only those count that store an argument, and that {@code define} does not assign. */
+    private boolean counts(Site change, Site root) {
+        return !reachable.contains(change.method())
+                || root.instruction() instanceof Parameter
+                || (change.method().node().desc.endsWith(")V")
+                        && operands.dependsOnParameter(Stream.of(change))
+                        && field(root).filter(assignedInSetup::contains).isEmpty());
     }
 
     /** Follows an object back through casts, fields, elements and getters, to a static field, a parameter or its creation. */
     private Stream<Site> roots(Site source, int depth) {
-        int opcode = source.instruction().getOpcode();
+        int opcode = source.opcode();
         if (depth >= MAX_DEPTH || opcode == Opcodes.ALOAD) {
             return Stream.empty();
         } else if (opcode == Opcodes.GETFIELD
@@ -213,7 +201,7 @@ final class StaticFields {
         } else if (source.instruction() instanceof MethodInsnNode) {
             return callee(source).stream()
                     .flatMap(ReachableCode::of)
-                    .filter(each -> each.instruction().getOpcode() == Opcodes.ARETURN)
+                    .filter(each -> each.opcode() == Opcodes.ARETURN)
                     .flatMap(operands::of)
                     .flatMap(result -> roots(result, depth + 1))
                     .distinct()
@@ -235,9 +223,7 @@ final class StaticFields {
                 .flatMap(call -> classes.method(call.owner, call.name, call.desc));
     }
 
-    /** Returns the static field that an instruction reads or assigns. */
     private Optional<Field> field(Site site) {
-        return accessed(site.instruction(), Opcodes.GETSTATIC)
-                .or(() -> accessed(site.instruction(), Opcodes.PUTSTATIC));
+        return classes.staticField(site.instruction());
     }
 }

@@ -1,11 +1,9 @@
 package dev.jangada.planner.host;
 
-import dev.jangada.planner.host.Operands.Parameter;
 import dev.jangada.planner.host.OwnClasses.Field;
 import dev.jangada.planner.host.OwnClasses.Method;
 import dev.jangada.planner.host.ReachableCode.Phase;
 import dev.jangada.planner.host.ReachableCode.Site;
-import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -15,9 +13,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.objectweb.asm.Opcodes;
 import org.objectweb.asm.Type;
-import org.objectweb.asm.tree.AbstractInsnNode;
 import org.objectweb.asm.tree.FieldInsnNode;
-import org.objectweb.asm.tree.InsnList;
 import org.objectweb.asm.tree.InvokeDynamicInsnNode;
 import org.objectweb.asm.tree.JumpInsnNode;
 
@@ -33,6 +29,9 @@ record StaticState(OwnClasses classes, Operands operands, Set<Site> code) {
     private static final Pattern REUSES = Pattern.compile("java/util/[\\w/]*(Map\\.get\\(|\\.(poll|pop|take))");
     private static final Pattern EMITS = Pattern.compile("dev/jangada/api/function/\\w+\\.emit");
     private static final Pattern ALLOWS = Pattern.compile("dev/jangada/api/JobBuilder\\.nonDeterministic");
+    private static final String REMEDY = " changes from record to record. Each worker has its own copy, and tasks may"
+            + " run twice: use distinct(), keyBy(...).first(), an aggregate or job.counter(...), or call"
+            + " job.nonDeterministic() to accept any result";
 
     /** Describes the first use of such a field by a result of a function, by {@code define} or by {@code main}. */
     Optional<String> used(String job) {
@@ -50,25 +49,19 @@ record StaticState(OwnClasses classes, Operands operands, Set<Site> code) {
                 .filter(method -> method.node().name.equals("main"))
                 .flatMap(ReachableCode::of);
         return Stream.concat(once.stream(), main)
-                .filter(site -> site.instruction().getOpcode() == Opcodes.GETSTATIC
-                        && field(site).anyMatch(changed::containsKey))
+                .filter(site ->
+                        site.opcode() == Opcodes.GETSTATIC && field(site).anyMatch(changed::containsKey))
                 .filter(site -> site.phase() == Phase.FUNCTION
-                        ? origins(results(site.method()), true).stream()
+                        ? operands.origins(results(site.method()), true).stream()
                                 .anyMatch(each -> each.instruction() == site.instruction())
                         : site.phase() == Phase.SETUP
                                 && site.at(site.instruction().getNext())
                                         .callee()
                                         .filter(call -> call.desc.equals("()V"))
                                         .isEmpty())
-                .flatMap(
-                        site -> field(site)
-                                .map(
-                                        field -> site.line() + " depends on the static field " + field.node().name
-                                                + ", which "
-                                                + changed.getOrDefault(field, site)
-                                                        .line()
-                                                + " changes from record to record. Each worker has its own copy, and tasks may run twice:"
-                                                + " use distinct(), keyBy(...).first(), an aggregate or job.counter(...), or call job.nonDeterministic() to accept any result"))
+                .flatMap(site -> field(site)
+                        .map(field -> site.line() + " depends on the static field " + field.node().name + ", which "
+                                + changed.getOrDefault(field, site).line() + REMEDY))
                 .findFirst()
                 .filter(problem -> code.stream().noneMatch(site -> site.calls(ALLOWS)));
     }
@@ -79,13 +72,34 @@ record StaticState(OwnClasses classes, Operands operands, Set<Site> code) {
                 && store.getOpcode() == Opcodes.PUTSTATIC
                 && store.desc.matches(".|Ljava/(lang|math)/.*")) {
             return field(site)
-                    .filter(field -> origins(operands.of(site).flatMap(operands::of), false).stream()
+                    .filter(field -> operands.origins(operands.of(site).flatMap(operands::of), false).stream()
                             .flatMap(this::field)
                             .anyMatch(field::equals));
         }
-        return site.calls(COUNTS) || ((site.calls(ADDS) || site.calls(PUTS)) && collects(site))
+        return addsToElement(site) || site.calls(COUNTS) || ((site.calls(ADDS) || site.calls(PUTS)) && collects(site))
                 ? receiver(site)
                 : Stream.empty();
+    }
+
+    /** Returns whether an instruction is like {@code n[0]++}. A loop over the indexes is taken to fill a table. */
+    private boolean addsToElement(Site store) {
+        if (store.opcode() < Opcodes.IASTORE
+                || store.opcode() > Opcodes.DASTORE
+                || receiver(store).findAny().isEmpty()) {
+            return false;
+        }
+        return operands.origins(operands.of(store, 1), false).stream()
+                        .noneMatch(each -> each.opcode() == Opcodes.IINC || each.opcode() == Opcodes.INVOKEINTERFACE)
+                && operands.origins(operands.of(store, 2), false).stream()
+                        .filter(load -> load.opcode() >= Opcodes.IALOAD && load.opcode() <= Opcodes.DALOAD)
+                        .anyMatch(load -> element(load).equals(element(store)));
+    }
+
+    /** Returns a value that is equal for accesses to the same element of a static array. */
+    private List<Object> element(Site access) {
+        Stream<Object> index = operands.of(access, 1)
+                .map(each -> each.opcode() > Opcodes.NOP && each.opcode() <= Opcodes.ICONST_5 ? each.opcode() : each);
+        return Stream.concat(receiver(access), index).toList();
     }
 
     /** A cache reads its entries again, and a table is filled by a loop, by a method without a result or with constants. */
@@ -107,8 +121,7 @@ record StaticState(OwnClasses classes, Operands operands, Set<Site> code) {
                                         .filter(each -> each.instruction() instanceof JumpInsnNode)
                                         .count()
                                 <= 1
-                        && origins(operands.of(site, 1), false).stream()
-                                .anyMatch(each -> each.instruction() instanceof Parameter));
+                        && operands.dependsOnParameter(operands.of(site, 1)));
     }
 
     private Stream<Field> receiver(Site call) {
@@ -116,46 +129,14 @@ record StaticState(OwnClasses classes, Operands operands, Set<Site> code) {
     }
 
     private Stream<Field> field(Site site) {
-        return site.instruction() instanceof FieldInsnNode access && access.getOpcode() <= Opcodes.PUTSTATIC
-                ? classes
-                        .field(access.owner, access.name)
-                        .filter(field -> !classes.isHostDependent(field.owner(), field.node().invisibleAnnotations))
-                        .stream()
-                : Stream.empty();
+        return classes.staticField(site.instruction()).stream()
+                .filter(field -> !classes.isHostDependent(field.owner(), field.node().invisibleAnnotations));
     }
 
     /** Returns the instructions that return or emit a value, and the returns that may skip an {@code emit}. */
     private static Stream<Site> results(Method method) {
         int last = ReachableCode.of(method).anyMatch(site -> site.calls(EMITS)) ? Opcodes.RETURN : Opcodes.ARETURN;
         return ReachableCode.of(method)
-                .filter(site -> site.calls(EMITS)
-                        || (site.instruction().getOpcode() >= Opcodes.IRETURN
-                                && site.instruction().getOpcode() <= last));
-    }
-
-    /** Returns some instructions of a method, those that compute their operands, and optionally the jumps that can skip any of them. */
-    private List<Site> origins(Stream<Site> ends, boolean withJumps) {
-        List<Site> all = new ArrayList<>(ends.toList());
-        for (int i = 0; i < all.size(); i++) {
-            Site site = all.get(i);
-            Stream.concat(
-                            operands.of(site),
-                            ReachableCode.of(site.method())
-                                    .filter(other -> (withJumps || !(other.instruction() instanceof JumpInsnNode))
-                                            && affects(other, site.instruction())))
-                    .filter(origin -> !all.contains(origin))
-                    .forEach(all::add);
-        }
-        return all;
-    }
-
-    /** Returns whether an instruction jumps over another, or calls a method of the object that the other creates. */
-    private boolean affects(Site site, AbstractInsnNode other) {
-        InsnList order = site.method().node().instructions;
-        return site.instruction() instanceof JumpInsnNode jump
-                ? order.indexOf(jump) < order.indexOf(other) && order.indexOf(other) < order.indexOf(jump.label)
-                : other.getOpcode() == Opcodes.NEW
-                        && site.callee().isPresent()
-                        && operands.of(site, 0).anyMatch(each -> each.instruction() == other);
+                .filter(site -> site.calls(EMITS) || (site.opcode() >= Opcodes.IRETURN && site.opcode() <= last));
     }
 }

@@ -3,6 +3,7 @@ package dev.jangada.planner.host;
 import dev.jangada.planner.host.Operands.Parameter;
 import dev.jangada.planner.host.ReachableCode.Site;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -21,14 +22,21 @@ import org.objectweb.asm.tree.VarInsnNode;
  * Finds comparisons of a {@code Utf8} with a {@code String}, which are always false. {@code Utf8.equals} refuses them at
  * run time, but {@code String.equals} cannot. Not thread-safe.
  */
-record TextComparisons(OwnClasses classes, Operands operands) {
+record TextComparisons(OwnClasses classes, Operands operands, Set<Site> code) {
+    private static final String REMEDY = " compares a Utf8 with a String, which it never equals: use contentEquals(...)"
+            + " or toString(), or give the collection and the key one type";
     private static final Set<String> TEXTS = Set.of("Ljava/lang/String;", "Ldev/jangada/api/text/Utf8;");
     private static final Pattern COMPARES = Pattern.compile("[^(]*\\.(equals|areEqual)\\(Ljava/lang/Object;");
     private static final Pattern LOOKS_UP = Pattern.compile(
             "java/util/[^(]*\\.(contains(Key)?|get(OrDefault)?|remove|(lastI|i)ndexOf)\\(Ljava/lang/Object;");
 
+    /** Describes the first such comparison. */
+    Optional<String> first() {
+        return code.stream().filter(this::isMixed).findFirst().map(site -> site.line() + REMEDY);
+    }
+
     /** Returns whether an instruction compares the two types, or looks one up in a collection of the other. */
-    boolean isMixed(Site site) {
+    private boolean isMixed(Site site) {
         boolean isLookup = site.calls(LOOKS_UP);
         if (!isLookup && !site.calls(COMPARES)) {
             return false;
@@ -40,9 +48,9 @@ record TextComparisons(OwnClasses classes, Operands operands) {
         Set<String> second = types(site, 1).collect(Collectors.toSet());
         return first.size() == 1
                 && second.size() == 1
-                && Stream.concat(first.stream(), second.stream())
-                        .collect(Collectors.toSet())
-                        .equals(TEXTS);
+                && !first.equals(second)
+                && TEXTS.containsAll(first)
+                && TEXTS.containsAll(second);
     }
 
     /** Returns the descriptors or generic signatures that the class file has for an operand. */
@@ -80,7 +88,7 @@ record TextComparisons(OwnClasses classes, Operands operands) {
             return Stream.of(Type.getDescriptor(constant.cst.getClass()));
         } else if (source.getOpcode() == Opcodes.AALOAD) {
             return operands.of(site, 0)
-                    .filter(array -> array.instruction().getOpcode() != Opcodes.AALOAD) // A loop could lead back here.
+                    .filter(array -> array.opcode() != Opcodes.AALOAD) // A loop could lead back here.
                     .flatMap(this::types)
                     .map(type -> type.replaceFirst("^\\[", ""));
         }

@@ -44,6 +44,10 @@ class FunctionMistakesTest {
             ~ all.map(n -> { id += n; return n + ":" + id; }) ~ static field id
             static Long boxed = 0L; ~ all.map(n -> ++boxed) ~ static field boxed
             static long next() { return atomic.incrementAndGet(); } ~ all.map(n -> next()) ~ static field atomic
+            static int[] c = {0}; ~ all.map(n -> c[0]++) ~ static field c
+            static long[] c = {0}; ~ all.map(n -> { c[0] = c[0] + n; return c[0]; }) ~ static field c
+            static int[] c = new int[9]; ~ all.filter(n -> ++c[n.intValue() % 9] < 3) ~ static field c
+            static long[] c = {0}; ~ all.flatMap(Type.LONG, (n, out) -> { for (int i = 0; i < n; i++) out.emit(c[0]++); }) ~ static field c
             ~ all.map(n -> atomic.getAndAdd(n)) ~ static field atomic
             ~ all.map(n -> { list.add(n); return list.size(); }) ~ static field list
             ~ all.map(n -> { list.add(n); return n; }); job.of(list) ~ static field list
@@ -66,6 +70,10 @@ class FunctionMistakesTest {
     @CsvSource(delimiter = '~', textBlock = """
             ~ job.nonDeterministic(); all.filter(n -> seen.add(n))
             static @HostDependent long own; ~ all.map(n -> ++own)
+            static int[] c = {0}; ~ all.map(n -> { if (++c[0] % 1000 == 0) System.err.println(c[0]); return n; })
+            static long[] c = new long[9]; ~ all.map(n -> { int i = n.intValue(); if (c[i] == 0) c[i] = c[i - 1] + 1; return c[i]; })
+            static int[] c = new int[9]; ~ all.map(n -> { if (c[0] == 0) for (int i = 0; i < 99; i++) c[i % 9]++; return c[1]; })
+            ~ all.map(n -> { int[] c = {0}; c[0]++; return c[0]; })
             ~ all.map(n -> map.computeIfAbsent(n, k -> k * k))
             ~ all.map(n -> { Long v = map.get(n); if (v == null) { v = n * n; map.put(n, v); id++; } return v; })
             ~ all.map(n -> { Long old = map.putIfAbsent(n, n * n); return old != null ? old : n * n; })

@@ -155,25 +155,6 @@ class HostCheckTest {
     }
 
     @Test
-    void refusesAComparisonInAJobThatIsALambda() throws Exception {
-        String source = """
-                package com.acme.jobs;
-                import dev.jangada.api.*;
-                public enum Job {
-                    A(job -> job.read(Text.utf8()).filter(w -> "a".equals(w)).writeText());
-                    Job(JobDefinition definition) { this.definition = definition; }
-                    final JobDefinition definition;
-                    public static Object get() { return A.definition; }
-                }
-                """;
-        withJob(
-                source,
-                job -> assertThatThrownBy(() -> HostCheck.check(
-                                job.getMethod("get").invoke(null).getClass()))
-                        .hasMessageContaining("Job.java:4 compares a Utf8 with a String"));
-    }
-
-    @Test
     void refusesTheDefaultCharsetIfItIsNotThatOfTheWorkers() throws Exception {
         Charset laptop = ISO_8859_1;
         withJob(
