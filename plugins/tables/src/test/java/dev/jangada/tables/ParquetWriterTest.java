@@ -3,7 +3,6 @@ package dev.jangada.tables;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.jangada.api.format.FormatException;
 import dev.jangada.api.format.WriteFormat;
 import dev.jangada.api.text.Utf8;
 import dev.jangada.api.type.Type;
@@ -26,8 +25,6 @@ import org.apache.parquet.format.Util;
 import org.junit.jupiter.api.Test;
 
 class ParquetWriterTest {
-
-    record Text(String text) {}
 
     private static FileMetaData footer(byte[] file) throws IOException {
         int size = ByteBuffer.wrap(file).order(ByteOrder.LITTLE_ENDIAN).getInt(file.length - 8);
@@ -104,18 +101,6 @@ class ParquetWriterTest {
             assertThat(chunk.getMeta_data().getCodec().name()).isEqualTo(rows == 10 ? "UNCOMPRESSED" : "ZSTD");
             assertThat(TableFiles.read(Parquet.of(Flag.class), "in", file)).isEqualTo(flags);
         }
-    }
-
-    @Test
-    void invalidTextIsRefused() {
-        record Raw(Utf8 text) {}
-
-        assertThatThrownBy(() -> TableFiles.write(Parquet.output(), Text.class, List.of(new Text("a\ud83d"))))
-                .isInstanceOf(FormatException.class)
-                .hasMessageContainingAll("column 'text' is not valid Unicode", "unpaired surrogate");
-        assertThatThrownBy(() ->
-                        TableFiles.write(Parquet.output(), Raw.class, List.of(new Raw(Utf8.wrap(new byte[] {-23})))))
-                .hasMessageContaining("column 'text' is not UTF-8");
     }
 
     @Test

@@ -113,6 +113,16 @@ class RoundTripTest {
                 .hasMessageContaining("not UTF-8");
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"csv", "jsonl", "parquet", "avro"})
+    void unpairedSurrogatesAreRefused(String extension) {
+        for (String text : List.of("a\ud83d", "\ud83db", "\ude00\ud83d", "\ud83d\ude00\ude00")) {
+            assertThatThrownBy(() -> TableFiles.write(Samples.output(extension), String.class, List.of(text)))
+                    .isInstanceOf(FormatException.class)
+                    .hasMessageContaining("column 'value' has an unpaired surrogate");
+        }
+    }
+
     /** The hashes must be the same on every JDK, because attempts of one task may run on different ones. */
     @Test
     void filesHaveFixedBytes() throws IOException {

@@ -39,7 +39,7 @@ public enum BlockCodec {
     /** Sizes up to this are allocated at once. A larger buffer grows only as the data really arrives. */
     private static final int TRUSTED_BYTES = 8 << 20;
 
-    private static final int ZSTD_LEVEL = 3;
+    private static final int ZSTD_LEVEL = 3; // DuckDB and Spark use it too. Level 1 makes text up to 15% larger.
 
     /**
      * Decompresses a block.

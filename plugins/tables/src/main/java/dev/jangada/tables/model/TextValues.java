@@ -67,7 +67,7 @@ public final class TextValues {
     /** Returns the text of a value. It is the same on every JDK, which is not true of {@link Double#toString}. */
     public static String format(Shape.Scalar shape, Object value) {
         return switch (shape.kind()) {
-            case STRING -> value instanceof Enum<?> constant ? constant.name() : (String) value;
+            case STRING -> value instanceof Enum<?> constant ? constant.name() : wellFormed((String) value);
             case TEXT -> string((Utf8) value);
             case BYTES -> Base64.getEncoder().encodeToString((byte[]) value);
             case DOUBLE -> NumberOutput.toString((Double) value, true);
@@ -81,14 +81,15 @@ public final class TextValues {
         };
     }
 
-    /** Returns the text of a value as valid UTF-8. The result may be the value itself, and then expires with it. */
-    public static Utf8 encode(Shape.Scalar shape, Object value) {
-        String text = value instanceof String string ? string : format(shape, value);
-        try {
-            return value instanceof Utf8 checked ? checked : Utf8.of(text);
-        } catch (IllegalArgumentException e) {
-            throw new IllegalArgumentException("is not valid Unicode (" + e.getMessage() + ")", e);
+    /** Refuses a string that an encoder would change, by writing a question mark for half of a character. */
+    private static String wellFormed(String text) {
+        for (int i = 0; i < text.length(); i++) {
+            if (Character.isSurrogate(text.charAt(i)) && Character.isBmpCodePoint(text.codePointAt(i++))) {
+                throw new IllegalArgumentException(
+                        "has an unpaired surrogate (convert the input to UTF-8, and cut text between code points)");
+            }
         }
+        return text;
     }
 
     /** Decodes text that must be valid UTF-8. */

@@ -9,7 +9,6 @@ import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.ByteBuffer;
-import java.nio.ByteOrder;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -123,8 +122,7 @@ public final class ParquetRowWriter implements RowWriter {
         Util.writeFileMetaData(metadata, footer);
         footer.writeTo(out);
         out.write(ByteBuffer.allocate(Integer.BYTES)
-                .order(ByteOrder.LITTLE_ENDIAN)
-                .putInt(footer.size())
+                .putInt(Integer.reverseBytes(footer.size()))
                 .array());
         out.write(ParquetFormat.MAGIC.getBytes(ISO_8859_1));
     }

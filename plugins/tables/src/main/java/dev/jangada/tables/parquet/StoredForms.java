@@ -1,5 +1,7 @@
 package dev.jangada.tables.parquet;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import dev.jangada.api.text.Utf8;
 import dev.jangada.api.type.ExactSum;
 import dev.jangada.api.type.Schema.Primitive;
@@ -169,7 +171,8 @@ final class StoredForms {
             return;
         }
         switch (scalar.kind()) {
-            case STRING, TEXT, UUID, JSON -> out.add(TextValues.encode(scalar, value), repetition);
+            case STRING, TEXT, UUID, JSON ->
+                out.add(Utf8.wrap(TextValues.format(scalar, value).getBytes(UTF_8)), repetition);
             case BYTES -> out.add(Utf8.wrap((byte[]) value), repetition);
             case LONG -> out.add((long) value, repetition);
             case INT, SHORT, BYTE -> out.add(((Number) value).intValue(), repetition);
