@@ -30,60 +30,54 @@ public final class Where {
     }
 
     /**
-     * Selects the values that equal one of the constants.
+     * {@return the condition that selects the values that equal one of the constants}
      *
      * @param values the constants
-     * @return the condition
      */
     public static Where oneOf(Object... values) {
         return new Where(Relation.EQUAL, values);
     }
 
     /**
-     * Selects the values that equal a constant.
+     * {@return the condition that selects the values that equal a constant}
      *
      * @param value the constant
-     * @return the condition
      */
     public static Where equalTo(Object value) {
         return oneOf(value);
     }
 
     /**
-     * Selects the values that are greater than or equal to a constant.
+     * {@return the condition that selects the values that are greater than or equal to a constant}
      *
      * @param low the constant
-     * @return the condition
      */
     public static Where atLeast(Object low) {
         return new Where(Relation.AT_LEAST, low);
     }
 
     /**
-     * Selects the values that are greater than a constant.
+     * {@return the condition that selects the values that are greater than a constant}
      *
      * @param low the constant
-     * @return the condition
      */
     public static Where greaterThan(Object low) {
         return new Where(Relation.GREATER, low);
     }
 
     /**
-     * Selects the values that are less than or equal to a constant.
+     * {@return the condition that selects the values that are less than or equal to a constant}
      *
      * @param high the constant
-     * @return the condition
      */
     public static Where atMost(Object high) {
         return new Where(Relation.AT_MOST, high);
     }
 
     /**
-     * Selects the values that are less than a constant.
+     * {@return the condition that selects the values that are less than a constant}
      *
      * @param high the constant
-     * @return the condition
      */
     public static Where lessThan(Object high) {
         return new Where(Relation.LESS, high);

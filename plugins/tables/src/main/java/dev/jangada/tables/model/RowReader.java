@@ -31,6 +31,14 @@ public abstract class RowReader implements Closeable {
      */
     public abstract boolean next(Object[] values) throws IOException;
 
+    /** Reads the fields that {@link #next} has left out because they {@linkplain Scan#isLate are late}. */
+    public void readLateFields(Object[] values) throws IOException {}
+
+    /** Returns whether the filters may exclude the current row despite its problem. Its bad fields must be {@link #INVALID}. */
+    public boolean isWellFormed() {
+        return false;
+    }
+
     /** Implements {@link ReadFormat.Reader#offset()}. */
     public abstract long offset();
 
@@ -51,7 +59,7 @@ public abstract class RowReader implements Closeable {
     public void close() throws IOException {}
 
     /** Returns and clears the first problem of the current row. */
-    final @Nullable String takeProblem() {
+    protected final @Nullable String takeProblem() {
         String first = problem;
         problem = null;
         return first;

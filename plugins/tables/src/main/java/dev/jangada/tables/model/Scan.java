@@ -39,6 +39,13 @@ public record Scan(InputRange range, Shape.Struct shape, Map<Integer, Object> co
         }
     }
 
+    /** Returns whether a field is needed only after its row has satisfied the filters. */
+    public boolean isLate(int field) {
+        return !options.filters().isEmpty()
+                && !constants.containsKey(field)
+                && options.filters().stream().noneMatch(filter -> filter.field() == field);
+    }
+
     /** Returns the exception for a file that cannot be read. {@code problem} continues the sentence "file NAME ...". */
     public FormatException failure(String problem) {
         return new FormatException("file " + range.fileName() + " " + problem);

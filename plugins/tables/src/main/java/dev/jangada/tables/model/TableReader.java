@@ -9,6 +9,7 @@ import java.math.BigDecimal;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
@@ -56,15 +57,17 @@ public final class TableReader<T> implements ReadFormat.Reader<T> {
             if (!scan.constants().isEmpty()) {
                 applyDirectoryValues();
             }
-            boolean isWanted = problem != null || satisfiesFilters();
-            if (problem == null && isWanted) {
+            if ((problem == null || rows.isWellFormed()) && !satisfiesFilters()) {
+                filtered += mode == Mode.BAD ? 0 : 1;
+                continue;
+            } else if (problem == null) {
+                rows.readLateFields(values);
                 record = rows.construct(scan.shape(), values);
                 problem = rows.takeProblem();
             }
-            if (isWanted && (mode == Mode.ALL || (problem != null) == (mode == Mode.BAD))) {
+            if (mode == Mode.ALL || (problem != null) == (mode == Mode.BAD)) {
                 return true;
             }
-            filtered += mode == Mode.BAD || problem != null ? 0 : 1;
         }
         return false;
     }
@@ -96,7 +99,11 @@ public final class TableReader<T> implements ReadFormat.Reader<T> {
     private boolean satisfiesFilters() {
         List<ColumnFilter> filters = scan.options().filters();
         for (int i = 0; i < filters.size(); i++) {
-            if (!filters.get(i).accepts(values[filters.get(i).field()])) {
+            Object value = values[filters.get(i).field()];
+            boolean isBad = problem != null
+                    && (value == RowReader.INVALID
+                            || Optional.of(RowReader.INVALID).equals(value));
+            if (!isBad && !filters.get(i).accepts(value)) {
                 return false;
             }
         }

@@ -122,6 +122,20 @@ final class ColumnCursor {
         return value;
     }
 
+    /** Moves past all entries of some rows, and converts no value. */
+    void skipRows(long count) throws IOException {
+        for (long i = 0; i < count; i++) {
+            require(repetition == 0, FieldAssembler.BAD_LEVELS);
+            do {
+                if (definition == descriptor.getMaxDefinitionLevel()) {
+                    require(valuesInPage-- > 0, "a page has fewer values than its levels say");
+                    Objects.requireNonNull(values).skip();
+                }
+                advance();
+            } while (repetition > 0);
+        }
+    }
+
     private Object physical(ValuesReader reader) {
         return switch (type) {
             case BOOLEAN -> reader.readBoolean();

@@ -36,7 +36,7 @@ final class FieldAssembler {
     /** The limit on the entries of one list or map. A few bytes of a file can claim billions of nulls. */
     private static final int MAX_ENTRIES = 1 << 22;
 
-    private static final String BAD_LEVELS = "the levels of a column do not fit its schema";
+    static final String BAD_LEVELS = "the levels of a column do not fit its schema";
 
     private final RowReader rows;
     private final StoredField stored;

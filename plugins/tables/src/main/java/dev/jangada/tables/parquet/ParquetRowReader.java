@@ -7,6 +7,7 @@ import dev.jangada.tables.model.RowReader;
 import dev.jangada.tables.model.Scan;
 import dev.jangada.tables.model.Shape;
 import java.io.IOException;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.Iterator;
 import java.util.List;
@@ -34,6 +35,14 @@ final class ParquetRowReader extends RowReader {
     private final Iterator<RowGroup> groups;
     private final @Nullable FieldAssembler[] fields;
 
+    /** The fields that are read only if a row satisfies the filters. Their elements of {@link #fields} are null. */
+    private final @Nullable FieldAssembler[] lateFields;
+
+    private final List<ColumnCursor> lateCursors = new ArrayList<>();
+
+    /** The number of rows by which the late fields are behind the others. */
+    private long lateRows;
+
     /** In the order of the file, so that reads move forward. */
     private final List<ColumnCursor> cursors;
 
@@ -59,6 +68,15 @@ final class ParquetRowReader extends RowReader {
                 .flatMap(field -> field.cursors().stream())
                 .sorted(Comparator.comparingInt(cursor -> cursor.column().index()))
                 .toList();
+        this.lateFields = new FieldAssembler[fields.length];
+        for (int i = 0; i < fields.length; i++) {
+            FieldAssembler field = fields[i];
+            if (field != null && scan.isLate(i)) {
+                lateCursors.addAll(field.cursors());
+                lateFields[i] = field;
+                fields[i] = null;
+            }
+        }
     }
 
     @Override
@@ -70,18 +88,48 @@ final class ParquetRowReader extends RowReader {
                 }
             }
             FieldAssembler.readFields(fields, 0, values);
-        } catch (FormatException e) {
-            throw e;
         } catch (IOException | RuntimeException | StackOverflowError e) {
-            // If the storage has failed, the framework reports that failure instead of this one.
-            throw ParquetFormat.corrupt(file, ParquetFormat.describe(e) + " (at row " + (row + 1) + ")");
+            throw failure(e, row + 1);
         }
         rowsLeft--;
+        lateRows++;
         row++;
         return true;
     }
 
+    @Override
+    public void readLateFields(Object[] values) throws IOException {
+        try {
+            if (!lateCursors.isEmpty()) {
+                skipLateRows(lateRows - 1);
+                FieldAssembler.readFields(lateFields, 0, values);
+            }
+        } catch (IOException | RuntimeException | StackOverflowError e) {
+            throw failure(e, row);
+        }
+    }
+
+    private void skipLateRows(long count) throws IOException {
+        for (int i = 0; i < lateCursors.size(); i++) {
+            lateCursors.get(i).skipRows(count);
+        }
+        lateRows = 0;
+    }
+
+    @Override
+    public boolean isWellFormed() {
+        return true;
+    }
+
+    /** If the storage has failed, the framework reports that failure instead of this one. */
+    private FormatException failure(Throwable thrown, long number) {
+        return thrown instanceof FormatException known
+                ? known
+                : ParquetFormat.corrupt(file, ParquetFormat.describe(thrown) + " (at row " + number + ")");
+    }
+
     private boolean nextGroup() throws IOException {
+        skipLateRows(lateRows);
         for (ColumnCursor cursor : cursors) {
             EncodingChecks.require(
                     cursor.repetition() == ColumnCursor.END, "a column has more rows than its row group");
