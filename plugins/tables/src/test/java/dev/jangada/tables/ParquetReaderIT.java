@@ -179,7 +179,7 @@ class ParquetReaderIT {
                 .hasMessageContaining("column 'large' is beyond the range of the type int");
     }
 
-    /** A string for each row would take at least 40 bytes. */
+    /** The pages take about 20 bytes for each row. A string would take at least 40 more. */
     @Test
     void excludedRowsAreNotConverted() throws Exception {
         record Visit(String shop, String url) {}
@@ -191,7 +191,7 @@ class ParquetReaderIT {
                 "COMPRESSION zstd");
 
         assertThat(allocated(Parquet.of(Visit.class).where("shop", Where.equalTo("s7")), file, rows) / rows)
-                .isLessThan(12);
+                .isLessThan(40);
     }
 
     private static long allocated(ReadFormat<?> format, InputRange file, long rows) throws IOException {
