@@ -13,6 +13,7 @@ import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
+import picocli.CommandLine.ScopeType;
 
 /** The command line of the benchmarks; see {@code tests/benchmarks/run --help}. */
 @Command(
@@ -20,7 +21,7 @@ import picocli.CommandLine.Parameters;
         description = "Benchmark the masters and the kernels. tests/benchmarks/compare measures whole jobs.",
         mixinStandardHelpOptions = true)
 public final class Benchmarks {
-    @Option(names = "--dir", description = "working directory (default: a temporary one)")
+    @Option(names = "--dir", scope = ScopeType.INHERIT, description = "working directory (default: a temporary one)")
     private @Nullable Path directory;
 
     private final PrintWriter out = new PrintWriter(System.out, true, StandardCharsets.UTF_8);
@@ -51,10 +52,9 @@ public final class Benchmarks {
                             names = "--kills",
                             defaultValue = "10",
                             description = "number of leaders to kill (default: ${DEFAULT-VALUE})")
-                    int kills,
-            @Option(names = "--dir", description = "working directory (default: a temporary one)") @Nullable Path dir)
+                    int kills)
             throws Exception {
-        new FailoverBenchmark(workDirectory(dir), out).run(kills);
+        new FailoverBenchmark(workDirectory(), out).run(kills);
         return 0;
     }
 
@@ -63,10 +63,9 @@ public final class Benchmarks {
             description = "Measure the latency of tiny jobs on a warm cluster, from submission to result.")
     int latency(
             @Option(names = "--jobs", defaultValue = "200", description = "measured jobs (default: ${DEFAULT-VALUE})")
-                    int jobs,
-            @Option(names = "--dir", description = "working directory (default: a temporary one)") @Nullable Path dir)
+                    int jobs)
             throws Exception {
-        new LatencyBenchmark(workDirectory(dir), out).run(jobs);
+        new LatencyBenchmark(workDirectory(), out).run(jobs);
         return 0;
     }
 
@@ -88,7 +87,7 @@ public final class Benchmarks {
                     int masters,
             @Option(names = "--no-certificates", description = "run without TLS") boolean isPlain)
             throws Exception {
-        new ScaleBenchmark(workDirectory(directory), out).run(terabytes, workers, masters, !isPlain);
+        new ScaleBenchmark(workDirectory(), out).run(terabytes, workers, masters, !isPlain);
         return 0;
     }
 
@@ -107,9 +106,9 @@ public final class Benchmarks {
         return 0;
     }
 
-    private Path workDirectory(@Nullable Path given) throws IOException {
-        if (given != null) {
-            return given;
+    private Path workDirectory() throws IOException {
+        if (directory != null) {
+            return directory;
         }
         temporary = Files.createTempDirectory("jangada-benchmark");
         return temporary;

@@ -2,7 +2,6 @@ package dev.jangada.benchmarks;
 
 import dev.jangada.benchmarks.support.BenchmarkCluster;
 import dev.jangada.benchmarks.support.Poller;
-import dev.jangada.benchmarks.support.Summary;
 import dev.jangada.client.Jangada;
 import dev.jangada.client.Job;
 import dev.jangada.client.JobHandle;
@@ -13,30 +12,24 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /**
  * Measures failover time by killing the leader repeatedly during a job. Each killed master rejoins before the next
  * kill.
  */
-final class FailoverBenchmark {
+record FailoverBenchmark(Path directory, PrintWriter out) {
     private static final Poller POLLER = new Poller(Duration.ofMillis(50), Duration.ofSeconds(60));
-
-    private final Path directory;
-    private final PrintWriter out;
-
-    FailoverBenchmark(Path directory, PrintWriter out) {
-        this.directory = directory;
-        this.out = out;
-    }
 
     void run(int kills) throws Exception {
         out.printf(
                 "%d cores, Java %s, 3 masters and 2 workers as processes under %s%n",
                 Runtime.getRuntime().availableProcessors(), Runtime.version(), directory);
         List<Long> millis = new ArrayList<>();
-        try (BenchmarkCluster cluster = BenchmarkCluster.start(directory, List.of());
+        try (BenchmarkCluster cluster = BenchmarkCluster.start(directory, List.of(), Map.of());
                 Jangada jangada = Jangada.connect(cluster.masters())) {
             // Use more tasks than can finish, so that one is always ready to be assigned. The tasks sleep, so they add
             // little load, and with four slots one becomes free every 25 ms.
@@ -49,10 +42,11 @@ final class FailoverBenchmark {
             }
             job.cancel("the benchmark is done");
         }
-        Summary summary = Summary.of(millis);
+        Collections.sort(millis);
+        long twoMedians = millis.get((kills - 1) / 2) + millis.get(kills / 2);
         out.printf(
                 "kill to next task assigned: median %.2f s, minimum %.2f s, maximum %.2f s over %d kills%n",
-                summary.median() / 1e3, summary.minimum() / 1e3, summary.maximum() / 1e3, millis.size());
+                twoMedians / 2e3, millis.get(0) / 1e3, millis.get(kills - 1) / 1e3, kills);
     }
 
     private long oneKill(BenchmarkCluster cluster, Jangada jangada, int kill) throws IOException, InterruptedException {

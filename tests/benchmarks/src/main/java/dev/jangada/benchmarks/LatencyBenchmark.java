@@ -10,23 +10,17 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
+import java.util.function.IntFunction;
 
 /** Measures the time from submission to result of tiny consecutive jobs on a warm cluster. */
-final class LatencyBenchmark {
+record LatencyBenchmark(Path directory, PrintWriter out) {
     private static final int WARM_UP = 100;
-
-    private final Path directory;
-    private final PrintWriter out;
-
-    LatencyBenchmark(Path directory, PrintWriter out) {
-        this.directory = directory;
-        this.out = out;
-    }
 
     void run(int jobs) throws Exception {
         Path input = directory.resolve("tiny.txt");
         Files.writeString(input, "a tiny text\n");
-        try (BenchmarkCluster cluster = BenchmarkCluster.start(directory.resolve("cluster"), List.of());
+        try (BenchmarkCluster cluster = BenchmarkCluster.start(directory.resolve("cluster"), List.of(), Map.of());
                 Jangada jangada = Jangada.connect(cluster.masters())) {
             out.printf(
                     "%d cores, Java %s, 3 masters and 2 workers as processes, %d jobs after %d warm-up jobs%n",
@@ -47,14 +41,10 @@ final class LatencyBenchmark {
         }
     }
 
-    private interface JobFactory {
-        Job job(int number);
-    }
-
-    private void measure(Jangada jangada, String title, int jobs, JobFactory factory) {
+    private void measure(Jangada jangada, String title, int jobs, IntFunction<Job> factory) {
         List<Double> millis = new ArrayList<>();
         for (int number = -WARM_UP; number < jobs; number++) {
-            Job job = factory.job(number);
+            Job job = factory.apply(number);
             long begin = System.nanoTime();
             jangada.run(job);
             if (number >= 0) {

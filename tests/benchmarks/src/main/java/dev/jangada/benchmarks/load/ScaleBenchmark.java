@@ -54,10 +54,7 @@ public record ScaleBenchmark(Path directory, PrintWriter out) {
         }
         AtomicInteger reduces = new AtomicInteger(Integer.MAX_VALUE);
         try (BenchmarkCluster cluster = BenchmarkCluster.start(
-                        System.getProperty("jangada.launcher", "bin/jangada"),
-                        home,
-                        options,
-                        Map.of("JANGADA_JAVA_OPTS", HEAP + " -XX:-DisableAttachMechanism"));
+                        home, options, Map.of("JANGADA_JAVA_OPTS", HEAP + " -XX:-DisableAttachMechanism"));
                 Jangada jangada = Jangada.connect(cluster.masters());
                 Fleet fleet = new Fleet(cluster.masters(), (job, assignment) -> {
                     RealPlanner.Result plan = RealPlanner.plan(job, assignment, directory);

@@ -8,43 +8,22 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 
-/** A local cluster for benchmarks, controlled through the {@code jangada} command. */
-public final class BenchmarkCluster implements AutoCloseable {
-    private final String launcher;
-    private final Path directory;
-    private final String masters;
+/**
+ * A local cluster for benchmarks, controlled through the {@code jangada} command.
+ *
+ * @param masters the value for {@code --masters}
+ */
+public record BenchmarkCluster(Path directory, String masters) implements AutoCloseable {
 
-    private BenchmarkCluster(String launcher, Path directory, String masters) {
-        this.launcher = launcher;
-        this.directory = directory;
-        this.masters = masters;
-    }
-
-    /** Starts a cluster with the given {@code cluster start} options. The default size is 3 masters and 2 workers. */
-    public static BenchmarkCluster start(Path directory, List<String> options)
-            throws IOException, InterruptedException {
-        return start(System.getProperty("jangada.launcher", "bin/jangada"), directory, options);
-    }
-
-    /** Starts a cluster with a specific launcher script, which may belong to another build. */
-    public static BenchmarkCluster start(String launcher, Path directory, List<String> options)
-            throws IOException, InterruptedException {
-        return start(launcher, directory, options, Map.of());
-    }
-
-    /** Starts a cluster with additional environment variables for its processes. */
-    public static BenchmarkCluster start(
-            String launcher, Path directory, List<String> options, Map<String, String> environment)
+    /**
+     * Starts a cluster with the given {@code cluster start} options, and additional environment variables for its
+     * processes. The default size is 3 masters and 2 workers.
+     */
+    public static BenchmarkCluster start(Path directory, List<String> options, Map<String, String> environment)
             throws IOException, InterruptedException {
         List<String> arguments = new ArrayList<>(List.of("cluster", "start", "--dir", directory.toString()));
         arguments.addAll(options);
-        return new BenchmarkCluster(
-                launcher, directory, run(launcher, arguments, environment).strip());
-    }
-
-    /** Returns the value for {@code --masters}. */
-    public String masters() {
-        return masters;
+        return new BenchmarkCluster(directory, run(arguments, environment).strip());
     }
 
     /** Returns the process with the given name, such as {@code m1}. */
@@ -57,21 +36,17 @@ public final class BenchmarkCluster implements AutoCloseable {
 
     /** Restarts a process, for example after it was killed. */
     public void restart(String name) throws IOException, InterruptedException {
-        run(launcher, List.of("cluster", "restart", name, "--dir", directory.toString()));
+        run(List.of("cluster", "restart", name, "--dir", directory.toString()), Map.of());
     }
 
     @Override
     public void close() throws IOException, InterruptedException {
-        run(launcher, List.of("cluster", "stop", "--dir", directory.toString()));
+        run(List.of("cluster", "stop", "--dir", directory.toString()), Map.of());
     }
 
-    private static String run(String launcher, List<String> arguments) throws IOException, InterruptedException {
-        return run(launcher, arguments, Map.of());
-    }
-
-    private static String run(String launcher, List<String> arguments, Map<String, String> environment)
+    private static String run(List<String> arguments, Map<String, String> environment)
             throws IOException, InterruptedException {
-        List<String> command = new ArrayList<>(List.of(launcher));
+        List<String> command = new ArrayList<>(List.of(System.getProperty("jangada.launcher", "bin/jangada")));
         command.addAll(arguments);
         ProcessBuilder builder = new ProcessBuilder(command);
         builder.environment().putAll(environment);
