@@ -1,6 +1,7 @@
 package dev.jangada.client.internal.rpc;
 
 import com.google.protobuf.UnsafeByteOperations;
+import dev.jangada.protocol.SingleResponse;
 import dev.jangada.protocol.v1.ArtifactChunk;
 import dev.jangada.protocol.v1.ClientGrpc;
 import dev.jangada.protocol.v1.FindMissingArtifactsRequest;
@@ -16,7 +17,8 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /** Uploads one artifact to the leader, with flow control. The callbacks of its gRPC call own the state. */
-final class ArtifactUpload implements ClientResponseObserver<ArtifactChunk, UploadArtifactResponse> {
+final class ArtifactUpload extends SingleResponse<UploadArtifactResponse>
+        implements ClientResponseObserver<ArtifactChunk, UploadArtifactResponse> {
     private static final int CHUNK_BYTES = 256 * 1024;
 
     /** The client sees no progress while the last megabytes cross a slow link, or while the leader replicates them. */
@@ -25,7 +27,6 @@ final class ArtifactUpload implements ClientResponseObserver<ArtifactChunk, Uplo
     /** Later tries do not count as progress. Otherwise an upload that always fails at its end would repeat forever. */
     private static final int TRIES_WITH_PROGRESS = 10;
 
-    private final CompletableFuture<String> answer = new CompletableFuture<>();
     private final ArtifactChunk first;
     private final byte[] bytes;
     private final Runnable onProgress;
@@ -81,7 +82,7 @@ final class ArtifactUpload implements ClientResponseObserver<ArtifactChunk, Uplo
                 ArtifactUpload upload = new ArtifactUpload(first, bytes, progress);
                 done = done.thenCompose(previous -> {
                     ClientGrpc.newStub(channel).uploadArtifact(upload);
-                    return upload.answer;
+                    return upload.answer.thenApply(UploadArtifactResponse::getDigest);
                 });
             }
         }
@@ -114,20 +115,5 @@ final class ArtifactUpload implements ClientResponseObserver<ArtifactChunk, Uplo
         if (sent == bytes.length) {
             call.onCompleted();
         }
-    }
-
-    @Override
-    public void onNext(UploadArtifactResponse response) {
-        answer.complete(response.getDigest());
-    }
-
-    @Override
-    public void onError(Throwable error) {
-        answer.completeExceptionally(error);
-    }
-
-    @Override
-    public void onCompleted() {
-        answer.completeExceptionally(new IllegalStateException("the master sent no response"));
     }
 }

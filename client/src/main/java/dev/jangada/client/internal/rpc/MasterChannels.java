@@ -1,6 +1,7 @@
 package dev.jangada.client.internal.rpc;
 
 import dev.jangada.client.address.HostPort;
+import dev.jangada.protocol.SingleResponse;
 import dev.jangada.protocol.Transport;
 import dev.jangada.security.Security;
 import io.grpc.CallOptions;
@@ -9,7 +10,6 @@ import io.grpc.ManagedChannel;
 import io.grpc.MethodDescriptor;
 import io.grpc.netty.NettyChannelBuilder;
 import io.grpc.stub.ClientCalls;
-import io.grpc.stub.StreamObserver;
 import io.netty.channel.EventLoopGroup;
 import io.netty.channel.MultiThreadIoEventLoopGroup;
 import io.netty.channel.nio.NioIoHandler;
@@ -63,24 +63,8 @@ final class MasterChannels implements AutoCloseable {
 
     /** Starts a unary call in the current gRPC context. */
     static <Q, A> CompletableFuture<A> call(Channel channel, MethodDescriptor<Q, A> method, Q request) {
-        CompletableFuture<A> answer = new CompletableFuture<>();
-        ClientCalls.asyncUnaryCall(channel.newCall(method, CallOptions.DEFAULT), request, new StreamObserver<A>() {
-            @Override
-            public void onNext(A response) {
-                answer.complete(response);
-            }
-
-            @Override
-            public void onError(Throwable error) {
-                answer.completeExceptionally(error);
-            }
-
-            @Override
-            public void onCompleted() {
-                answer.completeExceptionally(new IllegalStateException("the master sent no response"));
-            }
-        });
-        return answer;
+        return SingleResponse.of(
+                answer -> ClientCalls.asyncUnaryCall(channel.newCall(method, CallOptions.DEFAULT), request, answer));
     }
 
     private ManagedChannel open(HostPort master) {

@@ -3,6 +3,7 @@ package dev.jangada.master.grpc.peer;
 import dev.jangada.master.codec.MalformedMessageException;
 import dev.jangada.master.replication.HandshakeClient;
 import dev.jangada.master.replication.PeerHandshake;
+import dev.jangada.protocol.SingleResponse;
 import dev.jangada.protocol.Transport;
 import dev.jangada.protocol.v1.HandshakeMessage;
 import dev.jangada.protocol.v1.PeerGrpc;
@@ -46,14 +47,12 @@ public final class GrpcHandshakeClient implements HandshakeClient, AutoCloseable
         HandshakeMessage message = PeerHandshakeCodec.encode(self);
         List<CompletableFuture<HandshakeMessage>> calls = new ArrayList<>();
         for (String address : addresses) {
-            PeerCalls.UnaryObserver<HandshakeMessage> answer = new PeerCalls.UnaryObserver<>();
             ManagedChannel channel = channel(address);
             // A master that was down for long may have just returned.
             channel.resetConnectBackoff();
-            PeerGrpc.newStub(channel)
+            calls.add(SingleResponse.of(answer -> PeerGrpc.newStub(channel)
                     .withDeadlineAfter(HANDSHAKE_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS)
-                    .handshake(message, answer);
-            calls.add(answer.future);
+                    .handshake(message, answer)));
         }
         List<PeerHandshake> answers = new ArrayList<>();
         for (CompletableFuture<HandshakeMessage> call : calls) {

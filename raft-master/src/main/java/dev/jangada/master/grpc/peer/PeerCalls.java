@@ -4,6 +4,7 @@ import dev.jangada.master.replication.Leadership;
 import dev.jangada.master.replication.Leadership.MasterAddress;
 import dev.jangada.master.replication.ReplicatedCore;
 import dev.jangada.protocol.PortCheck;
+import dev.jangada.protocol.SingleResponse;
 import dev.jangada.protocol.StallTimeout;
 import dev.jangada.protocol.Transport;
 import dev.jangada.protocol.v1.DescribeRequest;
@@ -24,7 +25,6 @@ import io.grpc.Context;
 import io.grpc.ManagedChannel;
 import io.grpc.Status;
 import io.grpc.netty.NettyChannelBuilder;
-import io.grpc.stub.StreamObserver;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.HashMap;
@@ -35,7 +35,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
-import org.jspecify.annotations.Nullable;
 
 /** The gRPC client for calls to the other masters. It opens one connection per master on first use. Thread-safe. */
 public final class PeerCalls implements AutoCloseable {
@@ -205,15 +204,13 @@ public final class PeerCalls implements AutoCloseable {
     }
 
     private CompletableFuture<MasterInfo> describe(MasterAddress master, DescribeRequest request, Duration within) {
-        UnaryObserver<MasterInfo> answer = new UnaryObserver<>();
+
         channel(master)
                 .resetConnectBackoff(); // Without the reset, a master that was down for long would seem down for two
         // more minutes. The root context is used because other callers may share this
         // response.
-        Context.ROOT.run(() -> PeerGrpc.newStub(channel(master))
-                .withDeadlineAfter(within.toMillis(), TimeUnit.MILLISECONDS)
-                .describe(request, answer));
-        return answer.future;
+        return SingleResponse.of(
+                answer -> Context.ROOT.run(() -> stub(master, within).describe(request, answer)));
     }
 
     /**
@@ -247,34 +244,27 @@ public final class PeerCalls implements AutoCloseable {
         FindMissingArtifactsRequest.Builder request =
                 FindMissingArtifactsRequest.newBuilder().setHeader(header()).addAllDigests(digests);
         submitter.ifPresent(request::setSubmitter);
-        UnaryObserver<FindMissingArtifactsResponse> answer = new UnaryObserver<>();
-        PeerGrpc.newStub(channel(master))
-                .withDeadlineAfter(ARTIFACTS_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS)
-                .findMissingArtifacts(request.build(), answer);
-        return answer.future.thenApply(FindMissingArtifactsResponse::getDigestsList);
+        return SingleResponse.<FindMissingArtifactsResponse>of(
+                        answer -> stub(master, ARTIFACTS_TIMEOUT).findMissingArtifacts(request.build(), answer))
+                .thenApply(FindMissingArtifactsResponse::getDigestsList);
     }
 
     /** Asks another master to delete unused artifacts. */
     public CompletableFuture<UploadsResponse> removeAt(MasterAddress master, RemoveUploadsRequest request) {
-        UnaryObserver<UploadsResponse> answer = new UnaryObserver<>();
-        PeerGrpc.newStub(channel(master))
-                .withDeadlineAfter(PROBE_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS)
-                .removeArtifacts(request, answer);
-        return answer.future;
+        return SingleResponse.of(answer -> stub(master, PROBE_TIMEOUT).removeArtifacts(request, answer));
     }
 
     /** Returns a page of the samples in the metric history of {@code master} that are newer than {@code afterMillis}. */
     public CompletableFuture<SamplesResponse> samples(MasterAddress master, long afterMillis) {
-        UnaryObserver<SamplesResponse> answer = new UnaryObserver<>();
-        PeerGrpc.newStub(channel(master))
-                .withDeadlineAfter(SAMPLES_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS)
-                .getSamples(
-                        SamplesRequest.newBuilder()
-                                .setHeader(header())
-                                .setAfterMillis(afterMillis)
-                                .build(),
-                        answer);
-        return answer.future;
+        SamplesRequest request = SamplesRequest.newBuilder()
+                .setHeader(header())
+                .setAfterMillis(afterMillis)
+                .build();
+        return SingleResponse.of(answer -> stub(master, SAMPLES_TIMEOUT).getSamples(request, answer));
+    }
+
+    private PeerGrpc.PeerStub stub(MasterAddress master, Duration timeout) {
+        return PeerGrpc.newStub(channel(master)).withDeadlineAfter(timeout.toMillis(), TimeUnit.MILLISECONDS);
     }
 
     /** Returns a stub for sending an artifact to another master. */
@@ -313,31 +303,5 @@ public final class PeerCalls implements AutoCloseable {
     @Override
     public void close() {
         channels.values().forEach(ManagedChannel::shutdownNow);
-    }
-
-    /** Adapts the response of a unary call to a future. */
-    public static final class UnaryObserver<T> implements StreamObserver<T> {
-        public final CompletableFuture<T> future = new CompletableFuture<>();
-        private @Nullable T value;
-
-        @Override
-        public void onNext(T answer) {
-            value = answer;
-        }
-
-        @Override
-        public void onError(Throwable cause) {
-            future.completeExceptionally(cause);
-        }
-
-        @Override
-        public void onCompleted() {
-            T answer = value;
-            if (answer == null) {
-                future.completeExceptionally(new IllegalStateException("the call ended without a response"));
-            } else {
-                future.complete(answer);
-            }
-        }
     }
 }

@@ -2,6 +2,7 @@ package dev.jangada.master.grpc.transfer;
 
 import com.google.protobuf.ByteString;
 import dev.jangada.master.artifact.ArtifactRepository;
+import dev.jangada.protocol.SingleResponse;
 import dev.jangada.protocol.v1.ArtifactChunk;
 import dev.jangada.protocol.v1.PeerGrpc;
 import dev.jangada.protocol.v1.RequestHeader;
@@ -13,10 +14,11 @@ import java.io.InputStream;
 import java.util.concurrent.CompletableFuture;
 
 /** Streams one artifact to another master, with flow control. */
-final class ArtifactCopy implements ClientResponseObserver<ArtifactChunk, UploadArtifactResponse> {
+final class ArtifactCopy extends SingleResponse<UploadArtifactResponse>
+        implements ClientResponseObserver<ArtifactChunk, UploadArtifactResponse> {
     private final ArtifactChunk first;
     private final InputStream bytes;
-    private final CompletableFuture<UploadArtifactResponse> done = new CompletableFuture<>();
+
     private boolean isBegun;
     private boolean isSent;
 
@@ -37,7 +39,7 @@ final class ArtifactCopy implements ClientResponseObserver<ArtifactChunk, Upload
                     .build();
             ArtifactCopy copy = new ArtifactCopy(first, disk.open(digest));
             peer.storeArtifact(copy);
-            return copy.done.whenComplete((stored, failure) -> copy.close());
+            return copy.answer.whenComplete((stored, failure) -> copy.close());
         } catch (IOException e) {
             return CompletableFuture.failedFuture(e);
         }
@@ -77,20 +79,5 @@ final class ArtifactCopy implements ClientResponseObserver<ArtifactChunk, Upload
         } catch (IOException e) {
             // The file was only read, so nothing is lost.
         }
-    }
-
-    @Override
-    public void onNext(UploadArtifactResponse stored) {
-        done.complete(stored);
-    }
-
-    @Override
-    public void onError(Throwable cause) {
-        done.completeExceptionally(cause);
-    }
-
-    @Override
-    public void onCompleted() {
-        done.completeExceptionally(new IOException("the other master ended the call without a response"));
     }
 }

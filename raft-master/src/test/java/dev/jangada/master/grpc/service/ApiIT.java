@@ -24,6 +24,7 @@ import dev.jangada.master.replication.Leadership.MasterAddress;
 import dev.jangada.protocol.Errors;
 import dev.jangada.protocol.JobRequests;
 import dev.jangada.protocol.RefusalCounter;
+import dev.jangada.protocol.SingleResponse;
 import dev.jangada.protocol.v1.Argument;
 import dev.jangada.protocol.v1.ArtifactChunk;
 import dev.jangada.protocol.v1.CancelJobRequest;
@@ -431,20 +432,20 @@ class ApiIT {
     }
 
     private CompletableFuture<UploadArtifactResponse> upload(byte[] bytes, long announced) {
-        PeerCalls.UnaryObserver<UploadArtifactResponse> answer = new PeerCalls.UnaryObserver<>();
-        StreamObserver<ArtifactChunk> call = ClientGrpc.newStub(channel).uploadArtifact(answer);
-        call.onNext(ArtifactChunk.newBuilder()
-                .setDigest(DIGEST)
-                .setLength(announced)
-                .build());
-        for (int at = 0; at < bytes.length; at += ArtifactDownload.CHUNK_BYTES) {
-            int length = Math.min(ArtifactDownload.CHUNK_BYTES, bytes.length - at);
+        return SingleResponse.of(answer -> {
+            StreamObserver<ArtifactChunk> call = ClientGrpc.newStub(channel).uploadArtifact(answer);
             call.onNext(ArtifactChunk.newBuilder()
-                    .setBytes(ByteString.copyFrom(bytes, at, length))
+                    .setDigest(DIGEST)
+                    .setLength(announced)
                     .build());
-        }
-        call.onCompleted();
-        return answer.future;
+            for (int at = 0; at < bytes.length; at += ArtifactDownload.CHUNK_BYTES) {
+                int length = Math.min(ArtifactDownload.CHUNK_BYTES, bytes.length - at);
+                call.onNext(ArtifactChunk.newBuilder()
+                        .setBytes(ByteString.copyFrom(bytes, at, length))
+                        .build());
+            }
+            call.onCompleted();
+        });
     }
 
     private List<LeaderMessage> session(WorkerMessage first) {
