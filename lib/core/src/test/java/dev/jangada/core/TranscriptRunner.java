@@ -3,7 +3,6 @@ package dev.jangada.core;
 import static java.util.stream.Collectors.joining;
 
 import dev.jangada.core.command.Command;
-import dev.jangada.core.command.Reply;
 import dev.jangada.core.decide.Coordinator;
 import dev.jangada.core.decide.Decision;
 import dev.jangada.core.event.Event;
@@ -63,11 +62,6 @@ final class TranscriptRunner {
                 apply(new Command.BeginTerm(rest.get(0), Long.parseLong(rest.get(1))), true);
             }
             case "same-term" -> apply(new Command.BeginTerm(rest.get(0), 0), true);
-            case "stale" -> {
-                List<Reply> replies = coordinator.refuseStale(
-                        stamp(), Long.parseLong(rest.get(0)), List.of(new Command.DrainWorker(new WorkerId("w1"))));
-                replies.forEach(reply -> lines.add(TranscriptFormatter.tell(reply)));
-            }
             case "show" -> lines.addAll(TranscriptFormatter.show(step(rest.get(0))));
             case "workers" -> lines.addAll(TranscriptFormatter.workers(coordinator.state()));
             case "journal" -> lines.addAll(TranscriptFormatter.journal(coordinator.state()));

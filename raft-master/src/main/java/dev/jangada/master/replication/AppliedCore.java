@@ -17,18 +17,17 @@ import dev.jangada.protocol.v1.LoggedCommand;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Applies log entries to the coordinator core, and guards the core and its log position with one lock. Only the apply
+ * Applies log entries to the coordinator core, and guards the core and its log position with its monitor. Only the apply
  * thread changes it; any thread may read it. It is independent of how entries are replicated.
  */
 public final class AppliedCore {
     private final String clusterId;
     private final int knownFormat;
-    private final ReentrantLock lock = new ReentrantLock();
+
     private Coordinator coordinator = new Coordinator(new ClusterState());
     private long appliedIndex = -1;
     private long appliedTerm;
@@ -69,30 +68,25 @@ public final class AppliedCore {
      *
      * @throws RuntimeException if the core is broken or the entry has a newer format; the master must then exit
      */
-    public Outcome apply(LogPosition place, ByteBuffer bytes) {
-        lock.lock();
-        try {
-            if (broken) {
-                throw new IllegalStateException("the core broke at an earlier entry");
-            }
-            if (place.index() <= appliedIndex) {
-                throw new IllegalStateException(
-                        "entry " + place.index() + " comes after entry " + appliedIndex + " was applied");
-            }
-            // The flag stays set if a command throws. Without it:
-            //  1. A command fails after it has changed half of the state.
-            //  2. Ratis takes a snapshot while the master shuts down.
-            //  3. The master restarts from that snapshot, with a state that no other master has.
-            broken = true;
-            Outcome outcome = applyParsed(place, bytes);
-            appliedIndex = place.index();
-            appliedTerm = place.term();
-            timeMillis = coordinator.state().timeMillis();
-            broken = false;
-            return outcome;
-        } finally {
-            lock.unlock();
+    public synchronized Outcome apply(LogPosition place, ByteBuffer bytes) {
+        if (broken) {
+            throw new IllegalStateException("the core broke at an earlier entry");
         }
+        if (place.index() <= appliedIndex) {
+            throw new IllegalStateException(
+                    "entry " + place.index() + " comes after entry " + appliedIndex + " was applied");
+        }
+        // The flag stays set if a command throws. Without it:
+        //  1. A command fails after it has changed half of the state.
+        //  2. Ratis takes a snapshot while the master shuts down.
+        //  3. The master restarts from that snapshot, with a state that no other master has.
+        broken = true;
+        Outcome outcome = applyParsed(place, bytes);
+        appliedIndex = place.index();
+        appliedTerm = place.term();
+        timeMillis = coordinator.state().timeMillis();
+        broken = false;
+        return outcome;
     }
 
     private Outcome applyParsed(LogPosition place, ByteBuffer bytes) {
@@ -153,39 +147,24 @@ public final class AppliedCore {
     }
 
     /** Advances the position over one of Raft's own entries, which carry no commands. */
-    public void passed(LogPosition place) {
-        lock.lock();
-        try {
-            if (place.index() > appliedIndex) {
-                appliedIndex = place.index();
-                appliedTerm = place.term();
-            }
-        } finally {
-            lock.unlock();
+    public synchronized void passed(LogPosition place) {
+        if (place.index() > appliedIndex) {
+            appliedIndex = place.index();
+            appliedTerm = place.term();
         }
     }
 
     /** Runs {@code reader} under the state lock. */
-    public <T> T read(Function<ClusterState, T> reader) {
-        lock.lock();
-        try {
-            return reader.apply(coordinator.state());
-        } finally {
-            lock.unlock();
-        }
+    public synchronized <T> T read(Function<ClusterState, T> reader) {
+        return reader.apply(coordinator.state());
     }
 
     /** Returns an immutable copy of the state, which can be written to disk without holding the lock. */
-    public StateCopy freeze() {
-        lock.lock();
-        try {
-            if (broken) {
-                throw new IllegalStateException("the core is broken and must not be written to a snapshot");
-            }
-            return new StateCopy(appliedIndex, coordinator.state().image());
-        } finally {
-            lock.unlock();
+    public synchronized StateCopy freeze() {
+        if (broken) {
+            throw new IllegalStateException("the core is broken and must not be written to a snapshot");
         }
+        return new StateCopy(appliedIndex, coordinator.state().image());
     }
 
     /** An immutable copy of the state, with its log index. */
@@ -198,13 +177,8 @@ public final class AppliedCore {
     }
 
     /** Returns the position of the last applied entry. The term is 0 before the first entry. */
-    public LogPosition applied() {
-        lock.lock();
-        try {
-            return new LogPosition(appliedTerm, appliedIndex);
-        } finally {
-            lock.unlock();
-        }
+    public synchronized LogPosition applied() {
+        return new LogPosition(appliedTerm, appliedIndex);
     }
 
     /** Returns the log time of the state. It takes no lock, so it does not wait for an entry that is being applied. */
@@ -213,25 +187,15 @@ public final class AppliedCore {
     }
 
     /** Returns the index of the last applied entry. */
-    public long appliedIndex() {
-        lock.lock();
-        try {
-            return appliedIndex;
-        } finally {
-            lock.unlock();
-        }
+    public synchronized long appliedIndex() {
+        return appliedIndex;
     }
 
     /** Replaces the state with that of a snapshot. */
-    public void restore(ClusterState state, LogPosition place) {
-        lock.lock();
-        try {
-            coordinator = new Coordinator(state);
-            timeMillis = state.timeMillis();
-            appliedIndex = place.index();
-            appliedTerm = place.term();
-        } finally {
-            lock.unlock();
-        }
+    public synchronized void restore(ClusterState state, LogPosition place) {
+        coordinator = new Coordinator(state);
+        timeMillis = state.timeMillis();
+        appliedIndex = place.index();
+        appliedTerm = place.term();
     }
 }

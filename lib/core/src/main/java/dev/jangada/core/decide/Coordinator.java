@@ -4,11 +4,8 @@ import dev.jangada.core.EntryPosition;
 import dev.jangada.core.InvariantViolation;
 import dev.jangada.core.TypeSwitch;
 import dev.jangada.core.command.Command;
-import dev.jangada.core.command.Refusal;
 import dev.jangada.core.command.Reply;
 import dev.jangada.core.state.ClusterState;
-import java.util.ArrayList;
-import java.util.List;
 
 /**
  * The entry point of the replicated state machine. It applies commands to the cluster state and returns decisions.
@@ -91,23 +88,5 @@ public final class Coordinator {
             throw new InvariantViolation("a refused command emitted events: " + command);
         }
         return new Decision(context.events(), reply);
-    }
-
-    /**
-     * Refuses a batch that was committed in a later term than it was proposed in. Its proposer had lost the leadership
-     * and may have acted on stale state.
-     *
-     * @return one refusal for each command
-     */
-    public List<Reply> refuseStale(EntryPosition position, long proposedTerm, List<Command> commands) {
-        Reply refusal = CommandContext.refused(
-                Refusal.STALE_TERM,
-                "proposed in term " + proposedTerm + " but committed in term " + position.term()
-                        + ": send the request to the current leader");
-        List<Reply> replies = new ArrayList<>(commands.size());
-        for (int i = 0; i < commands.size(); i++) {
-            replies.add(refusal);
-        }
-        return replies;
     }
 }
