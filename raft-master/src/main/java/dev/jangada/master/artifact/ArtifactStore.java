@@ -33,7 +33,7 @@ public final class ArtifactStore implements ArtifactRepository {
     private final Path incoming;
     private final LongSupplier nanoTime;
     private final Map<String, Entry> entries = new HashMap<>();
-    private long storedBytes;
+
     private long arrivals;
 
     /** A stored artifact. {@code askedNanos} is when it was last stored or reported as present. */
@@ -67,9 +67,7 @@ public final class ArtifactStore implements ArtifactRepository {
             for (Path file : files) {
                 String name = file.getFileName().toString();
                 if (DIGEST.matcher(name).matches()) {
-                    long length = Files.size(file);
-                    entries.put(name, new Entry(length, nanoTime.getAsLong()));
-                    storedBytes += length;
+                    entries.put(name, new Entry(Files.size(file), nanoTime.getAsLong()));
                 }
             }
         }
@@ -134,9 +132,7 @@ public final class ArtifactStore implements ArtifactRepository {
 
     @Override
     public synchronized void delete(String digest) throws IOException {
-        Entry entry = entries.remove(digest);
-        if (entry != null) {
-            storedBytes -= entry.length();
+        if (entries.remove(digest) != null) {
             Files.deleteIfExists(directory.resolve(digest));
         }
     }
@@ -149,9 +145,7 @@ public final class ArtifactStore implements ArtifactRepository {
             names.force(true);
         }
         synchronized (this) {
-            if (entries.put(digest, new Entry(length, nanoTime.getAsLong())) == null) {
-                storedBytes += length;
-            }
+            entries.put(digest, new Entry(length, nanoTime.getAsLong()));
         }
     }
 
@@ -177,11 +171,6 @@ public final class ArtifactStore implements ArtifactRepository {
             }
         }
         return collected;
-    }
-
-    /** Returns the total size of the stored artifacts, in bytes. */
-    public synchronized long storedBytes() {
-        return storedBytes;
     }
 
     /** Returns the number of stored artifacts. */

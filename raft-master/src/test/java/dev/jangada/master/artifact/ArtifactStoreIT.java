@@ -66,7 +66,8 @@ class ArtifactStoreIT {
         assertThat(get(DIGEST)).isEqualTo(JAR);
         open();
         assertThat(get(DIGEST)).isEqualTo(JAR);
-        assertThat(store.storedBytes()).isEqualTo(JAR.length);
+        assertThat(store.lengths().values().stream().mapToLong(Long::longValue).sum())
+                .isEqualTo(JAR.length);
     }
 
     @Test
@@ -79,7 +80,8 @@ class ArtifactStoreIT {
             second.complete();
         }
         assertThat(store.count()).isEqualTo(1);
-        assertThat(store.storedBytes()).isEqualTo(JAR.length);
+        assertThat(store.lengths().values().stream().mapToLong(Long::longValue).sum())
+                .isEqualTo(JAR.length);
         assertThat(files()).isEqualTo(1);
     }
 
@@ -150,6 +152,7 @@ class ArtifactStoreIT {
         assertThat(store.holds(DIGEST)).isFalse();
         assertThat(store.holds(digest(needed))).isTrue();
         assertThat(files()).isEqualTo(2);
-        assertThat(store.storedBytes()).isEqualTo(2);
+        assertThat(store.lengths().values().stream().mapToLong(Long::longValue).sum())
+                .isEqualTo(2);
     }
 }

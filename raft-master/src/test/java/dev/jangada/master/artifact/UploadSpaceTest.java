@@ -47,7 +47,10 @@ class UploadSpaceTest {
                 store,
                 new ArtifactLimits(16L * UNIT, 4L * UNIT, 10L * UNIT),
                 () -> Resources.newBuilder()
-                        .setDiskFreeBytes(freeWhenEmpty - store.storedBytes())
+                        .setDiskFreeBytes(freeWhenEmpty
+                                - store.lengths().values().stream()
+                                        .mapToLong(Long::longValue)
+                                        .sum())
                         .build(),
                 () -> now);
     }

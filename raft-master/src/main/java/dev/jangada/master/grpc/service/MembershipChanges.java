@@ -15,6 +15,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -262,11 +263,7 @@ public final class MembershipChanges {
                         .toList());
     }
 
-    private interface Change {
-        CompletableFuture<Void> begin();
-    }
-
-    private synchronized CompletableFuture<Void> begin(String name, Change change) {
+    private synchronized CompletableFuture<Void> begin(String name, Supplier<CompletableFuture<Void>> change) {
         RunningChange current = running;
         if (current != null && !current.change().isDone()) {
             return current.name().equals(name)
@@ -275,7 +272,7 @@ public final class MembershipChanges {
                             + "): wait until it finishes");
         }
         LOG.info("starting membership change: {}", name);
-        CompletableFuture<Void> begun = change.begin();
+        CompletableFuture<Void> begun = change.get();
         running = new RunningChange(name, begun);
         var unused = begun.whenComplete((done, failure) -> {
             if (failure == null) {

@@ -3,6 +3,7 @@ package dev.jangada.master.ratis.storage;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.FileSystems;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -68,5 +69,10 @@ public final class DurableFiles {
                 sync(path);
             }
         }
+    }
+
+    /** Replaces a file with UTF-8 text, through a temporary file beside it. */
+    static void replace(Path file, String text) throws IOException {
+        replace(file, file.resolveSibling(file.getFileName() + ".tmp"), StandardCharsets.UTF_8.encode(text));
     }
 }

@@ -3,7 +3,6 @@ package dev.jangada.master.ratis.storage;
 import dev.jangada.master.replication.PeerHandshake;
 import dev.jangada.master.replication.PeerHandshake.KnownPeer;
 import java.io.IOException;
-import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -96,24 +95,12 @@ public final class KnownPeers {
     }
 
     private void write() throws IOException {
-        StringBuilder text = new StringBuilder(100 * known.size());
+        StringBuilder text = new StringBuilder();
         for (KnownPeer one : known.values()) {
-            text.append(one.master())
-                    .append(' ')
-                    .append(one.api())
-                    .append(' ')
-                    .append(one.disk())
-                    .append(' ')
-                    .append(one.boot())
-                    .append(' ')
-                    .append(one.index())
-                    .append(' ')
-                    .append(one.start())
+            text.append(String.join(
+                            " ", one.master(), one.api(), one.disk(), one.boot() + " " + one.index(), one.start()))
                     .append('\n');
         }
-        DurableFiles.replace(
-                directory.resolve(FILE),
-                directory.resolve(FILE + ".tmp"),
-                ByteBuffer.wrap(text.toString().getBytes(StandardCharsets.UTF_8)));
+        DurableFiles.replace(directory.resolve(FILE), text.toString());
     }
 }

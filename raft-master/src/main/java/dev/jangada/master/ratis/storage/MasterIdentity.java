@@ -5,7 +5,6 @@ import dev.jangada.master.replication.MasterStartException;
 import dev.jangada.master.replication.MasterStartException.Reason;
 import dev.jangada.master.replication.MemberIds;
 import java.io.IOException;
-import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -79,26 +78,11 @@ public record MasterIdentity(
     }
 
     void write(Path directory) throws IOException {
-        StringBuilder text = new StringBuilder(300)
-                .append("format: ")
-                .append(FORMAT)
-                .append("\ncluster: ")
-                .append(clusterId)
-                .append("\nmaster: ")
-                .append(masterId)
-                .append(memberId.equals(masterId) ? "" : "\nmember: " + memberId)
-                .append("\nformed: ")
-                .append(formed)
-                .append(removed ? "\nremoved: true" : "")
-                .append("\ndisk: ")
-                .append(disk)
-                .append("\nboot: ")
-                .append(boot)
-                .append("\ngeneration: ")
-                .append(generation)
-                .append("\ncreated: ")
-                .append(created)
-                .append('\n');
+        StringBuilder text = new StringBuilder("format: " + FORMAT + "\ncluster: " + clusterId + "\nmaster: " + masterId
+                + (memberId.equals(masterId) ? "" : "\nmember: " + memberId)
+                + "\nformed: " + formed + (removed ? "\nremoved: true" : "")
+                + "\ndisk: " + disk + "\nboot: " + boot + "\ngeneration: " + generation + "\ncreated: " + created
+                + "\n");
         for (MasterAddress founder : founders) {
             text.append("founder: ")
                     .append(String.join(
@@ -109,10 +93,7 @@ public record MasterIdentity(
                             orDash(founder.httpAddress())))
                     .append('\n');
         }
-        DurableFiles.replace(
-                directory.resolve(FILE),
-                directory.resolve(FILE + ".tmp"),
-                ByteBuffer.wrap(text.toString().getBytes(StandardCharsets.UTF_8)));
+        DurableFiles.replace(directory.resolve(FILE), text.toString());
     }
 
     static MasterIdentity read(Path directory) throws IOException, MasterStartException {
