@@ -1,7 +1,5 @@
 package dev.jangada.cli.admin;
 
-import com.fasterxml.jackson.core.JsonFactory;
-import com.fasterxml.jackson.core.JsonGenerator;
 import dev.jangada.cli.cluster.ClusterLayout;
 import dev.jangada.cli.cluster.ClusterLayout.MasterNode;
 import dev.jangada.cli.cluster.LocalCluster;
@@ -12,15 +10,14 @@ import dev.jangada.cli.render.Table;
 import dev.jangada.cli.terminal.CommandException;
 import dev.jangada.cli.terminal.ExitCode;
 import dev.jangada.cli.terminal.Terminal;
+import dev.jangada.protocol.ProtoJson;
 import dev.jangada.protocol.v1.ListMastersResponse;
 import dev.jangada.protocol.v1.MasterInfo;
 import dev.jangada.protocol.v1.WorkerInfo;
-import java.io.IOException;
-import java.io.StringWriter;
-import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import org.jspecify.annotations.Nullable;
@@ -203,7 +200,10 @@ public final class ClusterCommand {
         LocalCluster cluster = LocalCluster.open(location.directory, terminal::printMessage);
         List<Row> rows = rows(cluster);
         if (form.json()) {
-            terminal.out().println(json(cluster, rows));
+            List<?> processes = rows.stream().map(Row::fields).toList();
+            terminal.out()
+                    .print(ProtoJson.pretty(Map.of(
+                            "directory", cluster.directory(), "masters", cluster.masters(), "processes", processes)));
             terminal.out().flush();
             return;
         }
@@ -218,7 +218,11 @@ public final class ClusterCommand {
     }
 
     /** The current state of one process. */
-    private record Row(String name, OptionalLong pid, String state, String address) {}
+    private record Row(String name, OptionalLong pid, String state, String address) {
+        Map<String, Object> fields() {
+            return Map.of("name", name, "pid", pid.orElse(0), "state", state, "address", address);
+        }
+    }
 
     private static List<Row> rows(LocalCluster cluster) {
         Optional<ListMastersResponse> masters = cluster.askMasters();
@@ -251,28 +255,5 @@ public final class ClusterCommand {
                 pid.map(OptionalLong::of).orElse(OptionalLong.empty()),
                 pid.isPresent() ? stateIfRunning : "STOPPED",
                 address);
-    }
-
-    private static String json(LocalCluster cluster, List<Row> rows) {
-        StringWriter text = new StringWriter();
-        try (JsonGenerator json = new JsonFactory().createGenerator(text).useDefaultPrettyPrinter()) {
-            json.writeStartObject();
-            json.writeStringField("directory", cluster.directory().toString());
-            json.writeStringField("masters", cluster.masters());
-            json.writeArrayFieldStart("processes");
-            for (Row row : rows) {
-                json.writeStartObject();
-                json.writeStringField("name", row.name());
-                json.writeNumberField("pid", row.pid().orElse(0));
-                json.writeStringField("state", row.state());
-                json.writeStringField("address", row.address());
-                json.writeEndObject();
-            }
-            json.writeEndArray();
-            json.writeEndObject();
-        } catch (IOException e) {
-            throw new UncheckedIOException("writing JSON to memory failed", e);
-        }
-        return text.toString();
     }
 }

@@ -187,12 +187,11 @@ public final class LocalCluster {
 
     /** Returns the cluster's security warnings, or none if no leader responds. */
     public List<String> warnings() {
-        try (MasterClient client = new MasterClient(MasterAddresses.parse(masters()), ASK_TIMEOUT)) {
-            return client.ask(ClientGrpc.getGetStatusMethod(), GetStatusRequest.getDefaultInstance())
-                    .getWarningsList();
-        } catch (JangadaException e) {
-            return List.of(); // 'jangada status' also shows the warnings.
-        }
+        // 'jangada status' also shows the warnings, so a failure is not reported.
+        return this.<List<String>>ask(
+                        client -> client.ask(ClientGrpc.getGetStatusMethod(), GetStatusRequest.getDefaultInstance())
+                                .getWarningsList())
+                .orElse(List.of());
     }
 
     /** Returns the cluster directory. */
@@ -496,19 +495,19 @@ public final class LocalCluster {
 
     /** Returns one master's view of all masters, or empty if none responds. */
     public Optional<ListMastersResponse> askMasters() {
-        try (MasterClient client = new MasterClient(MasterAddresses.parse(masters()), ASK_TIMEOUT)) {
-            return Optional.of(client.masterList());
-        } catch (JangadaException e) {
-            return Optional.empty();
-        }
+        return ask(MasterClient::masterList);
     }
 
     /** Returns the leader's list of workers, or an empty list if there is no leader. */
     public List<WorkerInfo> askWorkers() {
+        return ask(MasterClient::workers).orElse(List.of());
+    }
+
+    private <T> Optional<T> ask(Function<MasterClient, T> question) {
         try (MasterClient client = new MasterClient(MasterAddresses.parse(masters()), ASK_TIMEOUT)) {
-            return client.workers();
+            return Optional.of(question.apply(client));
         } catch (JangadaException e) {
-            return List.of();
+            return Optional.empty();
         }
     }
 }

@@ -1,7 +1,5 @@
 package dev.jangada.cli.job;
 
-import com.fasterxml.jackson.core.JsonFactory;
-import com.fasterxml.jackson.core.JsonGenerator;
 import dev.jangada.api.Priority;
 import dev.jangada.api.internal.text.PrintableText;
 import dev.jangada.cli.options.ClusterOptions;
@@ -23,6 +21,7 @@ import dev.jangada.client.WaitTimedOutException;
 import dev.jangada.client.internal.rpc.JobWatch;
 import dev.jangada.client.internal.rpc.MasterClient;
 import dev.jangada.client.internal.rpc.StatusDecoder;
+import dev.jangada.protocol.ProtoJson;
 import dev.jangada.protocol.v1.ExplainJobResponse;
 import dev.jangada.protocol.v1.JobInfo;
 import dev.jangada.protocol.v1.JobPhase;
@@ -30,16 +29,12 @@ import dev.jangada.protocol.v1.ListJobsRequest;
 import dev.jangada.protocol.v1.ListJobsResponse;
 import dev.jangada.protocol.v1.RerunJobRequest;
 import dev.jangada.protocol.v1.StepTime;
-import java.io.IOException;
-import java.io.StringWriter;
-import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
-import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -472,7 +467,7 @@ public final class JobsCommand {
         try (ClusterReader cluster = new ClusterReader(terminal, options)) {
             JobInfo info = cluster.job(job);
             if (output.json()) {
-                terminal.out().println(countersJson(info));
+                terminal.out().print(ProtoJson.pretty(Map.of("id", info.getId(), "counters", info.getCountersMap())));
                 return;
             }
             Table table = new Table("COUNTER", "VALUE#");
@@ -481,24 +476,6 @@ public final class JobsCommand {
                     .forEach((name, value) -> table.row(name, String.format(Locale.ROOT, "%,d", value)));
             table.print(terminal.out());
         }
-    }
-
-    /** Returns the id and counters of the job, with the same JSON field names as a full job. */
-    private static String countersJson(JobInfo job) {
-        StringWriter text = new StringWriter();
-        try (JsonGenerator json = new JsonFactory().createGenerator(text).useDefaultPrettyPrinter()) {
-            json.writeStartObject();
-            json.writeStringField("id", job.getId());
-            json.writeObjectFieldStart("counters");
-            for (Map.Entry<String, Long> counter : new TreeMap<>(job.getCountersMap()).entrySet()) {
-                json.writeNumberField(counter.getKey(), counter.getValue());
-            }
-            json.writeEndObject();
-            json.writeEndObject();
-        } catch (IOException e) {
-            throw new UncheckedIOException("writing JSON to memory failed", e);
-        }
-        return text.toString();
     }
 
     @Command(

@@ -1,7 +1,5 @@
 package dev.jangada.cli.job;
 
-import com.fasterxml.jackson.core.JsonFactory;
-import com.fasterxml.jackson.core.JsonGenerator;
 import dev.jangada.api.internal.DataSetNames;
 import dev.jangada.cli.options.ClusterOptions;
 import dev.jangada.cli.options.OutputOption;
@@ -10,14 +8,13 @@ import dev.jangada.cli.terminal.CommandException;
 import dev.jangada.cli.terminal.ExitCode;
 import dev.jangada.cli.terminal.Terminal;
 import dev.jangada.protocol.JobRequests;
+import dev.jangada.protocol.ProtoJson;
 import dev.jangada.storage.AbsolutePaths;
 import dev.jangada.storage.OutputVerification;
 import dev.jangada.storage.StorageException;
 import dev.jangada.storage.routing.Storages;
-import java.io.IOException;
-import java.io.StringWriter;
-import java.io.UncheckedIOException;
 import java.util.Locale;
+import java.util.Map;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
@@ -54,7 +51,18 @@ public final class OutputCommand {
             throw new CommandException(ExitCode.FAILED, String.valueOf(e.getMessage()), e);
         }
         if (form.json()) {
-            terminal.out().println(json(found));
+            terminal.out()
+                    .print(ProtoJson.pretty(Map.of(
+                            "job",
+                            found.job(),
+                            "parts",
+                            found.parts(),
+                            "records",
+                            found.records(),
+                            "bytes",
+                            found.bytes(),
+                            "damages",
+                            found.damages())));
         } else if (found.isIntact()) {
             terminal.out()
                     .println(String.format(
@@ -92,25 +100,5 @@ public final class OutputCommand {
                 JobRequests.files(AbsolutePaths.of(directory), false),
                 "the output " + directory,
                 priority);
-    }
-
-    private static String json(OutputVerification found) {
-        StringWriter text = new StringWriter();
-        try (JsonGenerator json = new JsonFactory().createGenerator(text).useDefaultPrettyPrinter()) {
-            json.writeStartObject();
-            json.writeStringField("job", found.job());
-            json.writeNumberField("parts", found.parts());
-            json.writeNumberField("records", found.records());
-            json.writeNumberField("bytes", found.bytes());
-            json.writeArrayFieldStart("damages");
-            for (String damage : found.damages()) {
-                json.writeString(damage);
-            }
-            json.writeEndArray();
-            json.writeEndObject();
-        } catch (IOException e) {
-            throw new UncheckedIOException("writing JSON to memory failed", e);
-        }
-        return text.toString();
     }
 }
