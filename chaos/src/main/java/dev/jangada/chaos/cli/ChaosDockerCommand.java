@@ -1,12 +1,13 @@
 package dev.jangada.chaos.cli;
 
 import dev.jangada.chaos.docker.ContainerCluster;
-import dev.jangada.chaos.docker.ScenarioFile;
 import dev.jangada.chaos.run.ChaosRun;
 import dev.jangada.chaos.run.RunResult;
 import dev.jangada.chaos.system.Watchdog;
 import dev.jangada.cli.terminal.ExitCode;
+import dev.jangada.cli.terminal.InterruptHook;
 import dev.jangada.cli.terminal.Terminal;
+import dev.jangada.protocol.ProtoJson;
 import dev.jangada.storage.fs.FileTrees;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -79,7 +80,7 @@ final class ChaosDockerCommand implements Callable<Integer> {
         }
         try (Watchdog watchdog = target.startWatchdog();
                 target;
-                ShutdownHook end = ShutdownHook.of(target)) {
+                InterruptHook end = target.closeOnInterrupt()) {
             return run(target, chosen);
         } finally {
             FileTrees.delete(workDirectory);
@@ -107,7 +108,10 @@ final class ChaosDockerCommand implements Callable<Integer> {
                 .map(fault -> fault.variant().scenario())
                 .filter(id -> !id.isEmpty())
                 .forEach(id -> scenarios.merge(id, 1, Integer::sum));
-        ScenarioFile.write(report, chosen, result.passed(), scenarios);
+        // A machine-readable list of how often each verification scenario was run, and whether all checks passed.
+        Files.writeString(
+                report.resolve("scenarios.json"),
+                ProtoJson.pretty(Map.of("seed", chosen, "held", result.passed(), "scenarios", scenarios)));
         return output.finish(result, report, replay);
     }
 }

@@ -10,6 +10,7 @@ import dev.jangada.chaos.testbed.TestBed;
 import dev.jangada.chaos.testbed.TestBedCluster;
 import dev.jangada.cli.cluster.LocalCluster;
 import dev.jangada.cli.terminal.CommandException;
+import dev.jangada.cli.terminal.InterruptHook;
 import dev.jangada.cli.terminal.Terminal;
 import dev.jangada.storage.fs.FileTrees;
 import java.io.IOException;
@@ -122,7 +123,7 @@ final class ChaosRunCommand implements Callable<Integer> {
         Path workDirectory = directory == null ? Files.createTempDirectory("jangada-chaos-") : directory;
         RunResult result;
         try (ChaosTarget target = target(workDirectory);
-                ShutdownHook end = ShutdownHook.of(target)) {
+                InterruptHook end = target.closeOnInterrupt()) {
             Map<FaultKind, String> unavailable = target.unavailable();
             if (unavailable.keySet().containsAll(kinds)) {
                 FaultKind first = kinds.iterator().next();

@@ -4,11 +4,10 @@ import com.sun.tools.attach.AgentInitializationException;
 import com.sun.tools.attach.AgentLoadException;
 import com.sun.tools.attach.AttachNotSupportedException;
 import com.sun.tools.attach.VirtualMachine;
+import dev.jangada.client.internal.classpath.ClassLocations;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.io.UncheckedIOException;
-import java.net.URI;
-import java.net.URISyntaxException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -39,22 +38,13 @@ public final class HookAgentJar {
         attributes.put(
                 Attributes.Name.CLASS_PATH,
                 List.of(HookAgent.class, ByteBuddy.class).stream()
-                        .map(HookAgentJar::origin)
-                        .map(URI::toString)
+                        .map(type -> ClassLocations.locationOf(type).toUri().toString())
                         .collect(Collectors.joining(" ")));
         try (OutputStream file = Files.newOutputStream(jar);
                 JarOutputStream empty = new JarOutputStream(file, manifest)) {
             empty.finish();
         } catch (IOException e) {
             throw new UncheckedIOException("cannot write " + jar, e);
-        }
-    }
-
-    private static URI origin(Class<?> type) {
-        try {
-            return type.getProtectionDomain().getCodeSource().getLocation().toURI();
-        } catch (URISyntaxException e) {
-            throw new IllegalStateException("a class path entry is not a valid URI", e);
         }
     }
 

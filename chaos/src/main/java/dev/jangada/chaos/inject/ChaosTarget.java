@@ -7,6 +7,7 @@ import dev.jangada.chaos.fault.Variant;
 import dev.jangada.chaos.proxy.Link;
 import dev.jangada.chaos.system.Poll;
 import dev.jangada.chaos.system.Signals;
+import dev.jangada.cli.terminal.InterruptHook;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -122,6 +123,20 @@ public abstract class ChaosTarget implements AutoCloseable {
     /** Stops the cluster. It throws if a part of the cluster cannot be stopped. */
     @Override
     public abstract void close() throws IOException;
+
+    /**
+     * Closes this target if the JVM is terminated during a run. A watchdog would only kill its processes, and leave its
+     * disks mounted.
+     */
+    public InterruptHook closeOnInterrupt() {
+        return new InterruptHook(() -> {
+            try {
+                close();
+            } catch (IOException | RuntimeException e) {
+                System.err.println("cannot stop the whole cluster: " + e);
+            }
+        });
+    }
 
     /** Returns every variant of every fault that this target supports, always in the same order. */
     public List<Variant> variants() {

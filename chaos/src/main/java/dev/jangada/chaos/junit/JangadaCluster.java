@@ -181,10 +181,6 @@ public final class JangadaCluster
                 "the cluster is not running: declare it as a field with @RegisterExtension, and use it in a test"));
     }
 
-    private ProcessCluster processes() {
-        return running().processes();
-    }
-
     /** Returns a client, which is closed together with the cluster. */
     public Jangada client() {
         return running().client();
@@ -192,7 +188,7 @@ public final class JangadaCluster
 
     /** Returns the addresses for {@link Jangada#connect(String)}. */
     public String masterAddresses() {
-        return processes().masterAddresses();
+        return cluster().masterAddresses();
     }
 
     /** Returns a directory for inputs and outputs. It is deleted with the cluster, unless a test fails. */
@@ -223,18 +219,18 @@ public final class JangadaCluster
 
     /** Returns the ids of the masters: m1, m2 and so on. */
     public List<String> masters() {
-        return processes().masters();
+        return cluster().masters();
     }
 
     /** Returns the ids of the workers: w1, w2 and so on. */
     public List<String> workers() {
-        return processes().workers();
+        return cluster().workers();
     }
 
     /** Returns the id of the leader, waiting for an election if necessary. */
     public String leader() {
         return running()
-                .await("a leader is elected", () -> processes().health().roles().leader(), TIMEOUT);
+                .await("a leader is elected", () -> cluster().health().roles().leader(), TIMEOUT);
     }
 
     /** Returns the ids of the masters other than the leader. */
@@ -245,17 +241,17 @@ public final class JangadaCluster
 
     /** Kills a node with SIGKILL. */
     public void kill(String node) {
-        processes().kill(node);
+        cluster().kill(node);
     }
 
     /** Sends SIGTERM to a node without waiting for it to exit. */
     public void terminate(String node) {
-        processes().terminate(node);
+        cluster().terminate(node);
     }
 
     /** Starts a stopped node with its existing data. */
     public void start(String node) {
-        processes().launch(node);
+        cluster().launch(node);
     }
 
     /** Kills a node with SIGKILL and starts it again. */
@@ -266,12 +262,12 @@ public final class JangadaCluster
 
     /** Pauses a node with SIGSTOP. */
     public void pause(String node) {
-        processes().pause(node);
+        cluster().pause(node);
     }
 
     /** Resumes a paused node. */
     public void resume(String node) {
-        processes().resume(node);
+        cluster().resume(node);
     }
 
     /** Cuts a node off from the given nodes, in both directions. Clients can still reach it. */
@@ -281,7 +277,7 @@ public final class JangadaCluster
 
     /** Cuts a node off from all other nodes. Clients can still reach it. */
     public void cutOff(String node) {
-        processes().isolate(node);
+        cluster().isolate(node);
     }
 
     /** Restores all links. */
@@ -291,36 +287,36 @@ public final class JangadaCluster
 
     /** Returns the proxies, for one-way cuts, delays and other link faults. */
     public Proxies links() {
-        return processes().links();
+        return cluster().links();
     }
 
     /** Adds a hook to a node. If the node is running, waits until it has installed the hook. */
     public void hook(String node, Hook hook) {
-        processes().hooks(node).add(hook);
-        if (processes().pid(node).isPresent()) {
-            awaitThat(node + " installs the hook " + hook, () -> processes().isArmed(node));
+        cluster().hooks(node).add(hook);
+        if (cluster().pid(node).isPresent()) {
+            awaitThat(node + " installs the hook " + hook, () -> cluster().isArmed(node));
         }
     }
 
     /** Waits until a node has reached a hook. */
     public void awaitReached(String node, Hook hook) {
-        HookFile file = processes().hooks(node);
+        HookFile file = cluster().hooks(node);
         awaitThat(node + " reaches " + hook, () -> file.timesReached(hook) > 0);
     }
 
     /** Releases the threads that are paused at a hook. */
     public void release(String node, Hook hook) {
-        processes().hooks(node).release(hook);
+        cluster().hooks(node).release(hook);
     }
 
     /** Removes all hooks from a node. */
     public void unhook(String node) {
-        processes().hooks(node).clear();
+        cluster().hooks(node).clear();
     }
 
     /** Waits until every node is running and connected. */
     public void awaitHealthy() {
-        List<String> missing = processes().health().awaitHealthy(TIMEOUT);
+        List<String> missing = cluster().health().awaitHealthy(TIMEOUT);
         if (!missing.isEmpty()) {
             throw new AssertionError("the cluster is not healthy after " + TIMEOUT.toSeconds() + " s: "
                     + String.join("; ", missing) + ". " + running().logLocation());
@@ -334,7 +330,7 @@ public final class JangadaCluster
 
     /** Returns the underlying process cluster. */
     public ProcessCluster cluster() {
-        return processes();
+        return running().processes();
     }
 
     /** Returns the results of the checks in the current test. */
@@ -349,6 +345,6 @@ public final class JangadaCluster
 
     /** Returns the contents of a node's log. */
     public String log(String node) throws IOException {
-        return Files.readString(processes().log(node));
+        return Files.readString(cluster().log(node));
     }
 }

@@ -6,6 +6,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -86,18 +87,9 @@ final class OutputChecks {
             return found.equals(expected)
                     ? Optional.empty()
                     : Optional.of("it has " + found.length() + " bytes instead of " + expected.length()
-                            + ", and first differs at byte " + mismatch(expected, found));
+                            + ", and first differs at byte "
+                            + Arrays.mismatch(expected.toCharArray(), found.toCharArray()));
         });
-    }
-
-    private static int mismatch(String expected, String found) {
-        int shorter = Math.min(expected.length(), found.length());
-        for (int i = 0; i < shorter; i++) {
-            if (expected.charAt(i) != found.charAt(i)) {
-                return i;
-            }
-        }
-        return shorter;
     }
 
     private static String all(Path output) throws IOException {

@@ -13,7 +13,7 @@ import java.util.Map;
  * Renders the report as a self-contained HTML page. The timeline is an SVG chart with one lane per kind of entry, and a
  * tooltip on each mark.
  */
-final class HtmlPage {
+record HtmlPage(RunResult result, String title, List<Section> sections) {
     private static final int WIDTH = 1_200;
     private static final int LEFT = 130;
     private static final int LANE = 34;
@@ -31,27 +31,12 @@ final class HtmlPage {
             Kind.WORK_RESUMED, "#27ae60",
             Kind.VIOLATION, "#000000"));
 
-    private final RunResult result;
-    private final String title;
-    private final List<Section> sections;
-
-    HtmlPage(RunResult result, String title, List<Section> sections) {
-        this.result = result;
-        this.title = title;
-        this.sections = sections;
-    }
-
     String text() {
-        StringBuilder page = new StringBuilder(
-                        "<!DOCTYPE html>\n<html lang=\"en\"><head><meta charset=\"utf-8\"><title>")
-                .append(escape(title))
-                .append("</title><style>")
-                .append(STYLE)
-                .append("</style></head><body>\n<h1 class=\"")
-                .append(result.passed() ? "ok" : "bad")
-                .append("\">")
-                .append(escape(title))
-                .append("</h1>\n");
+        StringBuilder page = new StringBuilder("""
+                <!DOCTYPE html>
+                <html lang="en"><head><meta charset="utf-8"><title>%s</title><style>%s</style></head><body>
+                <h1 class="%s">%1$s</h1>
+                """.formatted(escape(title), STYLE, result.passed() ? "ok" : "bad"));
         Summary.conclusions(result)
                 .forEach(line -> page.append("<p>").append(escape(line)).append("</p>\n"));
         page.append(picture());
@@ -70,15 +55,7 @@ final class HtmlPage {
 
     private static void row(StringBuilder page, String tag, List<String> cells) {
         page.append("<tr>");
-        for (String cell : cells) {
-            page.append('<')
-                    .append(tag)
-                    .append('>')
-                    .append(escape(cell))
-                    .append("</")
-                    .append(tag)
-                    .append('>');
-        }
+        cells.forEach(cell -> page.append("<%s>%s</%1$s>".formatted(tag, escape(cell))));
         page.append("</tr>\n");
     }
 

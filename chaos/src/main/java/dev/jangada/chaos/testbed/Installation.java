@@ -2,7 +2,6 @@ package dev.jangada.chaos.testbed;
 
 import java.io.File;
 import java.io.IOException;
-import java.net.URISyntaxException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -16,19 +15,6 @@ final class Installation {
     /** The {@code java} command of this JVM. */
     static String java() {
         return Path.of(System.getProperty("java.home"), "bin", "java").toString();
-    }
-
-    /** The jar or directory that holds a class. */
-    static String locationOf(Class<?> type) throws IOException {
-        try {
-            return Path.of(type.getProtectionDomain()
-                            .getCodeSource()
-                            .getLocation()
-                            .toURI())
-                    .toString();
-        } catch (URISyntaxException e) {
-            throw new IOException("cannot find the jar of " + type.getName(), e);
-        }
     }
 
     /** The files and directories that {@link #script} needs. */

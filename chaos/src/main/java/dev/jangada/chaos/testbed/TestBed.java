@@ -1,6 +1,7 @@
 package dev.jangada.chaos.testbed;
 
 import dev.jangada.chaos.system.CommandResult;
+import dev.jangada.client.internal.classpath.ClassLocations;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
@@ -131,10 +132,13 @@ public final class TestBed implements AutoCloseable {
         return holder;
     }
 
-    private static List<String> gatewayCommand() throws IOException {
+    private static List<String> gatewayCommand() {
         List<String> command = new ArrayList<>(List.of("unshare", "--net", Installation.java()));
         command.addAll(List.of("-Xmx64m", "-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1", "-XX:-UsePerfData"));
-        command.addAll(List.of("-Djdk.net.hosts.file=hosts", "-cp", Installation.locationOf(Gateway.class)));
+        command.addAll(List.of(
+                "-Djdk.net.hosts.file=hosts",
+                "-cp",
+                ClassLocations.locationOf(Gateway.class).toString()));
         command.add(Gateway.class.getName());
         return command;
     }
