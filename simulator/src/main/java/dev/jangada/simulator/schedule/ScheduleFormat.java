@@ -5,6 +5,8 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Reads and writes schedules as text. Each item is on its own line, so that a file is easy to edit and compare. */
 public final class ScheduleFormat {
@@ -19,61 +21,47 @@ public final class ScheduleFormat {
     /** Returns {@code schedule} as text. */
     public static String write(Schedule schedule) {
         StringBuilder out = new StringBuilder(HEADER + "\n");
-        out.append("seed ").append(schedule.seed()).append('\n');
-        out.append("mode ").append(schedule.mode()).append('\n');
-        out.append("masters ").append(schedule.masters()).append('\n');
-        schedule.slots().forEach(slots -> out.append("worker ").append(slots).append('\n'));
-        out.append("machines ").append(schedule.hosts()).append('\n');
-        out.append("snapshot-every ").append(schedule.snapshotEvery()).append('\n');
+        line(out, "seed", schedule.seed());
+        line(out, "mode", schedule.mode());
+        line(out, "masters", schedule.masters());
+        schedule.slots().forEach(slots -> line(out, "worker", slots));
+        line(out, "machines", schedule.hosts());
+        line(out, "snapshot-every", schedule.snapshotEvery());
         for (SimJobPlan job : schedule.jobs()) {
-            out.append(String.join(
-                            " ",
-                            "job",
-                            Integer.toString(job.number()),
-                            job.kind().name(),
-                            Integer.toString(job.maps()),
-                            Integer.toString(job.reduces()),
-                            Long.toString(job.submitAt()),
-                            Long.toString(job.cancelAt()),
-                            Boolean.toString(job.publishes()),
-                            Integer.toString(job.limits().failureBudget()),
-                            Integer.toString(job.limits().lossBudget()),
-                            Boolean.toString(job.limits().speculation()),
-                            Long.toString(job.limits().attemptTimeoutMillis()),
-                            Long.toString(job.limits().deadlineMillis()),
-                            Integer.toString(job.limits().skippableRecords())))
-                    .append(job.steps() == 1 && job.checkpointMillis() == 0 ? "" : " " + job.steps())
-                    .append(job.checkpointMillis() == 0 ? "" : " " + job.checkpointMillis())
-                    .append(job.isRuntime() ? " " + RUNTIME : "")
-                    .append('\n');
+            SimJobPlan.Limits limits = job.limits();
+            line(
+                    out,
+                    "job",
+                    job.number(),
+                    job.kind(),
+                    job.maps(),
+                    job.reduces(),
+                    job.submitAt(),
+                    job.cancelAt(),
+                    job.publishes(),
+                    limits.failureBudget(),
+                    limits.lossBudget(),
+                    limits.speculation(),
+                    limits.attemptTimeoutMillis(),
+                    limits.deadlineMillis(),
+                    limits.skippableRecords()
+                            + (job.steps() == 1 && job.checkpointMillis() == 0 ? "" : " " + job.steps())
+                            + (job.checkpointMillis() == 0 ? "" : " " + job.checkpointMillis())
+                            + (job.isRuntime() ? " " + RUNTIME : ""));
         }
         for (SimFault fault : schedule.faults()) {
-            out.append(String.join(
-                            " ",
-                            "fault",
-                            Long.toString(fault.at()),
-                            fault.kind().name(),
-                            Integer.toString(fault.target()),
-                            Integer.toString(fault.other()),
-                            Long.toString(fault.length())))
-                    .append('\n');
+            line(out, "fault", fault.at(), fault.kind(), fault.target(), fault.other(), fault.length());
         }
-        new TreeMap<>(schedule.rates())
-                .forEach((choice, rate) -> out.append("rate ")
-                        .append(choice)
-                        .append(' ')
-                        .append(rate)
-                        .append('\n'));
+        new TreeMap<>(schedule.rates()).forEach((choice, rate) -> line(out, "rate", choice, rate));
         if (schedule.isExplicit()) {
-            out.append("explicit\n");
+            line(out, "explicit");
         }
-        schedule.choices()
-                .forEach((key, choice) -> out.append("choice ")
-                        .append(choice)
-                        .append(' ')
-                        .append(Long.toHexString(key))
-                        .append('\n'));
+        schedule.choices().forEach((key, choice) -> line(out, "choice", choice, Long.toHexString(key)));
         return out.toString();
+    }
+
+    private static void line(StringBuilder out, Object... words) {
+        out.append(Stream.of(words).map(Object::toString).collect(Collectors.joining(" ", "", "\n")));
     }
 
     /** Parses a schedule. Empty lines and lines that start with {@code #} are ignored. */

@@ -8,6 +8,7 @@ import java.util.Map;
 import java.util.SplittableRandom;
 import java.util.TreeMap;
 import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 
 /**
  * Generates a schedule from a seed. Each schedule enables a random subset of the fault kinds, because faults that are
@@ -144,20 +145,19 @@ public final class ScheduleGenerator {
         if (random.nextInt(4) > 0) {
             return faults;
         }
-        List<SimFault> all = new ArrayList<>(faults);
+        List<SimFault> more = new ArrayList<>();
         long at = 0;
         for (int master = random.nextInt(masters); master < masters; master++) {
             long down = random.nextLong(EventQueue.SECOND);
             at += random.nextLong(FAULTS_UNTIL / masters);
             if (random.nextBoolean()) { // It restarts with the old version, possibly after others were upgraded.
-                all.add(new SimFault(at, SimFault.Kind.CRASH_MASTER, master, 0, down));
+                more.add(new SimFault(at, SimFault.Kind.CRASH_MASTER, master, 0, down));
                 at += 2 * down;
             }
             at = Math.min(at, FAULTS_UNTIL);
-            all.add(new SimFault(at, SimFault.Kind.UPGRADE_MASTER, master, 0, down));
+            more.add(new SimFault(at, SimFault.Kind.UPGRADE_MASTER, master, 0, down));
         }
-        all.sort(Comparator.comparingLong(SimFault::at));
-        return all;
+        return merge(faults, more);
     }
 
     /** Call this on a separate generator, so that adding this fault does not change the rest of a seed's schedule. */
@@ -165,10 +165,7 @@ public final class ScheduleGenerator {
         if (faults.isEmpty() || random.nextInt(4) > 0) {
             return faults;
         }
-        List<SimFault> all = new ArrayList<>(faults);
-        all.add(fault(SimFault.Kind.REST_WORKER, 1, workers));
-        all.sort(Comparator.comparingLong(SimFault::at));
-        return all;
+        return merge(faults, List.of(fault(SimFault.Kind.REST_WORKER, 1, workers)));
     }
 
     /**
@@ -186,10 +183,7 @@ public final class ScheduleGenerator {
         if (!hasSpare || hasUpgrade || random.nextInt(4) > 0) {
             return faults;
         }
-        List<SimFault> all = new ArrayList<>(faults);
-        all.add(fault(kind, masters, workers));
-        all.sort(Comparator.comparingLong(SimFault::at));
-        return all;
+        return merge(faults, List.of(fault(kind, masters, workers)));
     }
 
     /** In one run in eight with several hosts, the workers are permanently partitioned into two groups. */
@@ -197,40 +191,35 @@ public final class ScheduleGenerator {
         if (hosts < 2 || random.nextInt(8) > 0) {
             return faults;
         }
-        List<SimFault> all = new ArrayList<>(faults);
-        all.add(fault(SimFault.Kind.SPLIT_WORKERS, 1, hosts));
-        all.sort(Comparator.comparingLong(SimFault::at));
-        return all;
+        return merge(faults, List.of(fault(SimFault.Kind.SPLIT_WORKERS, 1, hosts)));
     }
 
     /** Keeps a worker away for too long in one job in ten, and in half of the jobs with several steps. */
     private List<SimFault> withOverstay(List<SimFault> faults, List<SimJobPlan> jobs, int workers) {
-        List<SimFault> all = new ArrayList<>(faults);
+        List<SimFault> more = new ArrayList<>();
         for (SimJobPlan job : jobs) {
             if (workers > 1 && random.nextInt(job.steps() > 1 ? 2 : 10) == 0) {
                 long at = job.submitAt() + random.nextLong(300 * EventQueue.MILLI * job.steps());
                 long late = any(0, 20, 60, 150, 500) * EventQueue.MILLI;
-                all.add(new SimFault(
+                more.add(new SimFault(
                         at, SimFault.Kind.OVERSTAY_WORKER, random.nextInt(workers), random.nextInt(2), late));
             }
         }
-        all.sort(Comparator.comparingLong(SimFault::at));
-        return all;
+        return merge(faults, more);
     }
 
     /** Pauses one job in twelve, and gives as many a bug. Both are more frequent among jobs with several steps. */
     private List<SimFault> withSuspensions(List<SimFault> faults, List<SimJobPlan> jobs) {
-        List<SimFault> all = new ArrayList<>(faults);
+        List<SimFault> more = new ArrayList<>();
         for (SimJobPlan job : jobs) {
             for (SimFault.Kind kind : List.of(SimFault.Kind.PAUSE_JOB, SimFault.Kind.BUG_IN_JOB)) {
                 if (random.nextInt(job.steps() > 1 ? 5 : 12) == 0) {
                     long at = job.submitAt() + random.nextLong(2 * EventQueue.SECOND);
-                    all.add(new SimFault(at, kind, job.number(), any(0, 0, 0, 1, job.steps() - 1, job.steps()), 0));
+                    more.add(new SimFault(at, kind, job.number(), any(0, 0, 0, 1, job.steps() - 1, job.steps()), 0));
                 }
             }
         }
-        all.sort(Comparator.comparingLong(SimFault::at));
-        return all;
+        return merge(faults, more);
     }
 
     /** In one run in five with several jobs, the first job has long tasks, and the priority of each job changes. */
@@ -238,15 +227,14 @@ public final class ScheduleGenerator {
         if (jobs.size() < 2 || random.nextInt(5) > 0) {
             return faults;
         }
-        List<SimFault> all = new ArrayList<>(faults);
-        all.add(new SimFault(0, SimFault.Kind.LONG_JOB, 0, 0, 3 * EventQueue.SECOND));
+        List<SimFault> more = new ArrayList<>();
+        more.add(new SimFault(0, SimFault.Kind.LONG_JOB, 0, 0, 3 * EventQueue.SECOND));
         for (SimJobPlan job : jobs) {
             long at = job.submitAt() + random.nextLong(EventQueue.SECOND);
-            all.add(new SimFault(
+            more.add(new SimFault(
                     at, SimFault.Kind.SET_PRIORITY, job.number(), job.number() == 0 ? any(0, 1) : any(1, 2, 3), 0));
         }
-        all.sort(Comparator.comparingLong(SimFault::at));
-        return all;
+        return merge(faults, more);
     }
 
     private SimFault fault(SimFault.Kind kind, int masters, int workers) {
@@ -327,5 +315,11 @@ public final class ScheduleGenerator {
 
     private int any(int... all) {
         return all[random.nextInt(all.length)];
+    }
+
+    private static List<SimFault> merge(List<SimFault> faults, List<SimFault> more) {
+        return Stream.concat(faults.stream(), more.stream())
+                .sorted(Comparator.comparingLong(SimFault::at))
+                .toList();
     }
 }
