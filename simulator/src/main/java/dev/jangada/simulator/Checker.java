@@ -71,10 +71,8 @@ final class Checker {
 
     void elected(long term, int master) {
         Integer before = leaders.putIfAbsent(term, master);
-        ShadowState.require(
-                before == null || before == master,
-                SimCheck.MODEL_LOG_IS_SAFE,
-                "m" + before + " and m" + master + " both lead term " + term);
+        SimCheck.MODEL_LOG_IS_SAFE.require(
+                before == null || before == master, "m" + before + " and m" + master + " both lead term " + term);
     }
 
     void leading(SimMaster master, long term) {
@@ -87,7 +85,7 @@ final class Checker {
     }
 
     void truncated(int master, long to, long commit) {
-        ShadowState.require(to >= commit, SimCheck.MODEL_LOG_IS_SAFE, "m" + master + " truncated committed entries");
+        SimCheck.MODEL_LOG_IS_SAFE.require(to >= commit, "m" + master + " truncated committed entries");
         sim.cover(Coverage.UNCOMMITTED_SUFFIX_LOST);
     }
 
@@ -107,7 +105,7 @@ final class Checker {
             return true;
         }
         boolean isSame = at < log.size() && log.get(at).equals(entry);
-        ShadowState.require(isSame, SimCheck.MODEL_LOG_IS_SAFE, "two entries are committed at " + entry.index());
+        SimCheck.MODEL_LOG_IS_SAFE.require(isSame, "two entries are committed at " + entry.index());
         return false;
     }
 
@@ -124,8 +122,7 @@ final class Checker {
         }
         if (isFirst || isInspected(entry.index())) {
             List<String> broken = master.core().read(Invariants::violations);
-            ShadowState.require(
-                    broken.isEmpty(), SimCheck.INVARIANTS, master.id() + " at " + entry.index() + ": " + broken);
+            SimCheck.INVARIANTS.require(broken.isEmpty(), master.id() + " at " + entry.index() + ": " + broken);
         }
         compare(master, entry.index(), isFirst);
     }
@@ -134,18 +131,16 @@ final class Checker {
     private void checkTime(ClusterState state, List<Decision> decisions) {
         firstMillis = firstMillis == 0 ? state.timeMillis() : firstMillis;
         long elapsed = sim.events().millis();
-        ShadowState.require(
+        SimCheck.LOG_TIME_IS_ELAPSED.require(
                 state.timeMillis() - firstMillis <= elapsed,
-                SimCheck.LOG_TIME_IS_ELAPSED,
                 "the log time has advanced by " + (state.timeMillis() - firstMillis) + " ms in " + elapsed + " ms");
         boolean isCorrected = decisions.stream()
                 .flatMap(decision -> decision.events().stream())
                 .anyMatch(Event.TimeRecorded.class::isInstance);
         long error = state.dates().date(state.timeMillis()) - Simulation.EPOCH_MILLIS - elapsed;
         long jumped = sim.masters().stream().filter(SimMaster::hasClockJumped).count();
-        ShadowState.require(
+        SimCheck.DATES_FOLLOW_MAJORITY.require(
                 !isCorrected || 2 * jumped >= sim.masters().size() || Math.abs(error) < DATE_ERROR_MILLIS,
-                SimCheck.DATES_FOLLOW_MAJORITY,
                 "the date is wrong by " + error + " ms, although most clocks are right");
     }
 
@@ -182,9 +177,8 @@ final class Checker {
             hashes.add(hash);
             sim.events().addToTrace("committed", hash);
         } else if (isInspected(index)) {
-            ShadowState.require(
+            SimCheck.REPLICAS_EQUAL.require(
                     hashes.get((int) index - 1) == master.core().digest().hash(),
-                    SimCheck.REPLICAS_EQUAL,
                     master.id() + " has a different state than the other replicas after entry " + index);
         }
     }
@@ -204,9 +198,8 @@ final class Checker {
     void restored(SimMaster master, long index) {
         wasRestored = true;
         long hash = master.core().digest().hash();
-        ShadowState.require(
+        SimCheck.SNAPSHOT_EQUALS_REPLAY.require(
                 hashes.get((int) index - 1) == hash,
-                SimCheck.SNAPSHOT_EQUALS_REPLAY,
                 master.id() + " restored a different state from its snapshot at index " + index);
     }
 
@@ -215,21 +208,16 @@ final class Checker {
         SimJobPlan plan = account.plan();
         switch (account.state()) {
             case SUCCEEDED -> {
-                ShadowState.require(
-                        plan.canSucceed(),
-                        SimCheck.OUTCOME_IS_POSSIBLE,
-                        id + " succeeded although its program is " + plan.kind());
+                SimCheck.OUTCOME_IS_POSSIBLE.require(
+                        plan.canSucceed(), id + " succeeded although its program is " + plan.kind());
                 if (plan.publishes()) {
                     Optional<Published> output = sim.storage().at("/out/" + plan.number());
-                    ShadowState.require(
-                            output.isPresent(), SimCheck.OUTPUT_IS_RIGHT, id + " succeeded without an output");
+                    SimCheck.OUTPUT_IS_RIGHT.require(output.isPresent(), id + " succeeded without an output");
                 }
             }
             case CANCELLED -> {
-                ShadowState.require(
-                        plan.cancelAt() > 0 || shadow.resumes().wasHeld(id),
-                        SimCheck.OUTCOME_IS_POSSIBLE,
-                        id + " was cancelled without a request");
+                SimCheck.OUTCOME_IS_POSSIBLE.require(
+                        plan.cancelAt() > 0 || shadow.resumes().wasHeld(id), id + " was cancelled without a request");
                 unpublished(id, account);
             }
             default -> unpublished(id, account);
@@ -240,18 +228,15 @@ final class Checker {
         SimJobPlan plan = account.plan();
         Optional<Published> output = sim.storage().at("/out/" + plan.number());
         boolean isThere = output.filter(found -> found.job().equals(id.value())).isPresent();
-        ShadowState.require(
-                !isThere || account.admitsOutput(),
-                SimCheck.NO_EFFECT_BEFORE_COMMIT,
-                id + " did not succeed but has an output");
+        SimCheck.NO_EFFECT_BEFORE_COMMIT.require(
+                !isThere || account.admitsOutput(), id + " did not succeed but has an output");
     }
 
     /** Checks that a PLAN attempt does not create a staging directory after the job's cleanup. */
     void prepared(String job, WorkerToken planner, boolean isCleaned) {
         WorkerRef worker = new WorkerRef(new WorkerId(planner.getWorker()), planner.getEpoch());
-        ShadowState.require(
+        SimCheck.CLEANED_STAYS_CLEAN.require(
                 !isCleaned || !shadow.isTrusted(worker) || shadow.wasDrained(worker) || shadow.wasSuspected(worker),
-                SimCheck.CLEANED_STAYS_CLEAN,
                 worker + " created the staging directory of " + job + " after the cleanup");
     }
 
@@ -268,28 +253,26 @@ final class Checker {
             case FAILED -> account.admitsOutput() && isComplete(id);
             default -> false;
         };
-        ShadowState.require(
-                isAllowed, SimCheck.NO_EFFECT_BEFORE_COMMIT, job + " publishes while it is " + account.state());
+        SimCheck.NO_EFFECT_BEFORE_COMMIT.require(isAllowed, job + " publishes while it is " + account.state());
         StepId last = shadow.steps().last(id);
         int maps = last.isFirst() ? plan.maps() : shadow.steps().maps(last);
         int count = plan.reduces() == 0 ? maps : shadow.steps().reduces(last);
         ShadowState.ShadowStep made = shadow.step(last);
         count += sideFiles(last, maps, plan);
-        ShadowState.require(winners.size() == count, SimCheck.PUBLISHED_ARE_WINNERS, job + " publishes " + winners);
+        SimCheck.PUBLISHED_ARE_WINNERS.require(winners.size() == count, job + " publishes " + winners);
         for (Winner winner : winners) {
             TaskKind kind = winner.name().startsWith("part-m-") ? TaskKind.MAP : TaskKind.REDUCE;
             int index = Integer.parseInt(winner.name().substring("part-m-".length()));
             AttemptId won = made == null ? null : made.winner(new TaskId(last, kind, index));
-            ShadowState.require(
+            SimCheck.PUBLISHED_ARE_WINNERS.require(
                     won != null
                             && won.number() == winner.attempt()
                             && winner.step().equals(last.value()),
-                    SimCheck.PUBLISHED_ARE_WINNERS,
                     job + " publishes " + winner + ", but " + won + " is committed");
         }
         compareWithReference(plan, now);
         Published before = seen.put(output, now);
-        ShadowState.require(before == null, SimCheck.PUBLISHED_IS_FINAL, output + " was published twice");
+        SimCheck.PUBLISHED_IS_FINAL.require(before == null, output + " was published twice");
     }
 
     /** Returns how many of the committed map attempts of {@code step} wrote a side file. */
@@ -316,9 +299,8 @@ final class Checker {
         output.parts().values().forEach(records::addAll);
         records.sort(null);
         List<Pair> right = DataPlane.reference(plan).output();
-        ShadowState.require(
+        SimCheck.OUTPUT_IS_RIGHT.require(
                 records.equals(right),
-                SimCheck.OUTPUT_IS_RIGHT,
                 plan.name() + " (" + plan.kind() + ") published " + records + " instead of " + right);
     }
 
@@ -341,10 +323,8 @@ final class Checker {
             return state;
         });
         if (mustHaveEnded) {
-            ShadowState.require(
-                    isFormatAgreed(),
-                    SimCheck.FORMAT_IS_AGREED,
-                    "the log still has format " + ahead.core().read(ClusterState::format));
+            SimCheck.FORMAT_IS_AGREED.require(
+                    isFormatAgreed(), "the log still has format " + ahead.core().read(ClusterState::format));
             leak().ifPresent(what -> {
                 throw new Violation(SimCheck.NOTHING_LEAKS, what);
             });
@@ -364,14 +344,12 @@ final class Checker {
         if (job.state() == JobState.SUCCEEDED) {
             SimJobPlan plan = sim.plan(job.spec().name());
             long counted = job.counters().values().getOrDefault("records", 0L);
-            ShadowState.require(
+            SimCheck.COUNTERS_ARE_RIGHT.require(
                     counted == DataPlane.records(plan),
-                    SimCheck.COUNTERS_ARE_RIGHT,
                     job + " counted " + counted + " records instead of " + DataPlane.records(plan));
             long read = job.counters().values().getOrDefault("read", 0L);
-            ShadowState.require(
+            SimCheck.UNDONE_COUNTS_NOTHING.require(
                     plan.steps() == 1 || read == DataPlane.reference(plan).read(),
-                    SimCheck.UNDONE_COUNTS_NOTHING,
                     job + " counted " + read + " records of results");
         }
     }
@@ -410,9 +388,8 @@ final class Checker {
                         entry.bytes().asReadOnlyByteBuffer());
             }
         }
-        ShadowState.require(
+        SimCheck.SNAPSHOT_EQUALS_REPLAY.require(
                 fresh.digest().hash() == hashes.get(hashes.size() - 1),
-                SimCheck.SNAPSHOT_EQUALS_REPLAY,
                 "replaying the whole log gives a different state");
     }
 }

@@ -124,10 +124,9 @@ final class CheckpointChecker {
                 checkpoints.files.clear();
             }
         } else if (event instanceof Event.StepsUndone rollback) {
-            ShadowState.require(
+            SimCheck.BACK_TO_THE_CHECKPOINT.require(
                     checkpointsOf(rollback.job()).writer == null
                             || !rollback.cause().startsWith("its checkpoint can't be read"),
-                    SimCheck.BACK_TO_THE_CHECKPOINT,
                     rollback + " did not discard the unreadable checkpoint");
             checkpointsOf(rollback.job()).atRiskSince = millis;
             checkpointsOf(rollback.job()).wentBackAt = millis;
@@ -191,9 +190,8 @@ final class CheckpointChecker {
     private void lose(Command command, TaskId task) {
         if (stored.remove(outputs.remove(task))) {
             sim.cover(Coverage.STORED_OUTPUT_LOST);
-            ShadowState.require(
+            SimCheck.STORED_OUTLIVES_WORKER.require(
                     command instanceof Command.ReportOutputLost,
-                    SimCheck.STORED_OUTLIVES_WORKER,
                     "the stored output of " + task + " is lost by " + command);
         }
     }
@@ -223,11 +221,10 @@ final class CheckpointChecker {
     }
 
     private void awaited(JobId job, long millis) {
-        ShadowState.require(
+        SimCheck.CHECKPOINTS_ARE_ON_TIME.require(
                 isDue(checkpointsOf(job), millis)
                         || soleHolders(job).anyMatch(WorkerProfile::isPreemptible)
                         || partsOf(job).map(this::owner).anyMatch(suspected::contains),
-                SimCheck.CHECKPOINTS_ARE_ON_TIME,
                 job + " waits for a checkpoint that is not due");
     }
 
@@ -257,10 +254,8 @@ final class CheckpointChecker {
             Optional<StepId> culprit = moved.failureCause()
                     .flatMap(FailureCause::attempt)
                     .map(attempt -> attempt.task().step());
-            ShadowState.require(
-                    !checkpoints.isJustAbandoned,
-                    SimCheck.CHECKPOINTS_FAIL_NO_JOB,
-                    moved.job() + " failed because of a checkpoint: " + culprit);
+            SimCheck.CHECKPOINTS_FAIL_NO_JOB.require(
+                    !checkpoints.isJustAbandoned, moved.job() + " failed because of a checkpoint: " + culprit);
         }
     }
 
@@ -274,23 +269,20 @@ final class CheckpointChecker {
         }
         JobId job = planned.step().job();
         Set<String> there = sim.storage().storedFiles().names(job.value());
-        ShadowState.require(
+        SimCheck.CHECKPOINTS_ARE_PRUNED.require(
                 !sim.schedule().isFaultFree() || checkpointsOf(job).files.containsAll(there),
-                SimCheck.CHECKPOINTS_ARE_PRUNED,
                 job + " still has the superseded checkpoint files " + there);
     }
 
     private void began(StepSpec step, long millis) {
         JobCheckpoints checkpoints = checkpointsOf(step.id().job());
         boolean isSettled = checkpoints.goesBack || checkpoints.isJustWritten || checkpoints.isJustAbandoned;
-        ShadowState.require(
+        SimCheck.CHECKPOINTS_ARE_ON_TIME.require(
                 isSettled || checkpoints.isResumed || !isDue(checkpoints, millis),
-                SimCheck.CHECKPOINTS_ARE_ON_TIME,
                 step + " begins with " + (millis - checkpoints.atRiskSince) + " ms at risk");
         boolean mustBeStored = checkpoints.hasStaging && !checkpoints.isResumed && !checkpoints.isJustAbandoned;
-        ShadowState.require(
+        SimCheck.PREEMPTIBLE_RESULTS_ARE_STORED.require(
                 !mustBeStored || soleHolders(step.id().job()).noneMatch(WorkerProfile::isPreemptible),
-                SimCheck.PREEMPTIBLE_RESULTS_ARE_STORED,
                 step + " reads a part that only a preemptible worker holds");
         if (checkpoints.isJustWritten) {
             written(checkpoints, step);
@@ -302,10 +294,8 @@ final class CheckpointChecker {
             boolean isThere = writer == null
                     ? step.from().size() == 0 && step.stored().isEmpty()
                     : step.from().equals(writer.from()) && step.stored().equals(results(writer));
-            ShadowState.require(
-                    isThere,
-                    SimCheck.BACK_TO_THE_CHECKPOINT,
-                    step + " does not resume from the checkpoint of " + writer);
+            SimCheck.BACK_TO_THE_CHECKPOINT.require(
+                    isThere, step + " does not resume from the checkpoint of " + writer);
             if (writer != null) {
                 sim.cover(Coverage.BACK_TO_CHECKPOINT);
             }

@@ -106,9 +106,8 @@ final class FaultCostChecker {
         long firstMet = cutMetAt.computeIfAbsent(step, first -> now);
         // A stored copy that the storage has lost is tried several times, each time with the holder first.
         long limit = CUT_FOUND_WITHIN * (sim.schedule().rates().containsKey(RandomFault.LOSE_CHECKPOINT) ? 2 : 1);
-        ShadowState.require(
+        SimCheck.CUT_IS_AVOIDED.require(
                 now - sim.schedule().healAt() < limit || now - firstMet < CUT_FOUND_WITHIN / 2,
-                SimCheck.CUT_IS_AVOIDED,
                 reader.id() + " still reads from " + holder.id() + ", which it cannot reach");
     }
 
@@ -125,9 +124,8 @@ final class FaultCostChecker {
         } else if (event instanceof Event.ReduceOutputsLost lost) {
             checkMayLose(lost.holder(), "loses reduce outputs: " + lost.cause());
         } else if (event instanceof Event.StepsUndone undone) {
-            ShadowState.require(
+            SimCheck.FINISHED_WORK_IS_KEPT.require(
                     touched.stream().anyMatch(this::mayLose),
-                    SimCheck.FINISHED_WORK_IS_KEPT,
                     "no worker has lost anything, but steps of " + undone.job() + " were rolled back: "
                             + undone.cause());
         } else if (event instanceof Event.AttemptCommitted committed) {
@@ -154,9 +152,8 @@ final class FaultCostChecker {
         for (Event event : decision.events()) {
             if (event instanceof Event.WorkerReturned returned) {
                 boolean hasUnused = givenUp.values().removeIf(returned.worker()::equals);
-                ShadowState.require(
+                SimCheck.RETURNED_OUTPUTS_ARE_USED.require(
                         !hasUnused || isDamaged(returned.worker()),
-                        SimCheck.RETURNED_OUTPUTS_ARE_USED,
                         returned.worker() + " has returned with outputs that are computed again nevertheless");
             }
         }
@@ -180,16 +177,13 @@ final class FaultCostChecker {
         if (!welcomed.contains(worker) || isIsolationUndetectable()) {
             touched.add(worker);
         }
-        ShadowState.require(
-                touched.contains(worker),
-                SimCheck.HEALTHY_IS_NOT_SUSPECTED,
-                "no fault touched " + ref + ", but it " + what);
+        SimCheck.HEALTHY_IS_NOT_SUSPECTED.require(
+                touched.contains(worker), "no fault touched " + ref + ", but it " + what);
     }
 
     private void checkMayLose(WorkerRef worker, String what) {
-        ShadowState.require(
+        SimCheck.FINISHED_WORK_IS_KEPT.require(
                 mayLose(worker.worker().value()),
-                SimCheck.FINISHED_WORK_IS_KEPT,
                 worker + " has its disk and was away for at most 10 s, but it " + what);
     }
 }

@@ -142,10 +142,8 @@ final class JournalAndUsageChecker {
             WorkerId id = joined.worker().worker();
             boolean isSame = joined.incarnation().equals(unfencedProcesses.put(id, joined.incarnation()));
             boolean wasDrained = drained.remove(id);
-            ShadowState.require(
-                    !wasDrained || !isSame,
-                    SimCheck.DRAINED_STAYS_DRAINED,
-                    id + " is active again without having been resumed");
+            SimCheck.DRAINED_STAYS_DRAINED.require(
+                    !wasDrained || !isSame, id + " is active again without having been resumed");
         } else if (event instanceof Event.WorkerReturned returned) {
             unfencedProcesses.put(returned.worker().worker(), returned.incarnation());
         } else if (event instanceof Event.WorkerFenced fenced) {

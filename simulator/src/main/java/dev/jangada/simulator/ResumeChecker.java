@@ -106,10 +106,9 @@ final class ResumeChecker {
     }
 
     private void checkMayRun(AttemptId attempt) {
-        ShadowState.require(
+        SimCheck.SUSPENDED_RUNS_NOTHING.require(
                 attempt.task().kind() == TaskKind.CHECK
                         || !suspended.contains(attempt.task().job()),
-                SimCheck.SUSPENDED_RUNS_NOTHING,
                 attempt + " runs although its job is suspended");
     }
 
@@ -129,9 +128,8 @@ final class ResumeChecker {
         } else if (event instanceof Event.JobResumed) {
             suspended.remove(job);
             int position = positions.getOrDefault(job, 1);
-            ShadowState.require(
+            SimCheck.RESUME_KEEPS_FINISHED_STEPS.require(
                     latestPosition == 0 || (position >= earliestPosition && position <= latestPosition),
-                    SimCheck.RESUME_KEEPS_FINISHED_STEPS,
                     job + " resumes at step " + position + " instead of " + latestPosition);
             heeded.ifPresent(change -> checkNothingIsStale(job, position, change));
             heeded = Optional.empty();
@@ -140,12 +138,9 @@ final class ResumeChecker {
     }
 
     private void revised(JobId job, ResumeRequest request) {
-        ShadowState.require(
-                !request.artifacts().equals(WRONG_JAR),
-                SimCheck.RESUMED_RUNS_CHECKED_CODE,
-                job + " accepted a jar with another graph");
-        ShadowState.require(
-                !request.isDryRun(), SimCheck.RESUME_KEEPS_FINISHED_STEPS, job + " was changed by a dry run");
+        SimCheck.RESUMED_RUNS_CHECKED_CODE.require(
+                !request.artifacts().equals(WRONG_JAR), job + " accepted a jar with another graph");
+        SimCheck.RESUME_KEEPS_FINISHED_STEPS.require(!request.isDryRun(), job + " was changed by a dry run");
         int position = positions.getOrDefault(job, 1);
         heeded = change(Objects.requireNonNull(jars.get(job)), request.artifacts(), position)
                 .filter(change -> change.getIncompatible() || !request.keepsResults());
@@ -177,8 +172,7 @@ final class ResumeChecker {
                                                         TaskKind.REDUCE,
                                                         step.plan().reduces())
                                                 == 0)));
-        ShadowState.require(
-                isFresh, SimCheck.RESUME_EQUALS_FRESH_RUN, id + " continues with results of step " + change.getStep());
+        SimCheck.RESUME_EQUALS_FRESH_RUN.require(isFresh, id + " continues with results of step " + change.getStep());
         sim.cover(isPlanned ? Coverage.CHANGED_REDUCES_REPEATED : Coverage.CHANGED_STEPS_REPEATED);
     }
 
@@ -188,7 +182,7 @@ final class ResumeChecker {
             ShadowState.ShadowStep step = shadow.step(id);
             if (step != null && step.state() == StepState.RUNNING) {
                 int maps = shadow.steps().maps(id);
-                ShadowState.require(
+                SimCheck.NO_MIXED_OUTPUTS.require(
                         winners(step, id, TaskKind.MAP, maps) == maps
                                 || winners(
                                                 step,
@@ -196,7 +190,6 @@ final class ResumeChecker {
                                                 TaskKind.REDUCE,
                                                 step.plan().reduces())
                                         == 0,
-                        SimCheck.NO_MIXED_OUTPUTS,
                         id + " keeps a reduce that read a lost output of the old code");
             }
         }
@@ -213,11 +206,10 @@ final class ResumeChecker {
         StepId step = StepId.parse(ref.getJob());
         AttemptId attempt =
                 new TaskId(step, TaskKind.valueOf(ref.getStage().name()), ref.getIndex()).attempt(ref.getNumber());
-        ShadowState.require(
+        SimCheck.RESUMED_RUNS_CHECKED_CODE.require(
                 loaded.equals(jars.get(step.job()))
                         || ref.getStage() == TaskStage.CHECK
                         || shadow.holder(attempt) == null,
-                SimCheck.RESUMED_RUNS_CHECKED_CODE,
                 attempt + " runs " + loaded);
     }
 }

@@ -95,11 +95,10 @@ final class ShadowState {
 
     /** Checks that the log contains the grant that an attempt has received. */
     void checkGranted(AttemptRef attempt) {
-        require(
+        SimCheck.COMMITS_ONLY_WITH_RIGHT.require(
                 of(StepId.parse(attempt.getJob())).granted.stream()
                         .map(IdCodec::encode)
                         .anyMatch(attempt::equals),
-                SimCheck.COMMITS_ONLY_WITH_RIGHT,
                 "the log grants no right to commit to " + attempt);
     }
 
@@ -212,16 +211,15 @@ final class ShadowState {
             sim.cover(Coverage.STALE_LEADER_REFUSED);
             boolean isRefused = decision.reply() instanceof Reply.Refused
                     && decision.events().isEmpty();
-            require(
+            SimCheck.STALE_TERM_REFUSED.require(
                     isRefused,
-                    SimCheck.STALE_TERM_REFUSED,
                     command + " of term " + entry.batch().leaderTerm() + " was accepted in term " + entry.term());
             return;
         }
         @Nullable WorkerRef sender = sender(command);
         if (sender != null && !decision.events().isEmpty()) {
             boolean isTrusted = sender.equals(trusted.get(sender.worker()));
-            require(isTrusted, SimCheck.STALE_EPOCH_REFUSED, command + " was accepted");
+            SimCheck.STALE_EPOCH_REFUSED.require(isTrusted, command + " was accepted");
         }
         count(command, decision, sender);
         for (Event event : decision.events()) {
@@ -238,12 +236,6 @@ final class ShadowState {
         steps.checkResults();
         checkpoints.checkFiles();
         checkFences();
-    }
-
-    static void require(boolean holds, SimCheck check, String message) {
-        if (!holds) {
-            throw new Violation(check, message);
-        }
     }
 
     /** Returns the worker epoch that a command names, or null if it names none. */
@@ -299,9 +291,8 @@ final class ShadowState {
 
     private void checkFences() {
         for (ShadowStep step : stepsById.values()) {
-            step.live.forEach((attempt, owner) -> require(
+            step.live.forEach((attempt, owner) -> SimCheck.FENCED_OWNS_NOTHING.require(
                     owner.equals(trusted.get(owner.worker())),
-                    SimCheck.FENCED_OWNS_NOTHING,
                     attempt + " is live on " + owner + ", which is suspected, fenced or replaced"));
         }
     }
@@ -381,10 +372,8 @@ final class ShadowState {
                 suspected.add(lost.worker());
                 everSuspected.add(lost.worker());
             } else if (event instanceof Event.WorkerReturned returned) {
-                require(
-                        suspected.remove(returned.worker()),
-                        SimCheck.STALE_EPOCH_REFUSED,
-                        returned + " was not suspected");
+                SimCheck.STALE_EPOCH_REFUSED.require(
+                        suspected.remove(returned.worker()), returned + " was not suspected");
                 trusted.put(returned.worker().worker(), returned.worker());
                 sim.cover(Coverage.WORKER_RETURNED);
             } else if (event instanceof Event.WorkerFenced fenced) {
@@ -411,29 +400,24 @@ final class ShadowState {
 
         private void jobSubmitted(Event.JobSubmitted event) {
             JobId before = tokens.putIfAbsent(event.token(), event.job());
-            require(
-                    before == null,
-                    SimCheck.ONE_JOB_PER_TOKEN,
-                    event.token() + " gave " + before + " and " + event.job());
+            SimCheck.ONE_JOB_PER_TOKEN.require(
+                    before == null, event.token() + " gave " + before + " and " + event.job());
             jobs.put(event.job(), new ShadowJob(sim.plan(event.spec().name())));
             open(StepSpec.first(event.job()));
         }
 
         private void jobStateChanged(Event.JobStateChanged event) {
             ShadowJob job = of(event.job());
-            require(
-                    !job.state.isEnded(),
-                    SimCheck.TERMINAL_IS_FINAL,
-                    event.job() + " was " + job.state + " and is " + event.to());
+            SimCheck.TERMINAL_IS_FINAL.require(
+                    !job.state.isEnded(), event.job() + " was " + job.state + " and is " + event.to());
             event.failureCause().ifPresent(failureCause -> checkFailureCause(job, failureCause, event));
             if (event.to() == JobState.CANCELLING && job.state == JobState.RUNNING) {
                 sim.cover(Coverage.CANCELLED_RUNNING);
             }
             job.state = event.to();
             if (event.to() == JobState.PUBLISHING) {
-                require(
+                SimCheck.SUCCESS_IS_COMPLETE.require(
                         of(steps.last(event.job())).state == StepState.FINISHED,
-                        SimCheck.SUCCESS_IS_COMPLETE,
                         event.job() + " publishes before its last step is finished");
             }
             boolean warns = event.failureCause()
@@ -451,9 +435,8 @@ final class ShadowState {
                     TaskId task = failureCause.attempt().orElseThrow().task();
                     int spent = of(task.step()).failures.getOrDefault(task, 0);
                     sim.cover(Coverage.FAILURE_BUDGET_SPENT);
-                    require(
+                    SimCheck.LOSS_SPARES_FAILURE_BUDGET.require(
                             spent >= job.plan.limits().failureBudget(),
-                            SimCheck.LOSS_SPARES_FAILURE_BUDGET,
                             event.job() + " fails with " + spent + " failures of " + task);
                 }
                 case LOSS_BUDGET_SPENT -> sim.cover(Coverage.LOSS_BUDGET_SPENT);
@@ -468,10 +451,8 @@ final class ShadowState {
 
         private void stepEnded(Event.StepEnded event) {
             ShadowStep step = of(event.step());
-            require(
-                    step.state.isWorking(),
-                    SimCheck.TERMINAL_IS_FINAL,
-                    event.step() + " was " + step.state + " and is " + event.state());
+            SimCheck.TERMINAL_IS_FINAL.require(
+                    step.state.isWorking(), event.step() + " was " + step.state + " and is " + event.state());
             step.state = event.state();
             if (event.state() == StepState.FINISHED) {
                 checkComplete(event.step(), step);
@@ -481,17 +462,13 @@ final class ShadowState {
         private void checkComplete(StepId id, ShadowStep step) {
             for (int i = 0; i < steps().reduces(id); i++) {
                 TaskId task = new TaskId(id, TaskKind.REDUCE, i);
-                require(
-                        step.winners.containsKey(task),
-                        SimCheck.SUCCESS_IS_COMPLETE,
-                        task + " has no committed attempt");
+                SimCheck.SUCCESS_IS_COMPLETE.require(
+                        step.winners.containsKey(task), task + " has no committed attempt");
             }
             for (int i = 0; i < steps().maps(id); i++) {
                 TaskId task = new TaskId(id, TaskKind.MAP, i);
-                require(
-                        step.winners.containsKey(task),
-                        SimCheck.SUCCESS_IS_COMPLETE,
-                        task + " has no committed attempt");
+                SimCheck.SUCCESS_IS_COMPLETE.require(
+                        step.winners.containsKey(task), task + " has no committed attempt");
             }
         }
 
@@ -507,7 +484,7 @@ final class ShadowState {
 
         private void commitGranted(AttemptId attempt) {
             ShadowStep step = of(attempt);
-            require(step.live.containsKey(attempt), SimCheck.ONE_RIGHT_TO_COMMIT, attempt + " is not live");
+            SimCheck.ONE_RIGHT_TO_COMMIT.require(step.live.containsKey(attempt), attempt + " is not live");
             boolean hadHolder =
                     step.granted.stream().anyMatch(other -> other.task().equals(attempt.task()));
             sim.cover(hadHolder ? Coverage.COMMIT_RIGHT_PASSED_ON : Coverage.COMMIT_RIGHT_GRANTED);
@@ -519,31 +496,25 @@ final class ShadowState {
             List<AttemptId> live = step.live.keySet().stream()
                     .filter(attempt -> attempt.task().equals(task))
                     .toList();
-            require(
+            SimCheck.ONE_RIGHT_TO_COMMIT.require(
                     live.size() == 1 || live.stream().noneMatch(step.granted::contains),
-                    SimCheck.ONE_RIGHT_TO_COMMIT,
                     live + " are live, although one of them holds the right to commit");
         }
 
         private void attemptCommitted(Event.AttemptCommitted event) {
             ShadowStep step = of(event.attempt());
             TaskId task = event.attempt().task();
-            require(
-                    step.live.remove(event.attempt()) != null,
-                    SimCheck.ONE_COMMIT_PER_TASK,
-                    event.attempt() + " committed although it was not live");
-            require(
+            SimCheck.ONE_COMMIT_PER_TASK.require(
+                    step.live.remove(event.attempt()) != null, event.attempt() + " committed although it was not live");
+            SimCheck.COMMITS_ONLY_WITH_RIGHT.require(
                     !step.plan.isRuntime()
                             || !Set.of(TaskKind.MAP, TaskKind.REDUCE, TaskKind.PUBLISH)
                                     .contains(task.kind())
                             || step.granted.contains(event.attempt()),
-                    SimCheck.COMMITS_ONLY_WITH_RIGHT,
                     event.attempt() + " committed without the right to commit");
             AttemptId before = step.winners.putIfAbsent(task, event.attempt());
-            require(
-                    before == null,
-                    SimCheck.ONE_COMMIT_PER_TASK,
-                    before + " and " + event.attempt() + " are both committed");
+            SimCheck.ONE_COMMIT_PER_TASK.require(
+                    before == null, before + " and " + event.attempt() + " are both committed");
             if (step.speculative.contains(event.attempt())) {
                 sim.cover(Coverage.SPECULATION_WON);
             }
@@ -558,9 +529,8 @@ final class ShadowState {
         }
 
         private void checkVersion(Event.AttemptCommitted event, ShadowStep step, long consumed) {
-            require(
+            SimCheck.NO_MIXED_OUTPUTS.require(
                     step.isDeclaredDeterministic || consumed == step.version,
-                    SimCheck.NO_MIXED_OUTPUTS,
                     event.attempt() + " read version " + consumed + " of " + step.version);
         }
 
@@ -608,11 +578,10 @@ final class ShadowState {
         private void outputRestored(AttemptId output) {
             ShadowStep step = of(output);
             AttemptId before = step.winners.putIfAbsent(output.task(), output);
-            require(
+            SimCheck.ONE_COMMIT_PER_TASK.require(
                     before == null
                             && step.live.keySet().stream()
                                     .noneMatch(live -> live.task().equals(output.task())),
-                    SimCheck.ONE_COMMIT_PER_TASK,
                     output + " is restored beside another attempt");
             if (output.task().kind() == TaskKind.MAP && step.plan.reduces() > 0) {
                 step.version++;
@@ -626,10 +595,8 @@ final class ShadowState {
         }
 
         private void jobForgotten(Event.JobForgotten event) {
-            require(
-                    of(event.job()).state.isEnded(),
-                    SimCheck.ACKNOWLEDGED_IS_KEPT,
-                    event.job() + " was forgotten before it ended");
+            SimCheck.ACKNOWLEDGED_IS_KEPT.require(
+                    of(event.job()).state.isEnded(), event.job() + " was forgotten before it ended");
         }
     }
 }

@@ -52,9 +52,9 @@ final class ShareChecker {
             sim.cover(Coverage.ATTEMPT_PREEMPTED);
             AttemptId victim = stopped.attempt();
             String what = victim + " was stopped for " + assign.task();
-            ShadowState.require(!isPublishing(victim), SimCheck.PUBLISHER_IS_NOT_PREEMPTED, what);
-            ShadowState.require(
-                    isEntitled(assign.task().job(), victim.task().job()), SimCheck.PREEMPTION_IS_JUSTIFIED, what);
+            SimCheck.PUBLISHER_IS_NOT_PREEMPTED.require(!isPublishing(victim), what);
+            SimCheck.PREEMPTION_IS_JUSTIFIED.require(
+                    isEntitled(assign.task().job(), victim.task().job()), what);
             preempted.add(victim.task());
         } else if (event instanceof Event.AttemptStopped stopped && stopped.cause() == StopCause.RELEASED) {
             released.add(stopped.attempt().task());
@@ -66,7 +66,7 @@ final class ShareChecker {
         for (TaskId id : preempted) {
             boolean isCharged = !released.contains(id)
                     && state.task(id).filter(task -> task.releases() > 0).isPresent();
-            ShadowState.require(!isCharged, SimCheck.PREEMPTION_SPARES_BUDGETS, id + " was charged");
+            SimCheck.PREEMPTION_SPARES_BUDGETS.require(!isCharged, id + " was charged");
         }
         if (!sim.schedule()
                 .withFaults(sim.schedule().faults().stream()
@@ -79,10 +79,8 @@ final class ShareChecker {
         for (Job job : state.liveJobs()) {
             if (isReady(job) && shadow.liveAttempts().anyMatch(attempt -> couldYield(attempt, job.id()))) {
                 long first = entitledSince.getOrDefault(job.id(), sim.events().now());
-                ShadowState.require(
-                        sim.events().now() - first < ENFORCED_WITHIN,
-                        SimCheck.SHARE_IS_ENFORCED,
-                        job + " still waits for a slot");
+                SimCheck.SHARE_IS_ENFORCED.require(
+                        sim.events().now() - first < ENFORCED_WITHIN, job + " still waits for a slot");
                 since.put(job.id(), first);
             }
         }

@@ -162,7 +162,7 @@ final class SimClient {
 
     private void refused(Reply reply) {
         boolean isStale = reply instanceof Reply.Refused refused && refused.code() == Refusal.STALE_TERM;
-        ShadowState.require(isStale, SimCheck.ONE_JOB_PER_TOKEN, plan.name() + " was answered with " + reply);
+        SimCheck.ONE_JOB_PER_TOKEN.require(isStale, plan.name() + " was answered with " + reply);
         retry(this::submit);
     }
 
@@ -177,7 +177,7 @@ final class SimClient {
             sim.events().schedule(POLL_INTERVAL, "look", this::poll);
             reuseToken();
         }
-        ShadowState.require(id.equals(job), SimCheck.ONE_JOB_PER_TOKEN, plan.token() + " gave " + job + " and " + id);
+        SimCheck.ONE_JOB_PER_TOKEN.require(id.equals(job), plan.token() + " gave " + job + " and " + id);
     }
 
     /** Submits a different job with the same token, which must be refused. */
@@ -194,9 +194,8 @@ final class SimClient {
                     own.options());
             call(at -> at.submit(new Command.SubmitJob(plan.token(), other)), (decided, error) -> {
                 if (decided != null) {
-                    ShadowState.require(
+                    SimCheck.TOKEN_CONFLICT_REFUSED.require(
                             decided.reply() instanceof Reply.Refused,
-                            SimCheck.TOKEN_CONFLICT_REFUSED,
                             plan.token() + " was accepted for a different job: " + decided.reply());
                 }
             });
@@ -264,15 +263,13 @@ final class SimClient {
     }
 
     private void see(JobId known, View view, long seenBefore) {
-        ShadowState.require(
+        SimCheck.READS_GO_FORWARD.require(
                 view.index >= seenBefore,
-                SimCheck.READS_GO_FORWARD,
                 plan.name() + " was read at index " + seenBefore + ", but a later read returned index " + view.index);
-        ShadowState.require(view.isKnown, SimCheck.ACKNOWLEDGED_IS_KEPT, known + " was acknowledged but is unknown");
+        SimCheck.ACKNOWLEDGED_IS_KEPT.require(view.isKnown, known + " was acknowledged but is unknown");
         JobState before = seen;
-        ShadowState.require(
+        SimCheck.TERMINAL_IS_FINAL.require(
                 before == null || !before.isEnded() || before == view.state,
-                SimCheck.TERMINAL_IS_FINAL,
                 known + " was seen " + before + ", then " + view.state);
         seen = view.state;
         seenIndex = Math.max(seenIndex, view.index);

@@ -140,10 +140,8 @@ final class SimExecutor {
             startUpload(attempt);
             return;
         }
-        ShadowState.require(
-                begun.add(attempt),
-                SimCheck.ATTEMPT_STARTS_ONCE,
-                self.id() + " starts again in epoch " + token.getEpoch() + ": " + attempt);
+        SimCheck.ATTEMPT_STARTS_ONCE.require(
+                begun.add(attempt), self.id() + " starts again in epoch " + token.getEpoch() + ": " + attempt);
         KnownJob job = jobs.get(attempt.getJob());
         if (job == null) {
             core.finished(Outcomes.failed(attempt, FailureKind.ENVIRONMENT, "the worker was not told of the job", ""))

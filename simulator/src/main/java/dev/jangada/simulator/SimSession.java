@@ -137,10 +137,8 @@ final class SimSession implements Instruction.Visitor, SimStream.Caller {
         }
         int free = Math.max(0, self.slots() - current().busy());
         int offered = message.getReport().getFreeSlots();
-        ShadowState.require(
-                offered <= free,
-                SimCheck.OFFERED_SLOTS_ARE_FREE,
-                self.id() + " offers " + offered + " slots but has " + free);
+        SimCheck.OFFERED_SLOTS_ARE_FREE.require(
+                offered <= free, self.id() + " offers " + offered + " slots but has " + free);
         if (message.getReport().getOutcomesCount() > 0
                 && sim.random().occurs(RandomFault.KILL_AFTER_REPORT, self.node(), events.eventCount(), 0)) {
             events.schedule(EventQueue.MILLI, self, "kill", () -> self.crash(0, false));
@@ -194,9 +192,8 @@ final class SimSession implements Instruction.Visitor, SimStream.Caller {
                 : executing.token().getEpoch();
         boolean isOfEpoch =
                 core.token().getEpoch() == epoch && executing.token().getEpoch() == epoch && self.keepsOnly(epoch);
-        ShadowState.require(
+        SimCheck.WORKER_KEEPS_ITS_EPOCH.require(
                 isOfEpoch,
-                SimCheck.WORKER_KEEPS_ITS_EPOCH,
                 self.id() + " is in epoch " + epoch + ", but reports epoch "
                         + core.token().getEpoch() + " and runs attempts of epoch "
                         + executing.token().getEpoch());
@@ -210,10 +207,8 @@ final class SimSession implements Instruction.Visitor, SimStream.Caller {
     }
 
     private void checkStopped(SimExecutor executing, AttemptRef attempt) {
-        ShadowState.require(
-                !executing.isStillRunning(attempt),
-                SimCheck.UNWANTED_IS_STOPPED,
-                self.id() + " did not stop " + attempt);
+        SimCheck.UNWANTED_IS_STOPPED.require(
+                !executing.isStillRunning(attempt), self.id() + " did not stop " + attempt);
     }
 
     private SimExecutor current() {

@@ -53,9 +53,8 @@ record SimStep(
             }
         }
         long before = job.getStep().getCountersOrDefault(POSITION, 0);
-        ShadowState.require(
+        SimCheck.STEPS_KNOW_THE_LAST_COUNTERS.require(
                 before == position - 1,
-                SimCheck.STEPS_KNOW_THE_LAST_COUNTERS,
                 job.getJob() + " is step " + position + ", but received the counters of step " + before);
         return new SimStep(position, job.getStep().getFirstJob(), results, parts, stored);
     }

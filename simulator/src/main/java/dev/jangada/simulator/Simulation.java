@@ -154,9 +154,8 @@ public final class Simulation {
         }
         if (isHealed) {
             for (SimClient client : clients) {
-                ShadowState.require(
+                SimCheck.EVERY_JOB_ENDS.require(
                         client.isDone(),
-                        SimCheck.EVERY_JOB_ENDS,
                         "one of " + clients.size() + " jobs has not ended "
                                 + (events.now() - schedule.healAt()) / 1_000_000 + " s after the last fault: "
                                 + client.job());

@@ -96,10 +96,8 @@ final class StepChecker {
         } else if (event instanceof Event.StepsUndone rollback) {
             live.remove(rollback.job());
             sim.cover(Coverage.STEPS_UNDONE);
-            ShadowState.require(
-                    !sim.schedule().isFaultFree(),
-                    SimCheck.RESULTS_ARE_KEPT,
-                    "a run without faults had the rollback " + rollback);
+            SimCheck.RESULTS_ARE_KEPT.require(
+                    !sim.schedule().isFaultFree(), "a run without faults had the rollback " + rollback);
         } else if (event instanceof Event.ResultReleased released) {
             results.remove(released.step());
             releasedAt.put(released.step().value(), sim.events().now());
@@ -146,9 +144,8 @@ final class StepChecker {
 
     private void checkNotAhead(JobId job) {
         StepSpec step = live.get(job);
-        ShadowState.require(
+        SimCheck.RETURNED_OUTPUTS_ARE_USED.require(
                 step == null || position(step) >= furthest.getOrDefault(job, 0),
-                SimCheck.RETURNED_OUTPUTS_ARE_USED,
                 job + " repeats steps although their results are back");
     }
 
@@ -185,9 +182,8 @@ final class StepChecker {
                 job.reduces(),
                 Objects.requireNonNull(plans.get(step)).sizing().orElseThrow(),
                 new ShuffleSize(size.getBytes(), new TreeMap<>(size.getHotPartitionsMap())));
-        ShadowState.require(
+        SimCheck.REDUCES_IGNORE_FAULTS.require(
                 (input.bytes() == size.getBytes() && layout.equals(expected)) || !job.isDeterministic(),
-                SimCheck.REDUCES_IGNORE_FAULTS,
                 step + " gets " + layout + " for " + input.bytes() + " bytes instead of " + expected + " for "
                         + size.getBytes());
         if (layout.ranges() < layout.partitions()) {
@@ -220,16 +216,14 @@ final class StepChecker {
     private void began(StepSpec step) {
         sim.cover(Coverage.STEP_BEGAN);
         int last = numbers.getOrDefault(step.id().job(), 1);
-        ShadowState.require(
-                step.id().number() > last, SimCheck.ONE_LIVE_STEP, step.id() + " begins after step " + last);
+        SimCheck.ONE_LIVE_STEP.require(step.id().number() > last, step.id() + " begins after step " + last);
         StepId before = last(step.id().job());
         ShadowState.ShadowStep account = shadow.step(before);
         boolean isOver = account != null && account.state().isEnded() && !account.runs();
-        ShadowState.require(
-                isOver, SimCheck.ONE_LIVE_STEP, step.id() + " begins while " + before + " is still running");
+        SimCheck.ONE_LIVE_STEP.require(isOver, step.id() + " begins while " + before + " is still running");
         for (StepId read : step.reads()) {
             boolean isOwn = read.job().equals(step.id().job());
-            ShadowState.require(isOwn, SimCheck.RESULTS_ARE_OF_ONE_JOB, step.id() + " reads the result of " + read);
+            SimCheck.RESULTS_ARE_OF_ONE_JOB.require(isOwn, step.id() + " reads the result of " + read);
         }
         numbers.put(step.id().job(), step.id().number());
         current.put(step.id().job(), step.id());
@@ -246,8 +240,7 @@ final class StepChecker {
                         && result.parts.size() == result.size
                         && result.parts.values().stream()
                                 .allMatch(part -> part.isStored || shadow.keepsOutputs(part.holder));
-                ShadowState.require(
-                        isWhole, SimCheck.STEPS_READ_WHOLE_RESULTS, step.id() + " may read " + read + ": " + result);
+                SimCheck.STEPS_READ_WHOLE_RESULTS.require(isWhole, step.id() + " may read " + read + ": " + result);
             }
         }
     }
@@ -265,10 +258,8 @@ final class StepChecker {
                     && known.attempt == part.getNumber()
                     && known.holder.worker().value().equals(holder.getWorker())
                     && known.holder.epoch() == holder.getEpoch();
-            ShadowState.require(
-                    isRight,
-                    SimCheck.RESULTS_ARE_OF_ONE_JOB,
-                    step + " is told to read " + place + " instead of " + known);
+            SimCheck.RESULTS_ARE_OF_ONE_JOB.require(
+                    isRight, step + " is told to read " + place + " instead of " + known);
         }
     }
 
@@ -281,10 +272,8 @@ final class StepChecker {
             for (String job : worker.jobsKept()) {
                 long since = sim.events().now()
                         - releasedAt.getOrDefault(job, sim.events().now());
-                ShadowState.require(
-                        since < DELETED_WITHIN,
-                        SimCheck.RESULTS_ARE_RELEASED,
-                        worker.id() + " still keeps the result of " + job);
+                SimCheck.RESULTS_ARE_RELEASED.require(
+                        since < DELETED_WITHIN, worker.id() + " still keeps the result of " + job);
             }
         }
     }

@@ -142,7 +142,7 @@ final class CommandFuzzer {
 
     private void forceAll() {
         List.copyOf(core.state().liveJobs()).forEach(job -> apply(new Command.CancelJob(job.id(), "fuzzed", true)));
-        ShadowState.require(core.state().liveJobs().isEmpty(), SimCheck.FORCE_ENDS_JOB, "a job is still live");
+        SimCheck.FORCE_ENDS_JOB.require(core.state().liveJobs().isEmpty(), "a job is still live");
     }
 
     /** Tries to forget a worker in any state, and checks that it gets a new epoch when it registers again. */
@@ -154,7 +154,7 @@ final class CommandFuzzer {
         apply(new Command.ForgetWorker(old));
         restore(core.state().hash());
         apply(new Command.RegisterWorker(id, "again", new WorkerProfile("w:1", "machine", "/d", 1, "1")));
-        ShadowState.require(ref(id).epoch() > old.epoch(), SimCheck.EPOCHS_ARE_NEW, ref(id) + " follows " + old);
+        SimCheck.EPOCHS_ARE_NEW.require(ref(id).epoch() > old.epoch(), ref(id) + " follows " + old);
     }
 
     /** Revokes certificates with timestamps that are out of order. */
@@ -164,10 +164,8 @@ final class CommandFuzzer {
             Command.Revoke revoke = new Command.Revoke(anyOf("user/ana", "worker/w1"), BEGAN + random.nextInt(1_000));
             latest.merge(revoke.subject(), revoke.issuedBeforeMillis(), Math::max);
             apply(revoke);
-            latest.forEach((subject, millis) -> ShadowState.require(
-                    core.state().revokedBefore(subject) == millis,
-                    SimCheck.REVOKED_STAYS_REVOKED,
-                    subject + " after " + revoke));
+            latest.forEach((subject, millis) -> SimCheck.REVOKED_STAYS_REVOKED.require(
+                    core.state().revokedBefore(subject) == millis, subject + " after " + revoke));
         }
         restore(core.state().hash());
     }
@@ -183,8 +181,7 @@ final class CommandFuzzer {
         }
         replica.apply(new AppliedCore.LogPosition(term, index), entry(term, position.timeMillis(), command));
         long hash = core.state().hash();
-        ShadowState.require(
-                replica.digest().hash() == hash, SimCheck.REPLICAS_EQUAL, "replicas differ after " + command);
+        SimCheck.REPLICAS_EQUAL.require(replica.digest().hash() == hash, "replicas differ after " + command);
         if (random.nextInt(20) == 0) {
             restore(hash);
         }
@@ -197,10 +194,8 @@ final class CommandFuzzer {
         long hash = other.digest().hash();
         other.apply(
                 new AppliedCore.LogPosition(term + 1, index + 1), entry(term, time, new Command.BeginTerm("m9", 0)));
-        ShadowState.require(
-                other.digest().hash() == hash,
-                SimCheck.STALE_TERM_REFUSED,
-                "a command from an earlier term was applied: " + command);
+        SimCheck.STALE_TERM_REFUSED.require(
+                other.digest().hash() == hash, "a command from an earlier term was applied: " + command);
     }
 
     private static ByteBuffer entry(long term, long time, Command command) {
@@ -219,7 +214,7 @@ final class CommandFuzzer {
         } catch (InvalidProtocolBufferException | MalformedMessageException e) {
             throw new Violation(SimCheck.SNAPSHOT_EQUALS_REPLAY, "a snapshot cannot be read", e);
         }
-        ShadowState.require(replica.digest().hash() == hash, SimCheck.SNAPSHOT_EQUALS_REPLAY, "a snapshot differs");
+        SimCheck.SNAPSHOT_EQUALS_REPLAY.require(replica.digest().hash() == hash, "a snapshot differs");
     }
 
     private Command register(int worker, int process) {

@@ -100,31 +100,21 @@ public final class CommandRules {
         } catch (RuntimeException e) {
             throw new Violation(SimCheck.INVARIANTS, command + ": " + e.getMessage(), e);
         }
-        require(
-                state.timeMillis() >= before.timeMillis,
-                SimCheck.TIME_IS_MONOTONIC,
-                "the time decreased at " + command);
-        require(
+        SimCheck.TIME_IS_MONOTONIC.require(state.timeMillis() >= before.timeMillis, "the time decreased at " + command);
+        SimCheck.TIME_IS_MONOTONIC.require(
                 decision.events().isEmpty() || state.timeMillis() >= position.timeMillis(),
-                SimCheck.TIME_IS_MONOTONIC,
                 "the time did not advance at " + command);
-        require(
-                before.isTrusted || decision.events().isEmpty(),
-                SimCheck.STALE_EPOCH_REFUSED,
-                command + " was accepted");
-        require(
-                !before.isLive || decision.events().isEmpty(),
-                SimCheck.ACKNOWLEDGED_IS_KEPT,
-                command + " removed a live job");
-        require(
+        SimCheck.STALE_EPOCH_REFUSED.require(
+                before.isTrusted || decision.events().isEmpty(), command + " was accepted");
+        SimCheck.ACKNOWLEDGED_IS_KEPT.require(
+                !before.isLive || decision.events().isEmpty(), command + " removed a live job");
+        SimCheck.SUPERSEDED_STAYS_OUT.require(
                 !before.isSuperseded
                         || (decision.reply() instanceof Reply.Refused refused && refused.code() == Refusal.SUPERSEDED),
-                SimCheck.SUPERSEDED_STAYS_OUT,
                 command + " was accepted from a replaced process");
         if (command instanceof Command.CommitAttempt commit && before.winner.equals(Optional.of(commit.attempt()))) {
-            require(
+            SimCheck.ACCEPTED_STAYS_ACCEPTED.require(
                     decision.reply() instanceof Reply.Accepted,
-                    SimCheck.ACCEPTED_STAYS_ACCEPTED,
                     commit.attempt() + " was committed, but a resend got " + decision.reply());
         }
         count(before, decision, state);
@@ -173,9 +163,8 @@ public final class CommandRules {
                 return; // The tasks were removed, so the sums cannot be compared.
             }
         }
-        require(
+        SimCheck.LOSS_SPARES_FAILURE_BUDGET.require(
                 sum(state, Task::failures) == failures && sum(state, Task::losses) == losses,
-                SimCheck.LOSS_SPARES_FAILURE_BUDGET,
                 "failures and losses are counted wrong: " + decision);
     }
 
@@ -189,7 +178,7 @@ public final class CommandRules {
             boolean isAlone = state.task(task)
                     .filter(known -> known.restrictions().runsAlone())
                     .isPresent();
-            require(isAlone, SimCheck.SUSPECTS_ARE_ALONE, task + " is suspected of a crash but may share an executor");
+            SimCheck.SUSPECTS_ARE_ALONE.require(isAlone, task + " is suspected of a crash but may share an executor");
         } else if (event instanceof Event.TaskRequeued requeued) {
             requeued(requeued, state);
         } else if (event instanceof Event.JobStateChanged moved) {
@@ -202,35 +191,32 @@ public final class CommandRules {
 
     private static void moved(JobState from, Job job) {
         JobState to = job.state();
-        require(!from.isEnded() || to == from, SimCheck.TERMINAL_IS_FINAL, job + " was " + from + " and is " + to);
+        SimCheck.TERMINAL_IS_FINAL.require(!from.isEnded() || to == from, job + " was " + from + " and is " + to);
         boolean mayHaveLeft = job.counts().started() > 0 && job.spec().output().isPresent();
         boolean isTried = job.stage(TaskKind.ABORT)
                 .map(stage -> stage.state(0))
                 .filter(abort ->
                         abort == TaskState.COMMITTED || abort == TaskState.FAILED || abort == TaskState.DROPPED)
                 .isPresent();
-        require(
+        SimCheck.CLEANUP_IS_TRIED.require(
                 !to.isEnded() || to == JobState.SUCCEEDED || !mayHaveLeft || isTried,
-                SimCheck.CLEANUP_IS_TRIED,
                 job + " has ended without a cleanup");
     }
 
     private static void assigned(Event.AttemptAssigned event, ClusterState state) {
         Worker worker = state.worker(event.worker().worker()).orElseThrow();
         boolean takes = worker.state() == WorkerState.ACTIVE;
-        require(takes, SimCheck.DRAINED_GETS_NO_WORK, event.attempt() + " goes to " + worker + ", " + worker.state());
+        SimCheck.DRAINED_GETS_NO_WORK.require(takes, event.attempt() + " goes to " + worker + ", " + worker.state());
         TaskId id = event.attempt().task();
         Task task = state.job(id.job()).flatMap(job -> job.task(id)).orElseThrow();
         int live = task.liveAttempts().size();
-        require(
-                live == (event.isSpeculative() ? 2 : 1),
-                SimCheck.ONE_SPECULATIVE_ATTEMPT,
-                id + " has " + live + " live attempts");
+        SimCheck.ONE_SPECULATIVE_ATTEMPT.require(
+                live == (event.isSpeculative() ? 2 : 1), id + " has " + live + " live attempts");
         if (id.kind() == TaskKind.ABORT) {
             cleansUp(event, state);
         }
         int places = worker.profile().slots() * Limits.ATTEMPTS_PER_SLOT;
-        require(worker.live().size() <= places, SimCheck.DRAINED_GETS_NO_WORK, worker + " holds too many attempts");
+        SimCheck.DRAINED_GETS_NO_WORK.require(worker.live().size() <= places, worker + " holds too many attempts");
     }
 
     private static void cleansUp(Event.AttemptAssigned event, ClusterState state) {
@@ -248,9 +234,8 @@ public final class CommandRules {
                 .filter(abort -> abort.state() == AttemptState.FAILED)
                 .map(Attempt::worker)
                 .forEach(planners::remove);
-        require(
+        SimCheck.CLEANED_STAYS_CLEAN.require(
                 planners.isEmpty() || planners.contains(event.worker()),
-                SimCheck.CLEANED_STAYS_CLEAN,
                 event.attempt() + " goes to " + event.worker() + ", although " + planners + " may still plan");
     }
 
@@ -263,9 +248,8 @@ public final class CommandRules {
         Job job = state.job(id.job()).orElseThrow();
         if (command instanceof Command.TimeOutAttempt timeOut) {
             long timeoutMillis = job.spec().options().timeoutMillis(id.kind());
-            require(
+            SimCheck.TIMEOUTS_ARE_RESPECTED.require(
                     timeoutMillis > 0 && timeOut.silentMillis() >= timeoutMillis,
-                    SimCheck.TIMEOUTS_ARE_RESPECTED,
                     event.attempt() + " timed out after " + timeOut.silentMillis() + " ms of " + timeoutMillis);
         }
         if (event.failure().kind() == Failure.Kind.FETCH) {
@@ -277,9 +261,8 @@ public final class CommandRules {
                             .noneMatch(other -> other.holder().equals(each.holder())
                                     && !other.reader().equals(reader)))
                     .count();
-            require(
+            SimCheck.BLAME_IS_RIGHT.require(
                     missed < 2,
-                    SimCheck.BLAME_IS_RIGHT,
                     reader + " is the only reader that cannot reach " + missed + " holders, but is not blamed");
         }
     }
@@ -297,33 +280,29 @@ public final class CommandRules {
         int failures = Math.max(options.failureBudget(), isPatient ? 20 : options.skippableRecords() > 0 ? 3 : 0);
         int losses = Math.max(options.lossBudget(), isPatient ? 100 : 0);
         boolean isEnd = event.reason() == RetryReason.CONSUMED_LOST_OUTPUT;
-        require(
+        SimCheck.BUDGETS_ARE_KEPT.require(
                 isEnd || (task.failures() < failures && task.losses() < losses),
-                SimCheck.BUDGETS_ARE_KEPT,
                 id + " is retried after " + task.failures() + " failures and " + task.losses() + " losses");
     }
 
     private static void judge(JobId id, FailureCause failureCause, ClusterState state) {
         Job job = state.job(id).orElseThrow();
         if (failureCause.kind() == FailureCause.Kind.RESULTS_LOST) {
-            require(
+            SimCheck.BUDGETS_ARE_KEPT.require(
                     failureCause.count() >= job.spec().options().lossBudget(),
-                    SimCheck.BUDGETS_ARE_KEPT,
                     id + " fails after it was rolled back " + failureCause.count() + " times");
         }
         if (failureCause.kind() == FailureCause.Kind.FAILURE_BUDGET_SPENT) {
-            require(
+            SimCheck.BUDGETS_ARE_KEPT.require(
                     failureCause.count() >= job.spec().options().failureBudget(),
-                    SimCheck.BUDGETS_ARE_KEPT,
                     id + " fails after " + failureCause.count() + " failures");
         }
         if (failureCause.kind() != FailureCause.Kind.DEADLINE_PASSED) {
             return;
         }
         long deadline = job.spec().options().deadlineMillis();
-        require(
+        SimCheck.TIMEOUTS_ARE_RESPECTED.require(
                 deadline > 0 && state.timeMillis() - job.submittedMillis() >= deadline,
-                SimCheck.TIMEOUTS_ARE_RESPECTED,
                 id + " expired although its deadline is " + deadline + " ms");
     }
 
@@ -347,7 +326,7 @@ public final class CommandRules {
                                 .map(worker -> worker.neededOutputs(event.step()))
                                 .orElse(0)
                         > 0;
-        require(!keeps, SimCheck.LOST_TOGETHER, event.holder() + " is lost but still has outputs of " + event.step());
+        SimCheck.LOST_TOGETHER.require(!keeps, event.holder() + " is lost but still has outputs of " + event.step());
         if (!isCutOff && command instanceof Command.ReportOutputLost report && step.needsMapOutputs()) {
             WorkerId reader = report.worker().worker();
             long witnesses = step.fetchFailures().stream()
@@ -361,14 +340,13 @@ public final class CommandRules {
                                     .flatMap(known -> known.attempts().stream())
                                     .noneMatch(
                                             attempt -> attempt.worker().worker().equals(worker.id())));
-            require(
+            SimCheck.BLAME_IS_RIGHT.require(
                     witnesses > 1 || !couldTry,
-                    SimCheck.BLAME_IS_RIGHT,
                     event.holder() + " is blamed by " + reader + " alone: " + decision.reply());
         }
     }
 
     private static void require(boolean holds, SimCheck check, String message) {
-        ShadowState.require(holds, check, message);
+        check.require(holds, message);
     }
 }

@@ -115,7 +115,7 @@ final class ModelChecker {
                 sum = sum.plus(seen.ways(key));
             }
         }
-        ShadowState.require(!sum.isNone(), SimCheck.EVERY_JOB_ENDS, "the job can never end from a reachable state");
+        SimCheck.EVERY_JOB_ENDS.require(!sum.isNone(), "the job can never end from a reachable state");
         seen.put(visit.key, sum);
     }
 

@@ -36,10 +36,9 @@ final class QuotaProbe {
 
     private void expect(int share) {
         for (int i = 0; i <= share; i++) {
-            ShadowState.require(
-                    submit("ana") == (i < share), SimCheck.QUOTAS_ARE_KEPT, "ana has " + i + " of " + share + " jobs");
+            SimCheck.QUOTAS_ARE_KEPT.require(submit("ana") == (i < share), "ana has " + i + " of " + share + " jobs");
         }
-        ShadowState.require(submit("bob"), SimCheck.QUOTAS_ARE_KEPT, "bob is refused for the jobs of ana");
+        SimCheck.QUOTAS_ARE_KEPT.require(submit("bob"), "bob is refused for the jobs of ana");
     }
 
     private boolean submit(String person) {

@@ -43,15 +43,12 @@ final class StepRules {
                 boolean isNothing = state.job(undone.job())
                         .map(job -> job.counters().values().isEmpty())
                         .orElse(true);
-                ShadowState.require(
-                        isNothing,
-                        SimCheck.UNDONE_COUNTS_NOTHING,
-                        undone.job() + " still has counters from before its rollback");
+                SimCheck.UNDONE_COUNTS_NOTHING.require(
+                        isNothing, undone.job() + " still has counters from before its rollback");
             } else if (event instanceof Event.ResultReleased released) {
                 boolean isNeeded =
                         state.workers().stream().anyMatch(worker -> worker.neededOutputs(released.step()) > 0);
-                ShadowState.require(
-                        !isNeeded, SimCheck.RESULTS_ARE_RELEASED, released.step() + " is released but still needed");
+                SimCheck.RESULTS_ARE_RELEASED.require(!isNeeded, released.step() + " is released but still needed");
             } else if (event instanceof Event.StepBegan began) {
                 began(began.step(), isUndone);
                 state.job(began.step().id().job()).ifPresent(StepRules::checkBudget);
@@ -61,29 +58,25 @@ final class StepRules {
 
     private static void checkBudget(Job job) {
         int undone = job.taken().undone();
-        ShadowState.require(
+        SimCheck.BUDGETS_ARE_KEPT.require(
                 undone < job.spec().options().lossBudget(),
-                SimCheck.BUDGETS_ARE_KEPT,
                 job + " continues after it was rolled back " + undone + " times");
     }
 
     private void began(StepSpec step, boolean isUndone) {
         int last = numbers.getOrDefault(step.id().job(), 1);
-        ShadowState.require(
-                step.id().number() > last, SimCheck.ONE_LIVE_STEP, step.id() + " begins after step " + last);
+        SimCheck.ONE_LIVE_STEP.require(step.id().number() > last, step.id() + " begins after step " + last);
         numbers.put(step.id().job(), step.id().number());
         if (isUndone) {
-            ShadowState.require(
-                    step.reads().isEmpty(), SimCheck.RESULTS_ARE_OF_ONE_JOB, step + " restarts the job but has inputs");
+            SimCheck.RESULTS_ARE_OF_ONE_JOB.require(step.reads().isEmpty(), step + " restarts the job but has inputs");
             return;
         }
         StepId before = new StepId(step.id().job(), last);
         NextStep next = plans.get(before);
         Set<StepId> wanted = new HashSet<>(next == null ? Set.of() : next.keeps());
         wanted.add(before);
-        ShadowState.require(
+        SimCheck.STEPS_READ_WHOLE_RESULTS.require(
                 next != null && wanted.equals(new HashSet<>(step.reads())),
-                SimCheck.STEPS_READ_WHOLE_RESULTS,
                 step + " does not read the results that the previous plan kept: " + next);
     }
 }

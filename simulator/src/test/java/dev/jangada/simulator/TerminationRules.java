@@ -22,9 +22,8 @@ final class TerminationRules {
             return;
         }
         boolean isForced = command instanceof Command.CancelJob cancel && cancel.isForced();
-        ShadowState.require(
+        SimCheck.CLEANUP_IS_TRIED.require(
                 isForced || job.stage(TaskKind.ABORT).orElseThrow().state(0) != TaskState.DROPPED,
-                SimCheck.CLEANUP_IS_TRIED,
                 job + " has skipped its cleanup at " + command);
         boolean mayHavePublished =
                 job.task(new TaskId(job.id(), TaskKind.PUBLISH, 0)).isPresent();
@@ -36,6 +35,6 @@ final class TerminationRules {
                         && commit.result() instanceof AttemptResult.Cleaned found
                 ? !warns && succeeded == (mayHavePublished && found.isPublished())
                 : !succeeded && warns == mayHavePublished;
-        ShadowState.require(isTrue, SimCheck.OUTCOME_IS_TRUE, job + " is " + moved.to() + " after " + command);
+        SimCheck.OUTCOME_IS_TRUE.require(isTrue, job + " is " + moved.to() + " after " + command);
     }
 }

@@ -170,5 +170,12 @@ public enum SimCheck {
     /** The Raft model itself is safe: a term has one leader, and committed entries never change. */
     MODEL_LOG_IS_SAFE,
     /** The same schedule gives the same trace. */
-    SAME_TRACE
+    SAME_TRACE;
+
+    /** Throws a {@link Violation} of this check unless the condition holds. */
+    public void require(boolean holds, String message) {
+        if (!holds) {
+            throw new Violation(this, message);
+        }
+    }
 }
