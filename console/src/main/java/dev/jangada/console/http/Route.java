@@ -24,102 +24,69 @@ import java.util.stream.Collectors;
  */
 record Route(String verb, String path, MethodDescriptor<? extends Message, ? extends Message> method, String summary) {
     static final List<Route> ALL = List.of(
-            new Route(
-                    "GET",
+            get(
                     "/v1/status",
                     ClientGrpc.getGetStatusMethod(),
                     "Get the cluster's health, problems and suggested fixes"),
-            new Route("GET", "/v1/events", ClientGrpc.getListEventsMethod(), "List cluster events"),
-            new Route("GET", "/v1/usage", ClientGrpc.getGetUsageMethod(), "Get slot usage by submitter, label or job"),
-            new Route("GET", "/v1/jobs", ClientGrpc.getListJobsMethod(), "List jobs, newest first"),
-            new Route("GET", "/v1/jobs/{job}", ClientGrpc.getGetJobMethod(), "Get a job"),
-            new Route(
-                    "GET",
-                    "/v1/jobs/{job}/explain",
-                    ClientGrpc.getExplainJobMethod(),
-                    "Explain a job's history and performance"),
-            new Route(
-                    "GET", "/v1/jobs/{job}/attempts", ClientGrpc.getListAttemptsMethod(), "List a job's task attempts"),
-            new Route(
-                    "GET", "/v1/jobs/{job}/logs", ClientGrpc.getGetJobLogsMethod(), "Get the logs of a job's attempts"),
-            new Route(
-                    "GET", "/v1/jobs/{job}/graph", ClientGrpc.getGetJobGraphMethod(), "Get the graph of a job's steps"),
-            new Route(
-                    "GET",
-                    "/v1/jobs/{job}/steps",
-                    ClientGrpc.getListStepsMethod(),
-                    "List the summaries of a job's steps"),
-            new Route(
-                    "GET",
+            get("/v1/events", ClientGrpc.getListEventsMethod(), "List cluster events"),
+            get("/v1/usage", ClientGrpc.getGetUsageMethod(), "Get slot usage by submitter, label or job"),
+            get("/v1/jobs", ClientGrpc.getListJobsMethod(), "List jobs, newest first"),
+            get("/v1/jobs/{job}", ClientGrpc.getGetJobMethod(), "Get a job"),
+            get("/v1/jobs/{job}/explain", ClientGrpc.getExplainJobMethod(), "Explain a job's history and performance"),
+            get("/v1/jobs/{job}/attempts", ClientGrpc.getListAttemptsMethod(), "List a job's task attempts"),
+            get("/v1/jobs/{job}/logs", ClientGrpc.getGetJobLogsMethod(), "Get the logs of a job's attempts"),
+            get("/v1/jobs/{job}/graph", ClientGrpc.getGetJobGraphMethod(), "Get the graph of a job's steps"),
+            get("/v1/jobs/{job}/steps", ClientGrpc.getListStepsMethod(), "List the summaries of a job's steps"),
+            get(
                     "/v1/jobs/{job}/steps/{step}",
                     ClientGrpc.getGetStepMethod(),
                     "Get the distributions and the slowest tasks of a step"),
-            new Route(
-                    "GET",
-                    "/v1/jobs/{job}/profile",
-                    ClientGrpc.getGetProfileMethod(),
-                    "Get the call tree of a job's tasks"),
-            new Route(
-                    "GET",
+            get("/v1/jobs/{job}/profile", ClientGrpc.getGetProfileMethod(), "Get the call tree of a job's tasks"),
+            get(
                     "/v1/jobs/{job}/threads",
                     ClientGrpc.getGetThreadDumpMethod(),
                     "Take a thread dump of a running attempt"),
-            new Route(
-                    "GET",
+            get(
                     "/v1/jobs/{job}/output",
                     ClientGrpc.getPreviewOutputMethod(),
                     "Get the first records of a job's output"),
-            new Route("GET", "/v1/data", ClientGrpc.getListDataSetsMethod(), "List the data sets"),
-            new Route(
-                    "GET",
-                    "/v1/data/{name}",
-                    ClientGrpc.getPreviewDataSetMethod(),
-                    "Get the first records of a data set"),
-            new Route(
-                    "GET",
+            get("/v1/data", ClientGrpc.getListDataSetsMethod(), "List the data sets"),
+            get("/v1/data/{name}", ClientGrpc.getPreviewDataSetMethod(), "Get the first records of a data set"),
+            get(
                     "/v1/history",
                     ClientGrpc.getGetMetricHistoryMethod(),
                     "Get the recent values of the cluster's metrics"),
-            new Route(
-                    "GET",
-                    "/v1/caller",
-                    ClientGrpc.getGetCallerMethod(),
-                    "Get the name, role and allowed calls of the caller"),
-            new Route("GET", "/v1/workers", ClientGrpc.getListWorkersMethod(), "List workers"),
-            new Route("GET", "/v1/masters", ClientGrpc.getListMastersMethod(), "List masters"),
-            new Route("POST", "/v1/jobs/{job}/cancel", ClientGrpc.getCancelJobMethod(), "Cancel a job"),
-            new Route("POST", "/v1/jobs/{job}/pause", ClientGrpc.getPauseJobMethod(), "Pause a job"),
-            new Route(
-                    "POST",
+            get("/v1/caller", ClientGrpc.getGetCallerMethod(), "Get the name, role and allowed calls of the caller"),
+            get("/v1/workers", ClientGrpc.getListWorkersMethod(), "List workers"),
+            get("/v1/masters", ClientGrpc.getListMastersMethod(), "List masters"),
+            post("/v1/jobs/{job}/cancel", ClientGrpc.getCancelJobMethod(), "Cancel a job"),
+            post("/v1/jobs/{job}/pause", ClientGrpc.getPauseJobMethod(), "Pause a job"),
+            post(
                     "/v1/jobs/{job}/resume",
                     ClientGrpc.getResumeJobMethod(),
                     "Resume a paused or held job; changes.token makes the request idempotent"),
-            new Route(
-                    "POST",
-                    "/v1/jobs/{job}/priority",
-                    ClientGrpc.getSetJobPriorityMethod(),
-                    "Change the priority of a job"),
-            new Route("POST", "/v1/jobs/{job}/rerun", ClientGrpc.getRerunJobMethod(), "Submit a job again"),
-            new Route(
-                    "POST",
-                    "/v1/workers/{worker}/drain",
-                    ClientGrpc.getDrainWorkerMethod(),
-                    "Stop assigning tasks to a worker"),
-            new Route(
-                    "POST",
+            post("/v1/jobs/{job}/priority", ClientGrpc.getSetJobPriorityMethod(), "Change the priority of a job"),
+            post("/v1/jobs/{job}/rerun", ClientGrpc.getRerunJobMethod(), "Submit a job again"),
+            post("/v1/workers/{worker}/drain", ClientGrpc.getDrainWorkerMethod(), "Stop assigning tasks to a worker"),
+            post(
                     "/v1/workers/{worker}/resume",
                     ClientGrpc.getResumeWorkerMethod(),
                     "Resume assigning tasks to a worker"),
-            new Route(
-                    "POST",
-                    "/v1/masters/{to}/lead",
-                    ClientGrpc.getTransferLeadershipMethod(),
-                    "Transfer leadership to a master"),
-            new Route(
-                    "POST",
+            post("/v1/masters/{to}/lead", ClientGrpc.getTransferLeadershipMethod(), "Transfer leadership to a master"),
+            post(
                     "/v1/masters",
                     ClientGrpc.getChangeMastersMethod(),
                     "Add or remove a master; repeat the request until it is done"));
+
+    private static Route get(
+            String path, MethodDescriptor<? extends Message, ? extends Message> method, String summary) {
+        return new Route("GET", path, method, summary);
+    }
+
+    private static Route post(
+            String path, MethodDescriptor<? extends Message, ? extends Message> method, String summary) {
+        return new Route("POST", path, method, summary);
+    }
 
     /** Returns the path parameters if {@code asked} matches this route. */
     Optional<Map<String, String>> match(String asked) {
