@@ -71,11 +71,6 @@ public final class Master implements AutoCloseable {
         this.parts = parts;
     }
 
-    /** Starts a master without an extension. It runs jobs, but has no console, diagnoses or metrics. */
-    public static Master start(MasterConfiguration configuration) throws MasterStartException {
-        return start(configuration, parts -> MasterExtension.NONE);
-    }
-
     /**
      * Starts a master. Returns once its ports are open, which may be before a leader is elected.
      *

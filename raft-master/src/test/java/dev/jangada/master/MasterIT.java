@@ -50,7 +50,8 @@ class MasterIT {
     }
 
     private Master embedded() throws Exception {
-        Master master = Master.start(MasterConfiguration.embedded(directory, Security.NONE, FATAL));
+        Master master = Master.start(
+                MasterConfiguration.embedded(directory, Security.NONE, FATAL), parts -> MasterExtension.NONE);
         open.add(master);
         assertThat(master.awaitLeading(Timeouts.SHORT)).isTrue();
         return master;
@@ -110,7 +111,7 @@ class MasterIT {
             MasterConfiguration free = MasterConfiguration.embedded(directory, Security.NONE, FATAL);
             String address = "127.0.0.1:" + taken.getLocalPort();
             MasterConfiguration clash = free.at(new MasterAddress("m1", "127.0.0.1:0", address, ""));
-            assertThatThrownBy(() -> Master.start(clash))
+            assertThatThrownBy(() -> Master.start(clash, parts -> MasterExtension.NONE))
                     .isInstanceOf(MasterStartException.class)
                     .hasMessageContaining(address);
         }

@@ -70,11 +70,6 @@ public final class CostLedger {
         }
     }
 
-    /** Creates a ledger without faults, which does not know whether the machine is overloaded. */
-    public CostLedger(CheckResults findings) {
-        this(findings, new MachineLoad(() -> 0));
-    }
-
     /** Creates a ledger without faults. The load must be measured on the ledger's clock. */
     public CostLedger(CheckResults findings, MachineLoad load) {
         this.findings = findings;

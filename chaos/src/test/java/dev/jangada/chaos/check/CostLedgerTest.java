@@ -22,7 +22,7 @@ import org.junit.jupiter.api.Test;
 
 class CostLedgerTest {
     private final CheckResults findings = new CheckResults(violation -> {});
-    private final CostLedger ledger = new CostLedger(findings);
+    private final CostLedger ledger = new CostLedger(findings, new MachineLoad(() -> 0));
 
     private static Loss fence(String worker) {
         return new Loss(Loss.Kind.FENCE, 1, Set.of(worker), worker + " was lost");

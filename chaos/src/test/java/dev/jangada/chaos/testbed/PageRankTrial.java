@@ -7,6 +7,7 @@ import dev.jangada.chaos.check.CheckResults;
 import dev.jangada.chaos.check.CostLedger;
 import dev.jangada.chaos.check.CostMeter;
 import dev.jangada.chaos.check.FaultCost;
+import dev.jangada.chaos.check.MachineLoad;
 import dev.jangada.chaos.fault.Injection;
 import dev.jangada.chaos.fault.Roles;
 import dev.jangada.chaos.inject.NetworkFaults;
@@ -84,7 +85,7 @@ final class PageRankTrial implements AutoCloseable {
     Outcome run(Fault fault) throws Exception {
         assertThat(cluster.health().awaitHealthy(Timeouts.LONG)).isEmpty();
         CheckResults findings = new CheckResults(violation -> {});
-        CostLedger ledger = new CostLedger(findings);
+        CostLedger ledger = new CostLedger(findings, new MachineLoad(() -> 0));
         CostMeter meter = new CostMeter(masters, cluster.workers(), ledger, () -> Duration.ZERO);
         Path output = cluster.data().resolve("ranks-" + ++runs);
         Roles roles = awaitLeader(cluster);

@@ -16,11 +16,6 @@ public final class LaunchCommand {
 
     private LaunchCommand() {}
 
-    /** Returns the command line that runs {@code jangada} with {@code arguments}. */
-    public static List<String> with(List<String> arguments) {
-        return with(arguments, NodeOptions.NONE);
-    }
-
     /** Returns the command line that runs {@code jangada} with {@code arguments} and additional options. */
     public static List<String> with(List<String> arguments, NodeOptions options) {
         List<String> command = new ArrayList<>(options.wrapper());

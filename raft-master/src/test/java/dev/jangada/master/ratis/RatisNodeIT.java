@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import dev.jangada.core.JobId;
+import dev.jangada.core.LogFormat;
 import dev.jangada.core.WorkerId;
 import dev.jangada.core.command.Command;
 import dev.jangada.core.command.Reply;
@@ -15,6 +16,8 @@ import dev.jangada.master.replication.AppliedBatch;
 import dev.jangada.master.replication.Leadership;
 import dev.jangada.master.replication.Leadership.MasterAddress;
 import dev.jangada.master.replication.NotLeadingException;
+import dev.jangada.protocol.RefusalCounter;
+import dev.jangada.security.Security;
 import dev.jangada.testsupport.Timeouts;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -252,7 +255,10 @@ class RatisNodeIT {
                         StartMode.BOOTSTRAP,
                         null,
                         RaftTuning.single(),
-                        group.fatal));
+                        group.fatal,
+                        LogFormat.latest(),
+                        Security.NONE,
+                        new RefusalCounter()));
                 await().atMost(Timeouts.SHORT)
                         .pollInterval(java.time.Duration.ofMillis(1))
                         .until(() -> node.leadership().leaderReady());

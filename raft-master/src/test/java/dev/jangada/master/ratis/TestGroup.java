@@ -2,6 +2,7 @@ package dev.jangada.master.ratis;
 
 import static org.awaitility.Awaitility.await;
 
+import dev.jangada.core.LogFormat;
 import dev.jangada.core.WorkerId;
 import dev.jangada.core.command.Command;
 import dev.jangada.core.command.WorkerProfile;
@@ -14,6 +15,8 @@ import dev.jangada.master.replication.AppliedBatch;
 import dev.jangada.master.replication.Leadership.MasterAddress;
 import dev.jangada.master.replication.MasterStartException;
 import dev.jangada.master.replication.StateDigest;
+import dev.jangada.protocol.RefusalCounter;
+import dev.jangada.security.Security;
 import dev.jangada.testsupport.Timeouts;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -96,7 +99,18 @@ public final class TestGroup implements AutoCloseable {
     }
 
     private RatisConfiguration configuration(String id, StartMode mode, List<MasterAddress> founders) {
-        return new RatisConfiguration(clusterId, address(id), founders, directory(id), mode, LOOPBACK, tuning, fatal);
+        return new RatisConfiguration(
+                clusterId,
+                address(id),
+                founders,
+                directory(id),
+                mode,
+                LOOPBACK,
+                tuning,
+                fatal,
+                LogFormat.latest(),
+                Security.NONE,
+                new RefusalCounter());
     }
 
     public RatisNode start(String id, StartMode mode) throws MasterStartException {

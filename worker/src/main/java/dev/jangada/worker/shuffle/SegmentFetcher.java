@@ -84,13 +84,7 @@ public final class SegmentFetcher implements SegmentSource, Closeable {
      * @param maps the number of map tasks
      * @param requiredVersion the version of the map output table to wait for
      */
-    public record Request(AttemptRef reader, int partition, int partitions, int from, int maps, long requiredVersion) {
-
-        /** Creates the request of a reduce attempt for its partition of all map outputs. */
-        public Request(AttemptRef reader, int maps, long requiredVersion) {
-            this(reader, reader.getIndex(), 1, 0, maps, requiredVersion);
-        }
-    }
+    public record Request(AttemptRef reader, int partition, int partitions, int from, int maps, long requiredVersion) {}
 
     /**
      * The means of locating and fetching segments.

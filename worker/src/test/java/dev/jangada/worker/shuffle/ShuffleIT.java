@@ -177,7 +177,7 @@ class ShuffleIT {
         MapOutputTracker known = new MapOutputTracker(JOB);
         known.apply(outputs());
         return new SegmentFetcher(
-                new SegmentFetcher.Request(reduce(0), MAPS, MAPS),
+                new SegmentFetcher.Request(reduce(0), reduce(0).getIndex(), 1, 0, MAPS, MAPS),
                 new SegmentFetcher.Access(
                         "c1",
                         known,
@@ -388,7 +388,8 @@ class ShuffleIT {
             writer.finish();
         }
         uploadAll();
-        SegmentFetcher.Request wanted = new SegmentFetcher.Request(reduce(0), MAPS, MAPS);
+        SegmentFetcher.Request wanted =
+                new SegmentFetcher.Request(reduce(0), reduce(0).getIndex(), 1, 0, MAPS, MAPS);
         try (SegmentFetcher segments =
                 new SegmentFetcher(wanted, reader("elsewhere").segments(), new AttemptControl())) {
             CRC32C crc = new CRC32C();

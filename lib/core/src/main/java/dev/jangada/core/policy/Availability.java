@@ -94,11 +94,6 @@ public final class Availability {
         this.unavailable = Collections.unmodifiableMap(unavailable);
     }
 
-    /** Computes the availability of workers whose addresses are valid. */
-    static Availability of(ClusterState state, List<FailedLink> failedLinks, Map<WorkerId, Long> fullDisks) {
-        return of(state, failedLinks, fullDisks, Set.of());
-    }
-
     /**
      * Computes the availability of the active workers in {@code state}.
      *

@@ -70,12 +70,10 @@ public final class Exclusion {
         this.availability = availability;
     }
 
-    /** Computes the exclusions. {@code nowMillis} is the leader's wall clock, as in log entries. */
-    public static Exclusion of(ClusterState state, long nowMillis) {
-        return of(state, nowMillis, Availability.ALL);
-    }
-
-    /** Computes the exclusions, including the unavailable workers. */
+    /**
+     * Computes the exclusions, including the unavailable workers. {@code nowMillis} is the leader's wall clock, as in
+     * log entries.
+     */
     public static Exclusion of(ClusterState state, long nowMillis, Availability availability) {
         Map<JobId, Map<WorkerId, Set<TaskId>>> evidence = new LinkedHashMap<>();
         Map<WorkerId, Set<JobId>> recentJobs = new TreeMap<>();

@@ -33,7 +33,7 @@ class AvailabilityTest {
     }
 
     private Availability with(FailedLink... cuts) {
-        return Availability.of(world.state(), List.of(cuts), Map.of());
+        return Availability.of(world.state(), List.of(cuts), Map.of(), Set.of());
     }
 
     private static List<String> out(Availability availability) {
@@ -79,7 +79,7 @@ class AvailabilityTest {
                     cuts.add(pairs.get(pair));
                 }
             }
-            List<String> out = out(Availability.of(world.state(), cuts, Map.of()));
+            List<String> out = out(Availability.of(world.state(), cuts, Map.of(), Set.of()));
             List<Set<String>> ends = cuts.stream()
                     .map(cut -> Set.of(cut.from().value(), cut.to().id()))
                     .toList();
@@ -110,7 +110,8 @@ class AvailabilityTest {
     void sideThatCannotWorkIsNotChosen() {
         List<FailedLink> cuts = List.of(cut(w1, w2));
         assertThat(out(with(cut(w1, w2)))).containsExactly("w2");
-        assertThat(Availability.of(world.state(), cuts, Map.of(w1.worker(), 0L)).unavailable())
+        assertThat(Availability.of(world.state(), cuts, Map.of(w1.worker(), 0L), Set.of())
+                        .unavailable())
                 .isEqualTo(Map.of(w1.worker(), Availability.Reason.DISK_FULL));
 
         JobId job = world.planned(w1, 2, 1);
@@ -126,9 +127,10 @@ class AvailabilityTest {
     void fullDiskGetsNoTasksUnlessAllAreNearlyFull() {
         world.planned(w1, 3, 1);
         long some = Availability.LAST_RESORT_BYTES;
-        assertThat(place(Availability.of(world.state(), List.of(), Map.of(w1.worker(), some))))
+        assertThat(place(Availability.of(world.state(), List.of(), Map.of(w1.worker(), some), Set.of())))
                 .containsExactly("MAP w2@1");
-        assertThat(out(Availability.of(world.state(), List.of(), Map.of(w1.worker(), some, w2.worker(), some - 1))))
+        assertThat(out(Availability.of(
+                        world.state(), List.of(), Map.of(w1.worker(), some, w2.worker(), some - 1), Set.of())))
                 .containsExactly("w2");
     }
 
@@ -179,7 +181,8 @@ class AvailabilityTest {
     @Test
     void jobCanBeCancelledWhenAllDisksAreFull() {
         JobId job = world.planned(w1, 3, 1);
-        Availability none = Availability.of(world.state(), List.of(), Map.of(w1.worker(), 0L, w2.worker(), 0L));
+        Availability none =
+                Availability.of(world.state(), List.of(), Map.of(w1.worker(), 0L, w2.worker(), 0L), Set.of());
         assertThat(place(none)).isEmpty();
         world.apply(new Command.CancelJob(job, "no room"));
         assertThat(place(none)).containsExactly("ABORT w1@1");
@@ -193,7 +196,7 @@ class AvailabilityTest {
             world.commitMap(world.run(map(job, index), w1), w1);
         }
         assertThat(place(Availability.ALL)).containsExactly("MAP w1@1");
-        assertThat(place(Availability.of(world.state(), List.of(), Map.of(w1.worker(), 0L))))
+        assertThat(place(Availability.of(world.state(), List.of(), Map.of(w1.worker(), 0L), Set.of())))
                 .containsExactly("MAP w2@1");
     }
 

@@ -22,7 +22,7 @@ class ExclusionTest {
     private final WorkerRef w2 = world.worker("w2");
 
     private Exclusion exclusion() {
-        return Exclusion.of(world.state(), NOW);
+        return Exclusion.of(world.state(), NOW, Availability.ALL);
     }
 
     private static TaskId map(JobId job, int index) {
@@ -77,7 +77,7 @@ class ExclusionTest {
             succeedsOn(new TaskId(step, TaskKind.MAP, 0), w2);
         }
         assertThat(exclusion().from(job, w2.worker())).isEmpty();
-        assertThat(Exclusion.of(world.state(), NOW + 600_001).from(job, w1.worker()))
+        assertThat(Exclusion.of(world.state(), NOW + 600_001, Availability.ALL).from(job, w1.worker()))
                 .isEmpty();
     }
 
@@ -119,9 +119,9 @@ class ExclusionTest {
         assertThat(exclusion().reasons(world.state().trusted(w1).orElseThrow()))
                 .containsExactly(
                         "excluded: tasks of 3 jobs failed there and succeeded elsewhere in the last 10 minutes");
-        assertThat(Exclusion.of(world.state(), NOW + 600_000).fromAll(w1.worker()))
+        assertThat(Exclusion.of(world.state(), NOW + 600_000, Availability.ALL).fromAll(w1.worker()))
                 .isPresent();
-        assertThat(Exclusion.of(world.state(), NOW + 600_001).fromAll(w1.worker()))
+        assertThat(Exclusion.of(world.state(), NOW + 600_001, Availability.ALL).fromAll(w1.worker()))
                 .isEmpty();
     }
 

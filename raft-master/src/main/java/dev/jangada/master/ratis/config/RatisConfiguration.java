@@ -1,6 +1,5 @@
 package dev.jangada.master.ratis.config;
 
-import dev.jangada.core.LogFormat;
 import dev.jangada.master.replication.FatalErrorHandler;
 import dev.jangada.master.replication.Leadership.MasterAddress;
 import dev.jangada.protocol.RefusalCounter;
@@ -44,30 +43,6 @@ public record RatisConfiguration(
         Security security,
         RefusalCounter refusals) {
     private static final Pattern ID = Pattern.compile("[A-Za-z0-9][A-Za-z0-9._-]{0,99}");
-
-    /** Creates a configuration without security that supports all log formats of this version. */
-    public RatisConfiguration(
-            @Nullable String clusterId,
-            MasterAddress self,
-            List<MasterAddress> founders,
-            Path directory,
-            StartMode mode,
-            @Nullable String bindHost,
-            RaftTuning tuning,
-            FatalErrorHandler fatal) {
-        this(
-                clusterId,
-                self,
-                founders,
-                directory,
-                mode,
-                bindHost,
-                tuning,
-                fatal,
-                LogFormat.latest(),
-                Security.NONE,
-                new RefusalCounter());
-    }
 
     /**
      * Validates the configuration.

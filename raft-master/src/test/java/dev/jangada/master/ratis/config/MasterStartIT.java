@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
+import dev.jangada.core.LogFormat;
 import dev.jangada.master.ratis.RatisNode;
 import dev.jangada.master.ratis.TestGroup;
 import dev.jangada.master.ratis.storage.LogSegments;
@@ -11,6 +12,8 @@ import dev.jangada.master.ratis.storage.RatisRecoveryIT;
 import dev.jangada.master.replication.Leadership.MasterAddress;
 import dev.jangada.master.replication.MasterStartException;
 import dev.jangada.master.replication.MasterStartException.Reason;
+import dev.jangada.protocol.RefusalCounter;
+import dev.jangada.security.Security;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
@@ -69,7 +72,17 @@ class MasterStartIT {
 
     private static RatisConfiguration with(RatisConfiguration own, @Nullable String cluster, MasterAddress self) {
         return new RatisConfiguration(
-                cluster, self, List.of(self), own.directory(), own.mode(), null, own.tuning(), own.fatal());
+                cluster,
+                self,
+                List.of(self),
+                own.directory(),
+                own.mode(),
+                null,
+                own.tuning(),
+                own.fatal(),
+                LogFormat.latest(),
+                Security.NONE,
+                new RefusalCounter());
     }
 
     @Test

@@ -5,6 +5,7 @@ import static org.awaitility.Awaitility.await;
 
 import dev.jangada.cli.cluster.ClusterLayout.MasterNode;
 import dev.jangada.cli.cluster.LaunchCommand;
+import dev.jangada.cli.cluster.NodeOptions;
 import dev.jangada.client.JangadaException;
 import dev.jangada.client.address.MasterAddresses;
 import dev.jangada.client.internal.rpc.MasterClient;
@@ -140,17 +141,19 @@ public final class ServerGroup implements AutoCloseable {
             listed.add(node(id));
         }
         List<String> command = new ArrayList<>(wrapper);
-        command.addAll(LaunchCommand.with(List.of(
-                "master",
-                "--id",
-                id,
-                "--directory",
-                home(id).toString(),
-                "--security=none",
-                "--cluster-id",
-                "test-cluster",
-                "--group",
-                listed.stream().map(node -> words(node.id())).collect(Collectors.joining(",")))));
+        command.addAll(LaunchCommand.with(
+                List.of(
+                        "master",
+                        "--id",
+                        id,
+                        "--directory",
+                        home(id).toString(),
+                        "--security=none",
+                        "--cluster-id",
+                        "test-cluster",
+                        "--group",
+                        listed.stream().map(node -> words(node.id())).collect(Collectors.joining(","))),
+                NodeOptions.NONE));
         command.addAll(List.of(more));
         run(id, command);
     }
@@ -158,19 +161,21 @@ public final class ServerGroup implements AutoCloseable {
     public void startWorker(String id) {
         run(
                 id,
-                LaunchCommand.with(List.of(
-                        "worker",
-                        "--id",
-                        id,
-                        "--directory",
-                        home(id).toString(),
-                        "--masters",
-                        foundersApi(),
-                        "--security=none",
-                        "--executor",
-                        "in-process",
-                        "--slots",
-                        "2")));
+                LaunchCommand.with(
+                        List.of(
+                                "worker",
+                                "--id",
+                                id,
+                                "--directory",
+                                home(id).toString(),
+                                "--masters",
+                                foundersApi(),
+                                "--security=none",
+                                "--executor",
+                                "in-process",
+                                "--slots",
+                                "2"),
+                        NodeOptions.NONE));
     }
 
     private void run(String name, List<String> command) {

@@ -74,11 +74,6 @@ public record ChildCommandBuilder(
         environment = Set.copyOf(environment);
     }
 
-    /** Returns a builder for children without a sandbox or additional environment variables. */
-    static ChildCommandBuilder likeThisProcess(long heapBytes, List<String> options) {
-        return likeThisProcess(heapBytes, options, Set.of(), Sandbox.NONE);
-    }
-
     /** Returns a builder that copies the settings of this process, unless system properties override them. */
     public static ChildCommandBuilder likeThisProcess(
             long heapBytes, List<String> options, Set<String> environment, Sandbox sandbox) {

@@ -26,6 +26,7 @@ import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -50,7 +51,8 @@ class ChildExecutorIT {
     private ChildExecutor executor = executor(Path.of("."), listener);
 
     private static ChildExecutor executor(Path directory, RecordingListener listener) {
-        return executor(directory, listener, ChildCommandBuilder.likeThisProcess(HEAP, SHORT_LIVED));
+        return executor(
+                directory, listener, ChildCommandBuilder.likeThisProcess(HEAP, SHORT_LIVED, Set.of(), Sandbox.NONE));
     }
 
     private static ChildExecutor executor(Path directory, RecordingListener listener, ChildCommandBuilder launch) {
@@ -59,7 +61,7 @@ class ChildExecutorIT {
 
     private void keepIdle(int maxCount, Duration time) {
         executor.close();
-        ChildCommandBuilder launch = ChildCommandBuilder.likeThisProcess(HEAP, SHORT_LIVED);
+        ChildCommandBuilder launch = ChildCommandBuilder.likeThisProcess(HEAP, SHORT_LIVED, Set.of(), Sandbox.NONE);
         executor = executor(directory, listener, launch, new ChildExecutor.IdlePolicy(maxCount, time, time, time, 0));
     }
 
@@ -143,7 +145,10 @@ class ChildExecutorIT {
     @Test
     void warningsOfTheJvmDoNotGetBetweenTheFrames() {
         // The young generation is larger than the heap, so every JVM prints a warning to stdout.
-        executor = executor(directory, listener, ChildCommandBuilder.likeThisProcess(HEAP, List.of("-XX:NewSize=1g")));
+        executor = executor(
+                directory,
+                listener,
+                ChildCommandBuilder.likeThisProcess(HEAP, List.of("-XX:NewSize=1g"), Set.of(), Sandbox.NONE));
         describe("behave");
         executor.start(assignMap(0));
 

@@ -17,6 +17,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -41,8 +42,8 @@ class ExecutorPoolIT {
     private ChildExecutor executor = start(Path.of("."), ChildExecutor.IdlePolicy.defaults(0));
 
     private ChildExecutor start(Path at, ChildExecutor.IdlePolicy idlePolicy) {
-        ChildCommandBuilder launch =
-                ChildCommandBuilder.likeThisProcess(ChildExecutorIT.HEAP, ChildExecutorIT.SHORT_LIVED);
+        ChildCommandBuilder launch = ChildCommandBuilder.likeThisProcess(
+                ChildExecutorIT.HEAP, ChildExecutorIT.SHORT_LIVED, Set.of(), Sandbox.NONE);
         return ChildExecutorIT.executor(at, listener, launch, idlePolicy);
     }
 
