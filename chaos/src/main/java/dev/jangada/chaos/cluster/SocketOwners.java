@@ -18,23 +18,14 @@ import java.util.stream.Stream;
 /**
  * Finds the node at the other end of a loopback connection by reading {@code /proc}. This works on Linux, for processes
  * of the same user. Any other caller is reported as {@link Link#CLIENT}. Thread-safe.
+ *
+ * @param processes supplies the current process id of each node. These processes and their descendants are searched.
  */
-final class SocketOwners implements Proxies.Callers {
+record SocketOwners(Supplier<Map<String, Long>> processes) implements Proxies.Callers {
     private static final List<Path> TABLES = List.of(Path.of("/proc/net/tcp"), Path.of("/proc/net/tcp6"));
     private static final int LOCAL = 1;
     private static final int REMOTE = 2;
     private static final int INODE = 9;
-
-    private final Supplier<Map<String, Long>> processes;
-
-    /**
-     * Searches the given processes and their descendants.
-     *
-     * @param processes supplies the current process id of each node
-     */
-    SocketOwners(Supplier<Map<String, Long>> processes) {
-        this.processes = processes;
-    }
 
     @Override
     public String name(int callerPort, int proxyPort) {

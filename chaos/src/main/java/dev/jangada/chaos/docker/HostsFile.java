@@ -11,16 +11,11 @@ import java.util.Map;
  * Lets this JVM resolve the host names of containers. Masters redirect clients by these names, but Docker's DNS server
  * answers only inside its networks, and addresses change. The JVM therefore uses a hosts file
  * ({@code jdk.net.hosts.file}), which it reads on every lookup.
+ *
+ * @param file the hosts file, which need not exist yet
  */
-final class HostsFile {
+record HostsFile(Path file) {
     private static final String PROPERTY = "jdk.net.hosts.file";
-
-    private final Path file;
-
-    /** The file need not exist yet. */
-    HostsFile(Path file) {
-        this.file = file;
-    }
 
     /** Returns the hosts file with which this JVM was started. */
     static HostsFile ofThisProcess() throws UnknownHostException {

@@ -26,17 +26,11 @@ import java.util.Random;
 import java.util.function.BooleanSupplier;
 
 /** The faults of a master's log. A master that cannot write or read its log must exit. */
-final class LogFaults {
+record LogFaults(ProcessCluster cluster) {
     private static final String SYNC = "org.apache.ratis.server.raftlog.segmented.SegmentedRaftLogOutputStream#flush";
     private static final Duration SLOW_SYNC = Duration.ofSeconds(5);
     private static final Duration TIMEOUT = Duration.ofSeconds(30);
     private static final Duration DETACH_TIMEOUT = Duration.ofSeconds(10);
-
-    private final ProcessCluster cluster;
-
-    LogFaults(ProcessCluster cluster) {
-        this.cluster = cluster;
-    }
 
     List<Variant> variants() {
         return List.of(

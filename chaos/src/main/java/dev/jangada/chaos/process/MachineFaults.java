@@ -16,14 +16,7 @@ import java.util.Optional;
 import java.util.Random;
 
 /** The faults of a node's power and disk. */
-final class MachineFaults {
-    private final ProcessCluster cluster;
-    private final NodeDisks disks;
-
-    MachineFaults(ProcessCluster cluster, NodeDisks disks) {
-        this.cluster = cluster;
-        this.disks = disks;
-    }
+record MachineFaults(ProcessCluster cluster, NodeDisks disks) {
 
     List<Variant> variants() {
         return List.of(

@@ -17,23 +17,13 @@ import java.util.List;
 import java.util.Locale;
 import java.util.TreeSet;
 
-/** Formats the result of a chaos run as Markdown and HTML. */
-public final class ChaosReport {
-    private final RunResult result;
-    private final String commit;
-    private final String replay;
-
-    /**
-     * Creates a report.
-     *
-     * @param commit the tested commit or version
-     * @param replay the command that repeats the same faults
-     */
-    public ChaosReport(RunResult result, String commit, String replay) {
-        this.result = result;
-        this.commit = commit;
-        this.replay = replay;
-    }
+/**
+ * Formats the result of a chaos run as Markdown and HTML.
+ *
+ * @param commit the tested commit or version
+ * @param replay the command that repeats the same faults
+ */
+public record ChaosReport(RunResult result, String commit, String replay) {
 
     /** Writes {@code report.md} and {@code report.html}. */
     public void write(Path directory) throws IOException {

@@ -10,12 +10,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 
 /** Implements {@code jangada masters recover}, which turns a surviving master into a one-member Raft group. */
-final class MasterRecoveryCommand {
-    private final Terminal terminal;
-
-    MasterRecoveryCommand(Terminal terminal) {
-        this.terminal = terminal;
-    }
+record MasterRecoveryCommand(Terminal terminal) {
 
     void run(Path directory, boolean accepted) {
         try (QuorumRecovery recovery = QuorumRecovery.prepare(directory)) {

@@ -17,8 +17,10 @@ import java.util.concurrent.TimeUnit;
  *
  * <p>A <i>guard</i> shell waits for the end of its standard input. It then kills the command's process group and every
  * process whose environment has the command's mark. The input also ends if this JVM is killed.
+ *
+ * @param mark the word that starts the supervisor's reports
  */
-final class ProcessTree {
+record ProcessTree(String mark, Process guard, Process supervisor) {
     private static final String SHELL = "/bin/sh";
     private static final String MARK_VARIABLE = "JANGADA_COMMAND";
     private static final long GUARD_TIMEOUT_SECONDS = 5;
@@ -44,16 +46,6 @@ final class ProcessTree {
               for file in $files; do file=${file#/proc/}; kill -9 "${file%/environ}"; done
             done
             """;
-
-    private final String mark;
-    private final Process guard;
-    private final Process supervisor;
-
-    private ProcessTree(String mark, Process guard, Process supervisor) {
-        this.mark = mark;
-        this.guard = guard;
-        this.supervisor = supervisor;
-    }
 
     /** Starts a command in its working directory. */
     static ProcessTree start(Command command, DataChannels channels, WorkingDirectory directory, String host)
@@ -104,15 +96,6 @@ final class ProcessTree {
         builder.environment().clear();
         builder.environment().putAll(environment);
         return builder;
-    }
-
-    /** Returns the word that starts the supervisor's reports. */
-    String mark() {
-        return mark;
-    }
-
-    Process supervisor() {
-        return supervisor;
     }
 
     /** Kills all processes that remain, and waits until that is done. */

@@ -19,14 +19,10 @@ import java.util.concurrent.TimeUnit;
  *
  * <p>Use it for transfers. A deadline for the whole call is too short for a slow link, or too long for a silent host.
  * Thread-safe.
+ *
+ * @param timeout the time that each call has between two messages
  */
-public final class StallTimeout implements ClientInterceptor {
-    private final Duration timeout;
-
-    /** Creates an interceptor that gives each call {@code timeout} between two messages. */
-    public StallTimeout(Duration timeout) {
-        this.timeout = timeout;
-    }
+public record StallTimeout(Duration timeout) implements ClientInterceptor {
 
     @Override
     public <Q, A> ClientCall<Q, A> interceptCall(MethodDescriptor<Q, A> method, CallOptions options, Channel next) {

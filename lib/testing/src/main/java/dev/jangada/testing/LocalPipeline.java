@@ -14,9 +14,7 @@ import java.util.function.Function;
  * The transforms between a source of records and a sink, in a local run. The interpreter builds it backwards from
  * the sink, and runs it once for each task. Immutable.
  */
-final class LocalPipeline {
-    private final List<Link> lastToFirst;
-    private final Operator<Object, Object> sink;
+record LocalPipeline(List<Link> lastToFirst, Operator<Object, Object> sink) {
 
     /**
      * One transform of the pipeline.
@@ -25,11 +23,6 @@ final class LocalPipeline {
      * @param transform finds the transform in a task's own copy of the graph
      */
     private record Link(int node, Function<LocalTask, Transform> transform) {}
-
-    private LocalPipeline(List<Link> lastToFirst, Operator<Object, Object> sink) {
-        this.lastToFirst = lastToFirst;
-        this.sink = sink;
-    }
 
     /** Returns a pipeline without transforms. */
     static LocalPipeline into(Operator<Object, Object> sink) {

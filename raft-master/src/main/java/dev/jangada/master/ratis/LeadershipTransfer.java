@@ -23,35 +23,20 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Transfers leadership to a given master, or to the follower that responded most recently. Thread-safe. */
-final class LeadershipTransfer {
+/**
+ * Transfers leadership to a given master, or to the follower that responded most recently. Thread-safe.
+ *
+ * @param executor runs the continuations of Ratis replies. Ratis may reply under the replica's lock when this
+ *     master is re-elected, and starting another transfer from that thread would deadlock.
+ */
+record LeadershipTransfer(
+        RaftServer server, RaftServer.Division division, ClientId client, AtomicLong callIds, Executor executor) {
     private static final Logger LOG = LoggerFactory.getLogger(LeadershipTransfer.class);
     /** A transfer succeeds or fails within this time. */
     static final long TIMEOUT_MILLIS = 3_000;
 
     /** A follower that has been silent for this long is not chosen as the successor. */
     private static final long SILENT_MILLIS = 1_000;
-
-    private final RaftServer server;
-    private final RaftServer.Division division;
-    private final ClientId client;
-    private final AtomicLong callIds;
-    private final Executor executor;
-
-    /**
-     * Creates the transfer logic for a replica.
-     *
-     * @param executor runs the continuations of Ratis replies. Ratis may reply under the replica's lock when this
-     *     master is re-elected, and starting another transfer from that thread would deadlock.
-     */
-    LeadershipTransfer(
-            RaftServer server, RaftServer.Division division, ClientId client, AtomicLong callIds, Executor executor) {
-        this.server = server;
-        this.division = division;
-        this.client = client;
-        this.callIds = callIds;
-        this.executor = executor;
-    }
 
     /**
      * Transfers leadership to {@code to}, or to any responsive follower if it is empty. Completes with the new leader's

@@ -8,23 +8,12 @@ import dev.jangada.worker.attempt.AttemptListener;
 import java.util.Queue;
 import java.util.function.Consumer;
 
-/** Passes executor events to the session's thread through its inbox. Thread-safe if the inbox is. */
-final class InboxReporter implements AttemptListener {
-
-    private final WorkerCore core;
-    private final Queue<Runnable> inbox;
-    private final Consumer<Outcome> observer;
-
-    /**
-     * Creates a reporter.
-     *
-     * @param observer receives the outcomes of attempts and uploads, on the session's thread
-     */
-    InboxReporter(WorkerCore core, Queue<Runnable> inbox, Consumer<Outcome> observer) {
-        this.core = core;
-        this.inbox = inbox;
-        this.observer = observer;
-    }
+/**
+ * Passes executor events to the session's thread through its inbox. Thread-safe if the inbox is.
+ *
+ * @param observer receives the outcomes of attempts and uploads, on the session's thread
+ */
+record InboxReporter(WorkerCore core, Queue<Runnable> inbox, Consumer<Outcome> observer) implements AttemptListener {
 
     @Override
     public void started(AttemptRef attempt) {

@@ -14,19 +14,11 @@ import java.util.Optional;
 import java.util.function.LongFunction;
 
 /** Describes the speculative attempts of a job: why each one started and how it ended. */
-final class SpeculationFindings {
+record SpeculationFindings(Job job, LongFunction<String> timeOfDay) {
     private static final int NAMED = 20;
 
     /** Maximum number of speculative attempts to describe that have the same kind of reason and the same outcome. */
     private static final int MAX_NAMED_ALIKE = 3;
-
-    private final Job job;
-    private final LongFunction<String> timeOfDay;
-
-    SpeculationFindings(Job job, LongFunction<String> timeOfDay) {
-        this.job = job;
-        this.timeOfDay = timeOfDay;
-    }
 
     List<String> all(List<HistoryEntry> history) {
         Map<String, List<HistoryEntry>> alike = new LinkedHashMap<>();

@@ -18,16 +18,11 @@ import java.util.Optional;
  * Checks the invariants that relate the steps of a job, for {@link Invariants}. Exactly one step is running, its inputs are
  * complete, no other result is kept, and the job's counters are the sums over its completed steps.
  */
-final class StepInvariants {
-    private final Report report;
+record StepInvariants(Report report) {
 
     /** Receives the result of each check. */
     interface Report {
         void require(boolean condition, String what, Object about);
-    }
-
-    StepInvariants(Report report) {
-        this.report = report;
     }
 
     void check(Job job) {

@@ -27,20 +27,11 @@ import java.util.Optional;
  * A job's output on a file system. The job writes to a staging directory next to the output and publishes by renaming.
  * All state is in the file system, so any number of processes may create an instance.
  */
-final class LocalOutputArea implements OutputArea {
-
-    private final OutputLayout layout;
-    private final PublishStep.Observer observer;
-    private final boolean allowsOtherFiles;
+record LocalOutputArea(OutputLayout layout, PublishStep.Observer observer, boolean allowsOtherFiles)
+        implements OutputArea {
 
     LocalOutputArea(OutputLayout layout, PublishStep.Observer observer) {
         this(layout, observer, false);
-    }
-
-    private LocalOutputArea(OutputLayout layout, PublishStep.Observer observer, boolean allowsOtherFiles) {
-        this.layout = layout;
-        this.observer = observer;
-        this.allowsOtherFiles = allowsOtherFiles;
     }
 
     @Override
