@@ -6,6 +6,7 @@ import dev.jangada.api.function.MapFunction;
 import dev.jangada.api.function.TaskContext;
 import dev.jangada.api.internal.spi.BuiltInFormats;
 import dev.jangada.api.text.Utf8;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -23,15 +24,17 @@ public final class Text {
      * @return the words, in their order
      */
     public static List<String> words(String text) {
-        List<String> words = new ArrayList<>();
-        for (int start = 0, at = 0; at <= text.length(); at++) {
-            char next = at == text.length() ? ' ' : text.charAt(at);
-            if (next == ' ' || (next >= '\t' && next <= '\r')) {
-                if (at > start) {
-                    words.add(text.substring(start, at));
-                }
-                start = at + 1;
+        // The separators are found in a copy with one byte for each char. Latin-1 has only one for a surrogate pair.
+        byte[] bytes = text.getBytes(StandardCharsets.ISO_8859_1);
+        if (bytes.length < text.length()) {
+            bytes = new byte[text.length()];
+            for (int at = 0; at < bytes.length; at++) {
+                bytes[at] = (byte) Math.min(text.charAt(at), 0xff);
             }
+        }
+        List<String> words = new ArrayList<>(bytes.length / 4 + 1);
+        for (Utf8 word : Utf8.wrap(bytes).words()) {
+            words.add(text.substring(word.offset(), word.offset() + word.length()));
         }
         return words;
     }

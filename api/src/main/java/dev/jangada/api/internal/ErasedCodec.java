@@ -60,7 +60,7 @@ final class ErasedCodec implements FieldCodec {
     /** These maps have an entry for each class of the job that has occurred. */
     private final Map<Class<?>, Tagged> byClass = new ConcurrentHashMap<>();
 
-    private final Map<Utf8, FieldCodec> byName = new ConcurrentHashMap<>();
+    private final Map<HashedBytes, FieldCodec> byName = new ConcurrentHashMap<>();
 
     /** The bytes before the values of a class, their codec, and their type if they must be checked for trailing zeros. */
     private record Tagged(
@@ -134,7 +134,7 @@ final class ErasedCodec implements FieldCodec {
         if (isKey) {
             RecordComparisons.check(type, false);
         }
-        byName.put(Utf8.of(type.getName()), codec);
+        byName.put(new HashedBytes(Utf8.of(type.getName())), codec);
         tag.writeUtf8(type.getName() + ";");
         return new Tagged(Utf8.wrap(tag.bytes(), 0, tag.length()), codec, checked(type));
     }
@@ -197,10 +197,10 @@ final class ErasedCodec implements FieldCodec {
             return codec(bytes[at]);
         }
         Utf8 name = Utf8.wrap(bytes, at + 1, tagEnd - at - 2);
-        FieldCodec codec = byName.get(name);
+        FieldCodec codec = byName.get(new HashedBytes(name));
         if (codec == null) {
             codec = codecOf(load(name.toString()));
-            byName.put(name.copy(), codec);
+            byName.put(new HashedBytes(name.copy()), codec);
         }
         return codec;
     }

@@ -1,5 +1,6 @@
 package dev.jangada.api.text;
 
+import dev.jangada.api.internal.text.ByteScan;
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.VarHandle;
 import java.nio.ByteOrder;
@@ -16,6 +17,9 @@ public final class ByteSink {
     private static final VarHandle LONG = MethodHandles.byteArrayViewVarHandle(long[].class, ByteOrder.BIG_ENDIAN);
     /** The largest array length that every JVM supports. */
     private static final int MAX_LENGTH = Integer.MAX_VALUE - 8;
+
+    /** For a longer string, the JDK's encoder is faster despite its temporary array. */
+    private static final int MAX_SHORT_CHARS = 16;
 
     private byte[] bytes;
     private int length;
@@ -149,7 +153,7 @@ public final class ByteSink {
         int count = text.length();
         reserve(count + Long.BYTES);
         for (int at = 0; at < count; at += Long.BYTES) {
-            long eight = eightAscii(text, at);
+            long eight = count > MAX_SHORT_CHARS ? -1 : eightAscii(text, at);
             if (eight < 0) {
                 byte[] encoded = utf8(text);
                 write(encoded, 0, encoded.length);
@@ -165,7 +169,9 @@ public final class ByteSink {
      * different.
      */
     static byte[] utf8(String text) {
-        for (int i = 0; i < text.length(); i++) {
+        byte[] encoded = text.getBytes(StandardCharsets.UTF_8);
+        boolean mayBeReplaced = ByteScan.find(encoded, 0, encoded.length, (byte) '?') < encoded.length;
+        for (int i = 0; mayBeReplaced && i < text.length(); i++) {
             char c = text.charAt(i);
             if (Character.isSurrogate(c)) {
                 if (i + 1 == text.length() || !Character.isSurrogatePair(c, text.charAt(i + 1))) {
@@ -174,7 +180,7 @@ public final class ByteSink {
                 i++;
             }
         }
-        return text.getBytes(StandardCharsets.UTF_8);
+        return encoded;
     }
 
     /**

@@ -60,4 +60,14 @@ class ByteSinkTest {
         }
         return text.toString();
     }
+
+    @Test
+    void longStringsKeepQuestionMarksAndRefuseUnpairedSurrogates() {
+        String text = "https://example.org/?q=\ud83d\ude00";
+        ByteSink out = new ByteSink(0);
+        out.writeUtf8(text);
+
+        assertThat(Utf8.wrap(out.bytes(), 0, out.length())).hasToString(text);
+        assertThatThrownBy(() -> out.writeUtf8("x".repeat(40) + "\ud83d")).hasMessageContaining("at index 40");
+    }
 }

@@ -7,6 +7,7 @@ import dev.jangada.api.error.JobDefinitionException;
 import dev.jangada.api.format.ReadFormat;
 import dev.jangada.api.format.WriteFormat;
 import dev.jangada.api.internal.DynamicType;
+import dev.jangada.api.internal.HashedBytes;
 import dev.jangada.api.text.ByteSink;
 import dev.jangada.api.text.Utf8;
 import dev.jangada.api.type.JsonValue;
@@ -80,17 +81,17 @@ enum RowType implements DynamicType<Row> {
 
     @Override
     public Decoder<Row> decoder() {
-        Map<Utf8, RowColumns> known = new HashMap<>();
+        Map<HashedBytes, RowColumns> known = new HashMap<>();
         return (bytes, offset, length) -> {
             ByteBuffer in = ByteBuffer.wrap(bytes, offset, length);
             int size = readCount(in);
-            RowColumns columns = known.get(Utf8.wrap(bytes, in.position(), size));
+            RowColumns columns = known.get(new HashedBytes(Utf8.wrap(bytes, in.position(), size)));
             if (columns == null) {
                 if (known.size() == MAX_CACHED_COLUMNS) {
                     known.clear();
                 }
                 columns = new RowColumns(Arrays.copyOfRange(bytes, in.position(), in.position() + size), Map.of());
-                known.put(Utf8.wrap(columns.encoded), columns);
+                known.put(new HashedBytes(Utf8.wrap(columns.encoded)), columns);
             }
             return new Row(columns, (Object[]) read(columns.shape, in.position(in.position() + size)));
         };

@@ -3,12 +3,15 @@ package dev.jangada.tables;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import de.siegmar.fastcsv.writer.CsvWriter;
 import dev.jangada.api.format.BadRecordException;
 import dev.jangada.api.format.FormatException;
 import dev.jangada.api.format.ReadFormat;
 import dev.jangada.formats.ByteArrayRange;
 import java.io.IOException;
+import java.io.StringWriter;
 import java.math.BigDecimal;
 import java.time.LocalDate;
 import java.util.ArrayList;
@@ -35,8 +38,12 @@ class CsvBatchTest {
     @Test
     void batchesGiveTheSameRowsOffsetsAndProblems() throws IOException {
         Csv<Row> plain = Csv.of(Row.class).columns("id", "name", "other", "price", "day");
-        List<Csv<Row>> dialects =
-                List.of(plain, plain.nulls("NA", "9999"), plain.backslashEscapes(), plain.maxRecordBytes(60));
+        List<Csv<Row>> dialects = List.of(
+                plain,
+                plain.nulls("NA", "9999"),
+                plain.backslashEscapes(),
+                plain.maxRecordBytes(60),
+                plain.where("price", Where.atLeast(2)).where("id", Where.atLeast(2)));
         Random random = new Random(1);
         for (int round = 0; round < 400; round++) {
             Csv<Row> format = dialects.get(round % dialects.size());
@@ -93,6 +100,49 @@ class CsvBatchTest {
 
         assertThat(TableFiles.read(Csv.of(Entry.class), "in", TableFiles.write(Csv.output(), Entry.class, entries)))
                 .isEqualTo(entries);
+    }
+
+    @Test
+    void unescapesWhatAnotherLibraryWrites() throws IOException {
+        record Pair(String first, String second) {}
+        Random random = new Random(1);
+        List<Pair> pairs = IntStream.range(0, 5_000)
+                .mapToObj(i -> new Pair(randomText(random), randomText(random)))
+                .toList();
+        StringWriter file = new StringWriter();
+        try (CsvWriter out = CsvWriter.builder().build(file)) {
+            pairs.forEach(pair -> out.writeRecord(pair.first(), pair.second()));
+        }
+        String escaped = pairs.stream()
+                .map(pair -> backslashed(pair.first()) + "," + backslashed(pair.second()) + "\n")
+                .collect(Collectors.joining());
+        Csv<Pair> format = Csv.of(Pair.class).columns("first", "second");
+
+        assertThat(TableFiles.read(format, file.toString())).isEqualTo(pairs);
+        assertThat(TableFiles.read(format.backslashEscapes(), escaped)).isEqualTo(pairs);
+    }
+
+    private static String randomText(Random random) {
+        return random.ints(random.nextInt(12), 0, NOISE.size())
+                .mapToObj(NOISE::get)
+                .collect(Collectors.joining());
+    }
+
+    private static String backslashed(String text) {
+        return '"' + text.replace("\\", "\\\\").replace("\"", "\\\"") + '"';
+    }
+
+    @Test
+    void onlyWellFormedRowsAreExcludedDespiteBadValues() throws IOException {
+        record Sale(LocalDate day, long id) {}
+        Csv<Sale> format = Csv.of(Sale.class).where("id", Where.atLeast(2));
+
+        assertThat(TableFiles.read(format, "day,id\nnever,1\n\"a\"\"b\",1\n2026-01-31,2\n"))
+                .containsExactly(new Sale(LocalDate.of(2026, 1, 31), 2));
+        for (String row : List.of("never,2", "2026-01-31,x", "2026-01-31,1,1", "\"a\"b,1", "day,id")) {
+            assertThatThrownBy(() -> TableFiles.read(format, "day,id\n2026-01-31,1\n" + row + "\n"), row)
+                    .isInstanceOf(BadRecordException.class);
+        }
     }
 
     @Test

@@ -1,5 +1,6 @@
 package dev.jangada.api.internal.codec;
 
+import dev.jangada.api.internal.HashedBytes;
 import dev.jangada.api.text.ByteSink;
 import dev.jangada.api.text.Utf8;
 import java.util.AbstractMap;
@@ -25,7 +26,7 @@ import org.jspecify.annotations.Nullable;
 public final class EncodedKeyMap<K, V> extends AbstractMap<K, V> {
     private final String keyType;
     private final BiConsumer<Object, ByteSink> encoder;
-    private final Map<Utf8, Entry<K, V>> entries = new LinkedHashMap<>();
+    private final Map<HashedBytes, Entry<K, V>> entries = new LinkedHashMap<>();
 
     /**
      * Creates a map with a copy of the given entries.
@@ -43,7 +44,7 @@ public final class EncodedKeyMap<K, V> extends AbstractMap<K, V> {
         this.encoder = encoder;
         for (Entry<K, V> entry : given) {
             Utf8 key = encode(entry.getKey()).copy();
-            if (entries.putIfAbsent(key, Map.entry(entry.getKey(), entry.getValue())) != null) {
+            if (entries.putIfAbsent(new HashedBytes(key), Map.entry(entry.getKey(), entry.getValue())) != null) {
                 onDuplicate.accept(key);
             }
         }
@@ -61,7 +62,7 @@ public final class EncodedKeyMap<K, V> extends AbstractMap<K, V> {
             return null;
         }
         try {
-            Entry<K, V> entry = entries.get(encode(key));
+            Entry<K, V> entry = entries.get(new HashedBytes(encode(key)));
             return entry == null ? null : entry.getValue();
         } catch (IllegalArgumentException e) {
             return null; // A key that cannot be encoded, such as a record with a null component, is absent.

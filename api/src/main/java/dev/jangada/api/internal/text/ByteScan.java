@@ -31,6 +31,18 @@ public final class ByteScan {
         return to;
     }
 
+    /** Returns the index of the first of three bytes in {@code bytes[from..to)}, or {@code to}. */
+    public static int find(byte[] bytes, int from, int to, byte first, byte second, byte third) {
+        for (int at = from; at < to; at += Long.BYTES) {
+            long word = word(bytes, at);
+            long found = matches(word, first) | matches(word, second) | matches(word, third);
+            if (found != 0) {
+                return Math.min(to, at + (Long.numberOfTrailingZeros(found) >>> 3));
+            }
+        }
+        return to;
+    }
+
     /**
      * Returns a mask whose bit {@code i} tells whether {@code bytes[from + i]} is one of two ASCII characters, or is a
      * control character up to the carriage return. It covers 1 to 64 bytes.
@@ -78,7 +90,7 @@ public final class ByteScan {
     }
 
     /** Returns eight bytes, with the first one lowest. Bytes after the end of the array count as zeros. */
-    static long word(byte[] bytes, int at) {
+    public static long word(byte[] bytes, int at) {
         return at <= bytes.length - Long.BYTES ? (long) LONG.get(bytes, at) : lastBytes(bytes, at);
     }
 

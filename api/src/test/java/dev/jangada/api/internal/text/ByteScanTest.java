@@ -33,6 +33,11 @@ class ByteScanTest {
                 IntStream.range(from, to).filter(at -> bytes[at] == target).toArray();
 
         assertThat(ByteScan.find(bytes, from, to, target)).isEqualTo(found.length == 0 ? to : found[0]);
+        assertThat(ByteScan.find(bytes, from, to, (byte) 0, target, (byte) '"'))
+                .isEqualTo(IntStream.range(from, to)
+                        .filter(i -> bytes[i] == 0 || bytes[i] == target || bytes[i] == '"')
+                        .findFirst()
+                        .orElse(to));
         assertThat(ByteScan.count(bytes, from, to, target)).isEqualTo(found.length);
         if (to > from && to - from <= Long.SIZE) {
             assertThat(ByteScan.delimiters(bytes, from, to - from, (byte) ',', (byte) '"'))

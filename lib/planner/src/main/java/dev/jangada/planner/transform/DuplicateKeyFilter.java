@@ -2,6 +2,7 @@ package dev.jangada.planner.transform;
 
 import dev.jangada.api.function.Operator;
 import dev.jangada.api.internal.Encoding;
+import dev.jangada.api.internal.HashedBytes;
 import dev.jangada.api.text.Utf8;
 import dev.jangada.api.type.Type;
 import java.util.HashSet;
@@ -20,7 +21,7 @@ public final class DuplicateKeyFilter implements Operator<Object, Object> {
 
     private final Type<Object> keyType;
     private final Operator<Object, Object> next;
-    private final Set<Utf8> seen = new HashSet<>();
+    private final Set<HashedBytes> seen = new HashSet<>();
     private long bytes;
 
     public DuplicateKeyFilter(Type<Object> keyType, Operator<Object, Object> next) {
@@ -31,7 +32,7 @@ public final class DuplicateKeyFilter implements Operator<Object, Object> {
     @Override
     public void accept(Object pair) throws Exception {
         Utf8 key = Encoding.encode(keyType, ((Pair) pair).key());
-        if (seen.add(key)) {
+        if (seen.add(new HashedBytes(key))) {
             bytes += key.length() + OVERHEAD_BYTES;
             if (bytes > MAX_BYTES) {
                 seen.clear();

@@ -9,23 +9,15 @@ import dev.jangada.tables.model.Scan;
 import dev.jangada.tables.model.Shape;
 import dev.jangada.tables.model.TextValues;
 import dev.jangada.tables.model.TimePattern;
+import dev.jangada.tables.model.ValueCache;
 import java.time.ZoneId;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /** Converts the fields of one column to the values of one record component. Owned by one thread. */
 final class ColumnConverter {
-    /** The limits on the cached values of one column, and of all columns of a record. They take up to 3 MB. */
-    private static final int MAX_CACHED = 4_096;
-
-    private static final int MAX_CACHED_FOR_RECORD = 16_384;
-
-    /** Records must not share values of these kinds, because a job may change them. */
-    private static final Set<Primitive> MUTABLE = Set.of(Primitive.TEXT, Primitive.BYTES, Primitive.EXACT_SUM);
-
     private final int column;
     private final int component;
     private final Shape.Field field;
@@ -38,9 +30,7 @@ final class ColumnConverter {
     private final boolean trustsDigits;
 
     private final Object[] values;
-
-    /** Null if the values are mutable or rarely repeat. */
-    private @Nullable ValueCache cache;
+    private final ValueCache cache;
 
     /**
      * Creates a converter.
@@ -67,8 +57,10 @@ final class ColumnConverter {
                 scan.options().zone());
         this.trustsDigits = markers.stream().noneMatch(text -> text.matches("[0-9.]+"));
         this.values = new Object[capacity];
-        int share = MAX_CACHED_FOR_RECORD / scan.shape().fields().size();
-        this.cache = MUTABLE.contains(scalar.kind()) ? null : new ValueCache(Math.min(MAX_CACHED, share));
+        this.cache = new ValueCache(
+                scalar.kind(),
+                ValueCache.MAX_SIZE_FOR_RECORD / scan.shape().fields().size(),
+                this::convert);
     }
 
     private static Function<Utf8, Object> parser(
@@ -123,42 +115,14 @@ final class ColumnConverter {
 
     /** Converts this column in all rows of a batch. */
     void parse(RowBatch batch) {
-        ValueCache known = cache;
-        if (known == null) {
-            parseEach(batch);
-            return;
-        }
-        int misses = lookUpEach(batch, known);
-        if (known.isFull() && misses > batch.rows() / 2) {
-            cache = null;
+        for (int row = 0; row < batch.rows(); row++) {
+            parse(batch, row);
         }
     }
 
-    private void parseEach(RowBatch batch) {
-        for (int row = 0; row < batch.rows(); row++) {
-            values[row] = convert(batch.bytes(), batch.start(row, column), batch.end(row, column));
-        }
-    }
-
-    /** Returns the number of fields that were not in the cache. */
-    private int lookUpEach(RowBatch batch, ValueCache known) {
-        byte[] bytes = batch.bytes();
-        int misses = 0;
-        for (int row = 0; row < batch.rows(); row++) {
-            int start = batch.start(row, column);
-            int length = batch.end(row, column) - start;
-            boolean isShort = length <= ValueCache.MAX_TEXT_BYTES;
-            Object value = isShort ? known.get(bytes, start, length) : null;
-            if (value == null) {
-                misses++;
-                value = convert(bytes, start, start + length);
-                if (isShort) {
-                    known.put(bytes, start, length, value);
-                }
-            }
-            values[row] = value;
-        }
-        return misses;
+    /** Converts this column in one row of a batch. */
+    void parse(RowBatch batch, int row) {
+        values[row] = cache.get(batch.bytes(), batch.start(row, column), batch.end(row, column));
     }
 
     /** Returns the component for a row of the last batch, or {@link RowReader#INVALID} if the field is bad. */

@@ -39,7 +39,10 @@ final class CsvRowReader extends RowReader implements FieldSplitter.Fields {
     /** The converter of each column of the file; null for a column that the record does not have. */
     private final @Nullable ColumnConverter[] targets;
 
+    /** These convert whole batches. The late ones convert only the rows that satisfy the filters. */
     private final ColumnConverter[] converters;
+
+    private final ColumnConverter[] lateConverters;
     private final RowBatch batch;
     private final boolean isUtf8;
 
@@ -48,6 +51,8 @@ final class CsvRowReader extends RowReader implements FieldSplitter.Fields {
 
     private Object[] values = {};
     private long bytesRead;
+    private boolean isInBatch;
+    private boolean isWellFormed;
 
     CsvRowReader(CsvDialect dialect, Scan scan) throws IOException {
         InputRange range = scan.range();
@@ -80,7 +85,11 @@ final class CsvRowReader extends RowReader implements FieldSplitter.Fields {
                         new ColumnConverter(dialect, scan, found[i], columns.get(found[i]), i, batch.capacity());
             }
         }
-        this.converters = Stream.of(targets).filter(Objects::nonNull).toArray(ColumnConverter[]::new);
+        List<ColumnConverter> all = Stream.of(targets).filter(Objects::nonNull).toList();
+        this.converters =
+                all.stream().filter(each -> !scan.isLate(each.component())).toArray(ColumnConverter[]::new);
+        this.lateConverters =
+                all.stream().filter(each -> scan.isLate(each.component())).toArray(ColumnConverter[]::new);
         scanner.seek(range.start());
     }
 
@@ -116,17 +125,18 @@ final class CsvRowReader extends RowReader implements FieldSplitter.Fields {
     @Override
     public boolean next(Object[] row) throws IOException {
         while (batchRow < batch.rows() || nextBatch() || nextSingleRecord()) {
-            boolean isSimple = batchRow < batch.rows();
+            isInBatch = batchRow < batch.rows();
+            isWellFormed = false;
             int index = batchRow;
-            if (isSimple) {
+            if (isInBatch) {
                 scanner.moveTo(batch.length(batchRow++));
                 bytesRead += scanner.length();
             }
-            boolean mayRepeat = isSimple
+            boolean mayRepeat = isInBatch
                     ? header.mayStartWith(batch.bytes(), batch.start(index, 0), batch.end(index, 0))
                     : scanner.syntaxError() == null;
             if (!mayRepeat || !header.isRepeatedBy(scanner.record(), splitter)) {
-                return isSimple ? copy(index, row) : split(row);
+                return isInBatch ? copy(converters, index, row) : split(row);
             } else if (!header.hasSameOrder(scanner.record(), splitter)) {
                 // The rows after it would have their values in the wrong columns, so rejecting this row is not enough.
                 throw new FormatException("file " + scanner.fileName() + " has a second header with another order of"
@@ -141,9 +151,24 @@ final class CsvRowReader extends RowReader implements FieldSplitter.Fields {
         return false;
     }
 
+    @Override
+    public void readLateFields(Object[] row) {
+        if (lateConverters.length > 0 && isInBatch) {
+            for (ColumnConverter converter : lateConverters) {
+                converter.parse(batch, batchRow - 1);
+            }
+            copy(lateConverters, batchRow - 1, row);
+        }
+    }
+
+    @Override
+    public boolean isWellFormed() {
+        return isWellFormed;
+    }
+
     /** Takes the values of a row of the batch, or records its problem. Returns true. */
-    private boolean copy(int index, Object[] row) {
-        for (ColumnConverter converter : converters) {
+    private boolean copy(ColumnConverter[] columns, int index, Object[] row) {
+        for (ColumnConverter converter : columns) {
             Object value = converter.value(index);
             if (value == INVALID) {
                 return split(row);
@@ -183,6 +208,7 @@ final class CsvRowReader extends RowReader implements FieldSplitter.Fields {
             return true;
         }
         int count = splitter.split(scanner.record(), this);
+        isWellFormed = true;
         if (isRagged
                 && (count <= targets.length
                         || splitter.texts(scanner.record()).stream()
@@ -194,6 +220,7 @@ final class CsvRowReader extends RowReader implements FieldSplitter.Fields {
                 }
             }
         } else if (count != targets.length) {
+            isWellFormed = false;
             replaceProblem("the row has " + count + (count == 1 ? " field" : " fields") + " instead of "
                     + targets.length
                     + (targets.length == 1 ? " (is the separator right, or are there lines before the header?)" : "")
@@ -215,7 +242,7 @@ final class CsvRowReader extends RowReader implements FieldSplitter.Fields {
         try {
             values[converter.component()] = store(field.shape(), field.column(), converter.parse(text, isQuoted));
         } catch (IllegalArgumentException e) {
-            reject(
+            values[converter.component()] = reject(
                     field.column(),
                     text,
                     converter.isString()

@@ -1,5 +1,7 @@
 package dev.jangada.tables.csv;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import dev.jangada.api.format.FormatException;
 import dev.jangada.api.text.Utf8;
 import java.io.IOException;
@@ -83,7 +85,9 @@ final class Header {
     boolean mayStartWith(byte[] bytes, int start, int end) {
         int quote = start < end && bytes[start] == '"' ? 1 : 0;
         int length = end - start - 2 * quote;
-        return (lengths[length == 0 ? 0 : bytes[start + quote] & 0xff] >>> length & 1) != 0;
+        int first = length == 0 ? 0 : bytes[start + quote] & 0xff;
+        return (lengths[first] >>> length & 1) != 0
+                && (first == 0xef || fields.contains(new String(bytes, start + quote, length, UTF_8)));
     }
 
     /** Returns whether a well-formed record has the names of the header, in any order unless they are numbers. */

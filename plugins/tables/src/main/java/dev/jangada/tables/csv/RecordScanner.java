@@ -2,12 +2,10 @@ package dev.jangada.tables.csv;
 
 import dev.jangada.api.format.FormatException;
 import dev.jangada.api.format.InputRange;
+import dev.jangada.api.internal.text.ByteScan;
 import dev.jangada.api.text.Utf8;
 import dev.jangada.formats.InputWindow;
 import java.io.IOException;
-import java.lang.invoke.MethodHandles;
-import java.lang.invoke.VarHandle;
-import java.nio.ByteOrder;
 import java.util.List;
 import java.util.NavigableSet;
 import java.util.Set;
@@ -25,10 +23,6 @@ import org.jspecify.annotations.Nullable;
  * at the start of the file. The result is therefore never a guess.
  */
 final class RecordScanner {
-
-    private static final VarHandle LONG = MethodHandles.byteArrayViewVarHandle(long[].class, ByteOrder.LITTLE_ENDIAN);
-    private static final long LOW = 0x0101010101010101L;
-    private static final long HIGH = 0x8080808080808080L;
 
     private static final int FIRST_LOOK_BACK_BYTES = 16 << 10;
     private static final int TOO_LONG = -1;
@@ -196,6 +190,7 @@ final class RecordScanner {
     private int scan(State initial) throws IOException {
         syntaxError = null;
         State state = initial == State.FIELD_START && isComment() ? State.SKIPPING : initial;
+        byte escape = (byte) (dialect.hasBackslashEscapes() ? '\\' : '"');
         int done = 0;
         while (done < window.length() || window.readMore()) {
             byte[] bytes = window.bytes();
@@ -204,8 +199,8 @@ final class RecordScanner {
             while (at < limit) {
                 if (state == State.FIELD_START || state == State.UNQUOTED || state == State.QUOTED) {
                     int special = state == State.QUOTED
-                            ? find(bytes, at, limit, '"', dialect.hasBackslashEscapes() ? '\\' : '"', '"')
-                            : find(bytes, at, limit, quote, '\n', '\r');
+                            ? ByteScan.find(bytes, at, limit, (byte) '"', escape, escape)
+                            : ByteScan.find(bytes, at, limit, (byte) quote, (byte) '\n', (byte) '\r');
                     if (special > at && state != State.QUOTED) {
                         state = bytes[special - 1] == dialect.separator() ? State.FIELD_START : State.UNQUOTED;
                     }
@@ -262,26 +257,6 @@ final class RecordScanner {
     private State error(String message) {
         syntaxError = message;
         return State.SKIPPING;
-    }
-
-    /** Returns the index of the first of three characters, or {@code to} (Warren, Hacker's Delight, section 6-1). */
-    private static int find(byte[] bytes, int from, int to, char first, char second, char third) {
-        int at = from;
-        for (; at + Long.BYTES <= to; at += Long.BYTES) {
-            long word = (long) LONG.get(bytes, at);
-            long found = zeros(word ^ (first * LOW)) | zeros(word ^ (second * LOW)) | zeros(word ^ (third * LOW));
-            if (found != 0) {
-                return at + Long.numberOfTrailingZeros(found) / Byte.SIZE;
-            }
-        }
-        while (at < to && bytes[at] != first && bytes[at] != second && bytes[at] != third) {
-            at++;
-        }
-        return at;
-    }
-
-    private static long zeros(long word) {
-        return (word - LOW) & ~word & HIGH;
     }
 
     /** Returns the current record without its line break. It is valid until the next record is read. */

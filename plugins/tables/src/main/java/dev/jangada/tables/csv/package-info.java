@@ -1,5 +1,5 @@
 /**
- * Reads and writes CSV (RFC 4180). FastCSV writes records, and splits those that need unescaping. Finding the records is ours,
+ * Reads and writes CSV (RFC 4180). FastCSV writes records. Reading is ours,
  * because a task must find the first record after an arbitrary byte, even inside a quoted field.
  */
 @NullMarked

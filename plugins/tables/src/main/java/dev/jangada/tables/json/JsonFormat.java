@@ -14,6 +14,7 @@ import com.fasterxml.jackson.core.json.JsonReadFeature;
 import com.fasterxml.jackson.core.json.JsonWriteFeature;
 import dev.jangada.api.format.InputRange;
 import dev.jangada.api.format.ReadFormat;
+import dev.jangada.api.internal.text.ByteScan;
 import dev.jangada.api.internal.text.PrintableText;
 import dev.jangada.api.text.Utf8;
 import dev.jangada.api.type.JsonValue;
@@ -26,9 +27,6 @@ import dev.jangada.tables.model.Shape;
 import dev.jangada.tables.model.TextValues;
 import java.io.IOException;
 import java.io.StringWriter;
-import java.lang.invoke.MethodHandles;
-import java.lang.invoke.VarHandle;
-import java.nio.ByteOrder;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
@@ -50,8 +48,6 @@ public final class JsonFormat implements FileFormat {
     /** Jackson describes its own settings and positions at the end of some messages. */
     private static final Pattern PARSER_DETAILS =
             Pattern.compile("(?s)( \\(start marker|: enable `| \\(for \\w+ starting).*");
-
-    private static final VarHandle LONGS = MethodHandles.byteArrayViewVarHandle(long[].class, ByteOrder.nativeOrder());
 
     /** The highest bit of each of eight bytes. */
     private static final long NOT_ASCII = 0x8080_8080_8080_8080L;
@@ -114,18 +110,15 @@ public final class JsonFormat implements FileFormat {
     }
 
     /** Jackson accepts overlong encodings and encoded surrogates, so the bytes are checked first. */
-    private static boolean isUtf8(Utf8 line) {
+    static boolean isUtf8(Utf8 line) {
         byte[] bytes = line.bytes();
-        int at = line.offset();
-        int end = at + line.length();
-        long bits = 0;
-        for (; at <= end - Long.BYTES; at += Long.BYTES) {
-            bits |= (long) LONGS.get(bytes, at);
+        long bits = 0; // It may include a few bytes after the line.
+        for (int at = line.offset(); at < line.offset() + line.length(); at += Long.BYTES) {
+            bits |= ByteScan.word(bytes, at);
         }
-        for (; at < end; at++) {
-            bits |= bytes[at];
-        }
-        return (bits & NOT_ASCII) == 0 || Utf8.of(line.toString(UTF_8)).equals(line);
+        return (bits & NOT_ASCII) == 0
+                || line.toString(UTF_8).indexOf('\ufffd') < 0
+                || Utf8.of(line.toString(UTF_8)).equals(line);
     }
 
     /** Returns whether a line has only white space. Readers skip such lines. */

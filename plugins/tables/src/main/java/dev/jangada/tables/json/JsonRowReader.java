@@ -3,10 +3,10 @@ package dev.jangada.tables.json;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.fasterxml.jackson.core.JsonParser;
-import com.fasterxml.jackson.core.JsonToken;
-import com.fasterxml.jackson.core.io.SerializedString;
+import com.fasterxml.jackson.core.exc.StreamConstraintsException;
 import dev.jangada.api.format.FormatException;
 import dev.jangada.api.format.ReadFormat;
+import dev.jangada.api.internal.text.ByteScan;
 import dev.jangada.api.text.Utf8;
 import dev.jangada.api.type.Schema.Primitive;
 import dev.jangada.tables.model.ColumnNames;
@@ -14,19 +14,27 @@ import dev.jangada.tables.model.RowReader;
 import dev.jangada.tables.model.Scan;
 import dev.jangada.tables.model.Shape;
 import dev.jangada.tables.model.TextValues;
+import dev.jangada.tables.model.ValueCache;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.BitSet;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/** Reads the rows of a range as JSON objects. Members that the record does not have are skipped. Owned by one thread. */
+/**
+ * Reads the rows of a range as JSON objects. Members that the record does not have are skipped. Owned by one thread.
+ *
+ * <p>A {@link JsonScanner} finds the members of a row, and their values are converted in place. Jackson checks a row that
+ * the scanner does not accept, so it reports all syntax errors.
+ */
 final class JsonRowReader extends RowReader {
 
     /** The number of member names whose match is remembered for each record class. */
@@ -35,160 +43,203 @@ final class JsonRowReader extends RowReader {
     private final Scan scan;
     private final ReadFormat.Reader<Utf8> lines;
     private final Members root;
+    private final JsonScanner scanner = new JsonScanner();
+    private final BitSet lateFields = new BitSet();
+    private final BitSet earlyFields = new BitSet();
     private Utf8 line = Utf8.of("");
+    private boolean isWellFormed;
 
-    /** Reads the value at the parser's current token, which is not {@code null}. */
+    /** The number of rows that Jackson has checked. */
+    long unusualRows;
+
+    /** Converts the valid JSON in a range of the line's array. */
     private interface ValueReader {
-        Object read(JsonParser parser) throws IOException;
+        Object read(int start, int end) throws IOException;
     }
-
-    /** Reads the value at the current token in the form of a shape. */
-    private record Slot(Shape shape, String column, ValueReader reader) {}
 
     JsonRowReader(Scan scan) throws IOException {
-        this(scan, JsonFormat.rows(scan.range()));
-    }
-
-    JsonRowReader(Scan scan, ReadFormat.Reader<Utf8> lines) throws FormatException {
         this.scan = scan;
-        this.root = new Members(scan.shape(), "", scan.constants().keySet());
-        this.lines = lines;
+        this.root = new Members(scan.shape(), "", scan.constants().keySet(), ValueCache.MAX_SIZE_FOR_RECORD);
+        this.lines = JsonFormat.rows(scan.range());
+        root.all.stream().forEach(field -> (scan.isLate(field) ? lateFields : earlyFields).set(field));
     }
 
     @Override
     public boolean next(Object[] values) throws IOException {
-        do {
-            if (!lines.next()) {
-                return false;
+        while (lines.next()) {
+            if (!JsonFormat.isBlank(lines.record())) {
+                read(lines.record(), values);
+                return true;
             }
-            line = lines.record();
-        } while (JsonFormat.isBlank(line));
-        JsonFormat.parse(line, parser -> root.read(parser, values)).ifPresent(this::replaceProblem);
-        return true;
+        }
+        return false;
     }
 
-    private Object read(Slot slot, JsonParser parser) throws IOException {
-        boolean isMissing = parser.currentToken() == JsonToken.VALUE_NULL && !isJson(slot.shape());
-        return store(
-                slot.shape(), slot.column(), isMissing ? null : slot.reader().read(parser));
+    void read(Utf8 text, Object[] values) throws IOException {
+        line = text;
+        isWellFormed =
+                scanner.reset(line) && scanner.space(root.locate(line.offset())) == line.offset() + line.length();
+        if (!isWellFormed) {
+            unusualRows++;
+            Optional<String> error = JsonFormat.parse(line, JsonParser::skipChildren);
+            if (error.isPresent()) {
+                reject(error.get());
+                return;
+            }
+            scanner.trust();
+            root.locate(line.offset());
+            isWellFormed = true;
+        }
+        root.convert(earlyFields, values);
+        if (!lateFields.isEmpty() && takeProblem() != null) {
+            root.convert(root.all, values); // A late field may have the first problem.
+        }
+    }
+
+    @Override
+    public void readLateFields(Object[] values) throws IOException {
+        if (!lateFields.isEmpty()) {
+            root.convert(lateFields, values);
+        }
+    }
+
+    @Override
+    public boolean isWellFormed() {
+        return isWellFormed;
+    }
+
+    /** Returns a reader of values in the form of a shape. */
+    private ValueReader reader(Shape shape, String column, int cacheSize) throws FormatException {
+        ValueReader present = presentReader(shape.content(), column, cacheSize);
+        return isJson(shape)
+                ? present
+                : (start, end) -> store(shape, column, scanner.peek(start) == 'n' ? null : present.read(start, end));
     }
 
     private static boolean isJson(Shape shape) {
         return shape instanceof Shape.Scalar scalar && scalar.kind() == Primitive.JSON;
     }
 
-    private Slot slot(Shape shape, String column) throws FormatException {
-        Shape content = shape.content();
-        if (isJson(content)) {
-            return new Slot(shape, column, JsonFormat::readValue);
-        } else if (content instanceof Shape.Scalar scalar) {
-            Function<Utf8, Object> text =
-                    TextValues.parser(scalar, scan.options().zone());
-            return new Slot(shape, column, parser -> scalar(parser, scalar, column, text));
-        } else if (content instanceof Shape.ListOf list) {
-            Slot element = slot(list.element(), column + "[]");
-            return new Slot(shape, column, parser -> list(parser, column, element));
-        } else if (content instanceof Shape.MapOf map) {
+    private ValueReader presentReader(Shape shape, String column, int cacheSize) throws FormatException {
+        if (isJson(shape)) {
+            return (start, end) -> json(start, end, column);
+        } else if (shape instanceof Shape.Scalar scalar) {
+            ValueCache cache = cache(scalar, cacheSize);
+            return (start, end) -> scalar(start, end, column, cache);
+        } else if (shape instanceof Shape.ListOf list) {
+            ValueReader element = reader(list.element(), column + "[]", cacheSize);
+            return (start, end) -> scanner.peek(start) == '['
+                    ? list(start, element)
+                    : unexpected(start, end, column, "is not an array");
+        } else if (shape instanceof Shape.MapOf map) {
             if (!(map.key() instanceof Shape.Scalar key)) {
                 throw scan.mismatch(column, "text", map.key());
             }
-            Function<Utf8, Object> keys = TextValues.parser(key, scan.options().zone());
-            Slot value = slot(map.value(), column);
-            return new Slot(shape, column, parser -> map(parser, keys, value));
+            ValueCache keys = cache(key, cacheSize / 2);
+            ValueReader value = reader(map.value(), column, cacheSize / 2);
+            return (start, end) -> scanner.peek(start) == '{'
+                    ? map(start, column, keys, value)
+                    : unexpected(start, end, column, "is not an object");
         }
-        Shape.Struct struct = (Shape.Struct) content;
-        Members members = new Members(struct, column, Set.of());
-        return new Slot(shape, column, parser -> {
-            if (parser.currentToken() != JsonToken.START_OBJECT) {
-                return unexpected(parser, column, "is not an object");
+        Shape.Struct struct = (Shape.Struct) shape;
+        Members members = new Members(struct, column, Set.of(), cacheSize);
+        return (start, end) -> {
+            if (scanner.peek(start) != '{') {
+                return unexpected(start, end, column, "is not an object");
             }
             Object[] values = new Object[struct.fields().size()];
-            members.read(parser, values);
+            members.locate(start);
+            members.convert(members.all, values);
             return construct(struct, values);
+        };
+    }
+
+    private ValueCache cache(Shape.Scalar shape, int size) {
+        Function<Utf8, Object> parser = TextValues.parser(shape, scan.options().zone());
+        return new ValueCache(shape.kind(), size, (bytes, start, end) -> {
+            boolean hasEscape = ByteScan.find(bytes, start, end, (byte) '\\') < end;
+            return parser.apply(
+                    hasEscape ? encode(JsonScanner.unescape(bytes, start, end)) : Utf8.wrap(bytes, start, end - start));
         });
     }
 
-    private Object unexpected(JsonParser parser, String column, String reason) throws IOException {
-        String value = parser.getText() + (parser.currentToken().isStructStart() ? "..." : "");
-        parser.skipChildren();
-        return reject(column, value, new IllegalArgumentException(reason));
-    }
-
-    private Object scalar(JsonParser parser, Shape.Scalar shape, String column, Function<Utf8, Object> text)
-            throws IOException {
-        JsonToken token = parser.currentToken();
-        if (token.isStructStart()) {
-            return unexpected(parser, column, "is not a single value");
-        } else if (token == JsonToken.VALUE_NUMBER_INT
-                && shape.kind() == Primitive.LONG
-                && parser.getTextLength() <= 18) {
-            return parser.getLongValue();
-        }
-        String value = parser.getText();
+    private static Utf8 encode(String text) {
         try {
-            checkSurrogates(value);
-            return shape.kind() == Primitive.STRING && shape.isText()
-                    ? value
-                    : text.apply(Utf8.wrap(value.getBytes(UTF_8)));
+            return Utf8.of(text);
         } catch (IllegalArgumentException e) {
-            return reject(column, value, e);
+            throw new IllegalArgumentException("has an unpaired surrogate", e);
         }
     }
 
-    private static void checkSurrogates(String text) {
-        for (int i = 0; i < text.length(); i++) {
-            if (Character.isSurrogate(text.charAt(i)) && !UTF_8.newEncoder().canEncode(text)) {
-                throw new IllegalArgumentException("has an unpaired surrogate");
-            } else if (Character.isSurrogate(text.charAt(i))) {
-                return;
-            }
+    /** Returns a name or a single value without its quotes, or the start of another value. */
+    private String text(int start, int end) {
+        byte first = scanner.peek(start);
+        int quote = first == '"' ? 1 : 0;
+        return first == '{' || first == '['
+                ? (char) first + "..."
+                : JsonScanner.unescape(line.bytes(), start + quote, end - quote);
+    }
+
+    private Object unexpected(int start, int end, String column, String reason) {
+        return reject(column, text(start, end), new IllegalArgumentException(reason));
+    }
+
+    private Object scalar(int start, int end, String column, ValueCache cache) {
+        byte first = scanner.peek(start);
+        int quote = first == '"' ? 1 : 0;
+        try {
+            return first == '{' || first == '['
+                    ? unexpected(start, end, column, "is not a single value")
+                    : cache.get(line.bytes(), start + quote, end - quote);
+        } catch (IllegalArgumentException e) {
+            return reject(column, text(start, end), e);
         }
     }
 
-    private Object list(JsonParser parser, String column, Slot element) throws IOException {
-        if (parser.currentToken() != JsonToken.START_ARRAY) {
-            return unexpected(parser, column, "is not an array");
+    private Object json(int start, int end, String column) throws IOException {
+        try (JsonParser parser = JsonFormat.FACTORY.createParser(line.bytes(), start, end - start)) {
+            parser.nextToken();
+            return JsonFormat.readValue(parser);
+        } catch (StreamConstraintsException e) {
+            return unexpected(start, end, column, "has a string that is too long");
         }
+    }
+
+    private Object list(int start, ValueReader element) throws IOException {
         List<Object> elements = new ArrayList<>();
-        while (parser.nextToken() != JsonToken.END_ARRAY) {
-            elements.add(read(element, parser));
+        for (int at = scanner.space(start + 1); scanner.peek(at) != ']'; at = scanner.space(at)) {
+            int first = elements.isEmpty() ? at : scanner.symbol(at, ',');
+            at = scanner.value(first, 0);
+            elements.add(element.read(first, at));
         }
         return Collections.unmodifiableList(elements);
     }
 
-    private Object map(JsonParser parser, Function<Utf8, Object> keys, Slot value) throws IOException {
-        if (parser.currentToken() != JsonToken.START_OBJECT) {
-            return unexpected(parser, value.column(), "is not an object");
-        }
+    private Object map(int start, String column, ValueCache keys, ValueReader value) throws IOException {
         Map<Object, Object> entries = new LinkedHashMap<>();
-        for (String name = parser.nextFieldName(); name != null; name = parser.nextFieldName()) {
-            Object key;
-            try {
-                checkSurrogates(name);
-                key = keys.apply(Utf8.of(name));
-            } catch (IllegalArgumentException e) {
-                key = reject(value.column(), name, e);
-            }
-            parser.nextToken();
-            put(entries, value.column(), key, read(value, parser));
+        for (int at = scanner.space(start + 1); scanner.peek(at) != '}'; at = scanner.space(at)) {
+            int name = entries.isEmpty() ? at : scanner.symbol(at, ',');
+            int nameEnd = scanner.name(name);
+            int first = scanner.symbol(nameEnd, ':');
+            at = scanner.value(first, 0);
+            put(entries, column, scalar(name, nameEnd, column, keys), value.read(first, at));
         }
         return Collections.unmodifiableMap(entries);
     }
 
-    /**
-     * A member name and the index of its field. Most files list the members in the same order on each line, and Jackson
-     * compares an expected name faster than it looks up any name.
-     */
+    /** A member name and the index of its field. Most files list the members in the same order, so one predicts the next. */
     private static final class Member {
 
-        private final SerializedString name;
+        private final String name;
         private final int index;
 
-        /** The member that followed this one most recently. */
-        private @Nullable Member successor;
+        /** The member that followed this one most recently, and the text between their values. */
+        private Member successor = this;
+
+        private byte @Nullable [] gap;
 
         Member(String name, int index) {
-            this.name = new SerializedString(name);
+            this.name = name;
             this.index = index;
         }
     }
@@ -199,76 +250,102 @@ final class JsonRowReader extends RowReader {
         private final String path;
         private final List<Shape.Field> fields;
         private final Set<Integer> inDirectories;
-        private final Slot[] slots;
-
-        /** Whether a member of the current object has set each field. */
-        private final boolean[] isSet;
-
+        private final ValueReader[] readers;
+        private final BitSet all = new BitSet();
         private final Map<String, Member> known = new HashMap<>();
-        private final Member start = new Member("", ColumnNames.MISSING);
+        private final Member beforeFirst = new Member("", ColumnNames.MISSING);
 
-        Members(Shape.Struct struct, String path, Set<Integer> inDirectories) throws FormatException {
+        /** The number of members of the current object that set each field. */
+        private final int[] occurrences;
+
+        /** The first two such members for each field, in their order, and the ranges of their values. A second has no range. */
+        private final Member[] found;
+
+        private final int[] ranges;
+        private int count;
+
+        Members(Shape.Struct struct, String path, Set<Integer> inDirectories, int cacheSize) throws FormatException {
             this.path = path;
             this.fields = struct.fields();
             this.inDirectories = inDirectories;
-            this.slots = new Slot[fields.size()];
-            this.isSet = new boolean[fields.size()];
-            for (int i = 0; i < slots.length; i++) {
+            this.readers = new ValueReader[fields.size()];
+            this.occurrences = new int[fields.size()];
+            this.found = new Member[2 * fields.size()];
+            this.ranges = new int[2 * found.length];
+            all.set(0, fields.size());
+            for (int i = 0; i < readers.length; i++) {
                 scan.options().spellings().expect(path, fields.get(i), inDirectories.contains(i));
-                slots[i] = slot(
-                        fields.get(i).shape(),
-                        ColumnNames.child(path, fields.get(i).column()));
+                readers[i] = reader(fields.get(i).shape(), column(i), cacheSize / readers.length);
             }
         }
 
-        void read(JsonParser parser, Object[] values) throws IOException {
-            Arrays.fill(isSet, false);
-            Member member = start;
-            while ((member = next(parser, member)) != null) {
-                int index = member.index;
-                parser.nextToken();
-                if (index != ColumnNames.MISSING) {
-                    if (isSet[index]) {
-                        reject(
-                                slots[index].column(),
-                                member.name.getValue(),
-                                new IllegalArgumentException("occurs twice"));
-                    }
-                    isSet[index] = true;
-                    values[index] = JsonRowReader.this.read(slots[index], parser);
+        private String column(int field) {
+            return ColumnNames.child(path, fields.get(field).column());
+        }
+
+        /** Finds the values of an object. It takes and returns an index as the scanner does. */
+        int locate(int start) throws FormatException {
+            Arrays.fill(occurrences, 0);
+            count = 0;
+            Member member = beforeFirst;
+            for (int at = start; at < scanner.unusual(); ) {
+                int value = member.gap == null ? scanner.unusual() : scanner.skip(at, member.gap);
+                if (value < scanner.unusual()) {
+                    member = member.successor;
                 } else {
-                    parser.skipChildren();
+                    int next = member == beforeFirst ? scanner.symbol(at, '{') : scanner.space(at);
+                    if (scanner.peek(next) == '}') {
+                        return next + 1;
+                    }
+                    int name = member == beforeFirst ? next : scanner.symbol(next, ',');
+                    int nameEnd = scanner.name(name);
+                    value = scanner.symbol(nameEnd, ':');
+                    if (value >= scanner.unusual()) {
+                        break;
+                    }
+                    member = follow(member, text(name, nameEnd), Utf8.wrap(line.bytes(), at, value - at));
+                }
+                value = scanner.space(value);
+                at = scanner.value(value, 0);
+                if (member.index != ColumnNames.MISSING && ++occurrences[member.index] <= 2) {
+                    ranges[2 * count] = occurrences[member.index] == 1 ? value : at;
+                    ranges[2 * count + 1] = at;
+                    found[count++] = member;
                 }
             }
-            for (int i = 0; i < slots.length; i++) {
-                if (!isSet[i] && !inDirectories.contains(i)) {
-                    values[i] = store(slots[i].shape(), slots[i].column(), null);
-                }
-            }
+            return scanner.unusual();
         }
 
-        /** Advances to the next member, or returns null at the end of the object. */
-        private @Nullable Member next(JsonParser parser, Member previous) throws IOException {
-            Member expected = previous.successor;
-            if (expected == null) {
-                parser.nextToken();
-            } else if (parser.nextFieldName(expected.name)) {
-                return expected;
-            }
-            if (parser.currentToken() != JsonToken.FIELD_NAME) {
-                return null;
-            }
-            String name = parser.currentName();
+        private Member follow(Member previous, String name, Utf8 gap) throws FormatException {
             Member member = known.get(name);
             if (member == null) {
                 member = new Member(name, scan.options().spellings().member(scan, path, fields, name));
-                if (known.size() == MAX_CACHED_NAMES || !UTF_8.newEncoder().canEncode(name)) {
+                if (known.size() == MAX_CACHED_NAMES) {
                     return member;
                 }
                 known.put(name, member);
             }
             previous.successor = member;
+            previous.gap = JsonScanner.padded(gap);
             return member;
+        }
+
+        /** Converts some fields of the object that was located last. */
+        void convert(BitSet wanted, Object[] values) throws IOException {
+            for (int n = 0; n < count; n++) {
+                int field = found[n].index;
+                if (wanted.get(field)) {
+                    values[field] = ranges[2 * n] < ranges[2 * n + 1]
+                            ? readers[field].read(ranges[2 * n], ranges[2 * n + 1])
+                            : reject(column(field), found[n].name, new IllegalArgumentException("occurs twice"));
+                }
+            }
+            for (int i = 0; i < readers.length; i++) {
+                if (occurrences[i] == 0 && wanted.get(i) && !inDirectories.contains(i)) {
+                    Shape shape = fields.get(i).shape();
+                    values[i] = shape.isOptional() ? Optional.empty() : store(shape, column(i), null);
+                }
+            }
         }
     }
 

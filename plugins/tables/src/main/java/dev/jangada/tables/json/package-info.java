@@ -1,4 +1,4 @@
-/** Reads JSON lines, arrays and sequences of objects, and writes JSON lines. Jackson parses and generates the text. */
+/** Reads JSON lines, arrays and sequences of objects, and writes JSON lines. Jackson checks unusual rows and writes. */
 @NullMarked
 package dev.jangada.tables.json;
 

@@ -59,7 +59,7 @@ public abstract class RowReader implements Closeable {
     public void close() throws IOException {}
 
     /** Returns and clears the first problem of the current row. */
-    protected final @Nullable String takeProblem() {
+    public final @Nullable String takeProblem() {
         String first = problem;
         problem = null;
         return first;
