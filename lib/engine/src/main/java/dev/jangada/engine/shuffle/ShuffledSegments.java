@@ -21,6 +21,7 @@ import java.io.Closeable;
 import java.io.EOFException;
 import java.io.IOException;
 import java.io.InputStream;
+import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -42,7 +43,7 @@ import org.jspecify.annotations.Nullable;
 public final class ShuffledSegments implements Closeable {
 
     /** A large heap has room for segments that do not fit into an array. */
-    private static final int MAX_ARRAY_BYTES = 1 << 30;
+    static final int MAX_ARRAY_BYTES = 1 << 30;
 
     private final ReduceTask task;
     private final Resources resources;
@@ -57,6 +58,7 @@ public final class ShuffledSegments implements Closeable {
 
     private final List<SegmentReader> open = new ArrayList<>();
     private @Nullable FetchFile fetched;
+    private @Nullable FetchBuffer buffer;
     private long memory;
     private long bytes;
 
@@ -191,25 +193,26 @@ public final class ShuffledSegments implements Closeable {
         Segment.Streamed streamed = (Segment.Streamed) segment;
         try (InputStream stream = streamed.stream()) {
             if (streamed.length() <= MAX_ARRAY_BYTES && memory + streamed.length() <= resources.memoryBytes() / 2) {
-                return new InMemory(streamed.mapIndex(), readIntoMemory(streamed, stream), 0, (int) streamed.length());
+                return readIntoMemory(streamed, stream);
             }
             return copyToFile(streamed, stream);
         }
     }
 
-    private byte[] readIntoMemory(Segment.Streamed segment, InputStream stream) throws SegmentUnavailableException {
-        byte[] content = new byte[Math.toIntExact(segment.length())];
+    private InMemory readIntoMemory(Segment.Streamed segment, InputStream stream) throws SegmentUnavailableException {
+        buffer = buffer == null ? FetchBuffer.take() : buffer;
+        ByteBuffer content = buffer.allocate(Math.toIntExact(segment.length()));
         int read;
         try {
-            read = stream.readNBytes(content, 0, content.length);
+            read = stream.readNBytes(content.array(), content.arrayOffset(), content.capacity());
         } catch (IOException e) {
             throw new SegmentUnavailableException(segment.mapIndex(), e);
         }
-        if (read < content.length) {
+        if (read < content.capacity()) {
             throw endedEarly(segment, read);
         }
-        memory += content.length;
-        return content;
+        memory += read;
+        return new InMemory(segment.mapIndex(), content.array(), content.arrayOffset(), read);
     }
 
     private FetchedSegment copyToFile(Segment.Streamed segment, InputStream stream) throws IOException, TaskException {
@@ -220,7 +223,7 @@ public final class ShuffledSegments implements Closeable {
         long offset = fetched.length();
         for (long left = segment.length(); left > 0; ) {
             resources.cancellation().check();
-            int read = fetched.append(left, (buffer, at, length) -> readChunk(segment, stream, buffer, at, length));
+            int read = fetched.append(left, (chunk, at, length) -> readChunk(segment, stream, chunk, at, length));
             if (read < 0) {
                 throw endedEarly(segment, segment.length() - left);
             }
@@ -374,6 +377,10 @@ public final class ShuffledSegments implements Closeable {
     @Override
     public void close() throws IOException {
         closeReaders();
+        if (buffer != null) {
+            buffer.release();
+            buffer = null;
+        }
         if (fetched != null) {
             fetched.close();
         }

@@ -2,6 +2,7 @@ package dev.jangada.engine.shuffle;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.sun.management.ThreadMXBean;
 import dev.jangada.engine.collect.Combiners;
 import dev.jangada.engine.run.Extent;
 import dev.jangada.engine.run.RecordCursor;
@@ -14,14 +15,17 @@ import dev.jangada.engine.task.ReduceTask;
 import dev.jangada.engine.task.Segment;
 import dev.jangada.engine.task.TaskEnvironment;
 import dev.jangada.storage.memory.InMemoryStorage;
+import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
+import java.lang.management.ManagementFactory;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -56,6 +60,48 @@ class ShuffledSegmentsTest {
         InputStream in = Files.newInputStream(run.path());
         in.skipNBytes(extent.offset());
         return new Segment.Streamed(map, extent.length(), in);
+    }
+
+    /** Memory for each segment would make an executor's heap grow by the size of the shuffle. */
+    @Test
+    void laterAttemptsOfAThreadAllocateNoMemoryForSegments() throws Exception {
+        int maps = 8;
+        byte[] value = new byte[1 << 20];
+        InMemoryStorage storage = new InMemoryStorage();
+        TaskEnvironment environment = new TaskEnvironment(
+                work, 64 << 20, storage, storage.area(), ProgressSink.NONE, CancellationCheck.NEVER);
+        ThreadMXBean threads = (ThreadMXBean) ManagementFactory.getThreadMXBean();
+        long allocated = 0;
+        for (int attempt = 0; attempt < 3; attempt++) {
+            List<Segment> remote = new ArrayList<>();
+            for (int map = 0; map < maps; map++) {
+                Arrays.fill(value, (byte) (attempt * maps + map));
+                try (RunWriter out = new RunWriter(outputs.resolve(attempt + "-" + map + ".run"), 1)) {
+                    out.append(value, 0, 0, value, 0, value.length);
+                    out.endPartition();
+                    RunFile run = out.finish();
+                    byte[] file = Files.readAllBytes(run.path());
+                    Extent extent = run.extent(0);
+                    remote.add(new Segment.Streamed(
+                            map, extent.length(), new ByteArrayInputStream(file, (int) extent.offset(), file.length)));
+                }
+            }
+            try (ShuffledSegments segments = new ShuffledSegments(
+                    new ReduceTask(0, 0, maps, 1),
+                    environment,
+                    Combiners.none(CancellationCheck.NEVER),
+                    new CounterTally())) {
+                long before = threads.getCurrentThreadAllocatedBytes();
+                segments.fetchAll(() -> remote.remove(0));
+                allocated = threads.getCurrentThreadAllocatedBytes() - before;
+                RecordCursor merged = segments.merged();
+                for (int map = 0; map < maps; map++) {
+                    assertThat(merged.advance()).isTrue();
+                    assertThat(merged.bytes()[merged.valueOffset()]).isEqualTo((byte) (attempt * maps + map));
+                }
+            }
+        }
+        assertThat(allocated).isLessThan(value.length);
     }
 
     /** The sizes need no intermediate pass, a partial one, and two. The last case fits into memory. */
