@@ -176,7 +176,7 @@ class WordCountTest {
     @Test
     void combinesByAFunctionWithSpills() throws Exception {
         Counters counters = run(WordCountTest::combineFunction, 1, 200_000, 2);
-        assertThat(counters.get(Counter.COMBINE_INPUT_RECORDS)).isGreaterThan(40_000);
+        assertThat(counters.get(Counter.COMBINE_INPUT_RECORDS)).isEqualTo(40_000);
         assertThat(counters.get(Counter.REDUCE_INPUT_RECORDS)).isLessThan(30_000);
     }
 

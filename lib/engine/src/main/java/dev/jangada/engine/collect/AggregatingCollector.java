@@ -36,7 +36,6 @@ public final class AggregatingCollector implements PairCollector {
     private final KeyPartitioner partitioner;
     private final long budget;
     private final Combiner combiner;
-    private final Combiner early;
     private final Spills spills;
     private final CounterTally tally;
     private final ByteSink encoded = new ByteSink(64);
@@ -61,7 +60,7 @@ public final class AggregatingCollector implements PairCollector {
         this.partitioner = partitioner;
         this.budget = budget;
         this.combiner = Combiners.of(shuffle, tally, cancellation);
-        this.early = aggregation.isExact() ? combiner : Combiners.none(cancellation);
+        Combiner early = aggregation.isExact() ? combiner : Combiners.none(cancellation);
         this.spills = new Spills(directory, partitioner.partitions(), early, tally);
         this.tally = tally;
         this.table = pool.takeTable(states, partitioner.partitions(), budget);
@@ -126,7 +125,7 @@ public final class AggregatingCollector implements PairCollector {
         flush(encoded.bytes(), 0, 0);
         spill();
         table = new AggregationTable(); // The sort buffer gets the memory.
-        sorter = new SortingCollector(partitioner, budget, early, spills);
+        sorter = new SortingCollector(partitioner, budget, combiner, spills);
         return sorter;
     }
 
@@ -148,7 +147,7 @@ public final class AggregatingCollector implements PairCollector {
     @Override
     public RunFile finish(Path target) throws IOException, TaskException {
         if (sorter != null) {
-            return sorter.finish(target, combiner);
+            return sorter.finish(target);
         }
         flush(encoded.bytes(), 0, 0);
         if (spills.isEmpty()) {

@@ -8,6 +8,7 @@ import dev.jangada.engine.user.PairEmitter;
 import dev.jangada.planner.aggregate.Aggregation;
 import dev.jangada.planner.shuffle.Reduction;
 import dev.jangada.planner.shuffle.Shuffle;
+import dev.jangada.planner.shuffle.ShuffleSpec;
 
 /**
  * Chooses the {@link PairCollector} for a shuffle: a hash table for aggregates, and a sort buffer otherwise.
@@ -41,10 +42,12 @@ public final class PairCollectors {
                     shuffle, partitioner, budget, environment.workDirectory(), environment.cancellation(), tally);
         }
         Combiner combiner = Combiners.of(shuffle, tally, environment.cancellation());
+        // A user's combiner may round or reorder. If it ran on spills, the output would depend on the budget.
+        boolean isExact = shuffle.spec().combiner().orElse(null) instanceof ShuffleSpec.ImpliedCombiner;
         Spills spills = new Spills(
                 environment.workDirectory(),
                 partitions,
-                combiner,
+                isExact ? combiner : Combiners.none(environment.cancellation()),
                 tally,
                 shuffle.hashing().isPresent() ? KeyComparator.NONE : KeyComparator.BYTES);
         return new SortingCollector(partitioner, budget, combiner, spills);

@@ -18,7 +18,7 @@ public final class SortingCollector implements PairCollector {
     private final long[] partitionBytes;
     private final byte[] number = new byte[Long.BYTES];
 
-    /** Creates a collector whose buffer uses about {@code budget} bytes. */
+    /** Creates a collector whose buffer uses about {@code budget} bytes. The combiner is for the run file; spills have their own. */
     public SortingCollector(KeyPartitioner partitioner, long budget, Combiner combiner, Spills spills) {
         this.buffer = pool.takeSortBuffer(partitioner.partitions(), budget);
         this.partitioner = partitioner;
@@ -45,8 +45,7 @@ public final class SortingCollector implements PairCollector {
             int partition, byte[] key, int keyOffset, int keyLength, byte[] value, int valueOffset, int valueLength)
             throws IOException, TaskException {
         if (!buffer.hasRoom(keyLength, valueLength)) {
-            spills.add(this::writeBuffer);
-            buffer.clear();
+            spill();
         }
         partitionBytes[partition] += (long) keyLength + valueLength;
         buffer.add(partition, key, keyOffset, keyLength, value, valueOffset, valueLength);
@@ -63,29 +62,28 @@ public final class SortingCollector implements PairCollector {
         add(key, keyOffset, keyLength, number, 0, Long.BYTES);
     }
 
-    private void writeBuffer(RunWriter out) throws IOException, TaskException {
+    private void spill() throws IOException, TaskException {
+        spills.add(out -> writeBuffer(out, spills.combiner()));
+        buffer.clear();
+    }
+
+    private void writeBuffer(RunWriter out, Combiner chosen) throws IOException, TaskException {
         buffer.sort(spills.comparator());
         for (int partition = 0; partition < partitioner.partitions(); partition++) {
-            combiner.copy(buffer.cursor(partition), out);
+            chosen.copy(buffer.cursor(partition), out);
             out.endPartition();
         }
     }
 
     @Override
     public RunFile finish(Path target) throws IOException, TaskException {
-        return finish(target, combiner);
-    }
-
-    /** Like {@link #finish(Path)}, with another combiner for the last merge of the spills. */
-    RunFile finish(Path target, Combiner last) throws IOException, TaskException {
         if (spills.isEmpty()) {
-            return spills.write(target, this::writeBuffer);
+            return spills.write(target, out -> writeBuffer(out, combiner));
         }
         if (buffer.count() > 0) {
-            spills.add(this::writeBuffer);
-            buffer.clear();
+            spill();
         }
-        return spills.mergeInto(target, last);
+        return spills.mergeInto(target, combiner);
     }
 
     @Override

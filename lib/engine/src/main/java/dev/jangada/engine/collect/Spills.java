@@ -51,6 +51,10 @@ public final class Spills {
         void fill(RunWriter out) throws IOException, TaskException;
     }
 
+    Combiner combiner() {
+        return combiner;
+    }
+
     KeyComparator comparator() {
         return comparator;
     }
