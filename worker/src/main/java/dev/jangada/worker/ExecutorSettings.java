@@ -76,11 +76,11 @@ public record ExecutorSettings(
         return Math.max(MIN_DEFAULT_MEBIBYTES, Math.min(MAX_DEFAULT_MEBIBYTES, share));
     }
 
-    /** Returns settings for running attempts in this process, with its whole heap. */
-    public static ExecutorSettings ownProcess() {
+    /** Returns settings for running attempts in this process, with the smallest default heap for each slot if it has that much. */
+    public static ExecutorSettings ownProcess(int slots) {
         return new ExecutorSettings(
                 ExecutorKind.IN_PROCESS,
-                Runtime.getRuntime().maxMemory(),
+                Math.min(Runtime.getRuntime().maxMemory(), (MIN_DEFAULT_MEBIBYTES << 20) * slots),
                 List.of(),
                 0,
                 Set.of(),

@@ -68,7 +68,7 @@ public record WorkerConfiguration(
 
     /** Returns a copy that runs attempts in this process, for embedded use. */
     public WorkerConfiguration inProcess(int slotCount) {
-        ExecutorSettings own = ExecutorSettings.ownProcess();
+        ExecutorSettings own = ExecutorSettings.ownProcess(slotCount);
         return with(slotCount, dataPort, own, drainGrace, keepsOutputsInMemory);
     }
 

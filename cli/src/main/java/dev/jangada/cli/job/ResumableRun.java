@@ -43,6 +43,7 @@ final class ResumableRun implements AutoCloseable {
     ResumableRun(Terminal terminal, Path directory) {
         this.terminal = terminal;
         this.directory = directory;
+        HeapCollector.start(terminal);
         this.cluster = EmbeddedCluster.start(directory);
         this.client = new MasterClient(cluster.masters(), ClientTimeouts.DEFAULT, terminal::printMessage);
     }

@@ -347,6 +347,7 @@ public class RunCommand implements Callable<Integer> {
     }
 
     private int runEmbedded(JobSubmission submission) throws Exception {
+        HeapCollector.start(terminal);
         EmbeddedCluster embedded = startEmbedded();
         try (AutoCloseable end = terminal.ofOwnProcess() ? embedded::abandon : embedded;
                 MasterClient client = cluster.client(terminal, embedded.masters(), ClientTimeouts.DEFAULT)) {

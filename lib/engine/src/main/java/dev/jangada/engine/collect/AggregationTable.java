@@ -135,6 +135,10 @@ final class AggregationTable implements SortKeys {
         return mask + 1;
     }
 
+    long retainedBytes() {
+        return bytes(capacity());
+    }
+
     /** Returns the peak memory of a table with this capacity, which it reaches while it is sorted. */
     private long bytes(long capacity) {
         return arena.length

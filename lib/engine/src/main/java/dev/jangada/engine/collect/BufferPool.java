@@ -7,7 +7,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Reuses the large buffers of a task thread across attempts, because allocating and zeroing them can cost more than a
  * short task. There is one pool for each thread. Buffers are held by soft references and are shrunk to the budget of
- * the attempt that takes them.
+ * the attempt that takes them. The other buffer is dropped then, unless it is small.
  */
 final class BufferPool {
     private static final ThreadLocal<BufferPool> OF_THREAD = ThreadLocal.withInitial(BufferPool::new);
@@ -25,6 +25,10 @@ final class BufferPool {
     SortBuffer takeSortBuffer(int partitions, long budget) {
         SortBuffer cached = sortBuffer == null ? null : sortBuffer.get();
         sortBuffer = null;
+        AggregationTable other = table == null ? null : table.get();
+        if (other != null && other.retainedBytes() > budget / 4) {
+            table = null;
+        }
         SortBuffer taken = cached == null ? new SortBuffer() : cached;
         taken.reset(partitions, budget);
         return taken;
@@ -38,13 +42,16 @@ final class BufferPool {
     AggregationTable takeTable(GroupStates states, int partitions, long budget) {
         AggregationTable cached = table == null ? null : table.get();
         table = null;
+        SortBuffer other = sortBuffer == null ? null : sortBuffer.get();
+        if (other != null && other.retainedBytes() > budget / 4) {
+            sortBuffer = null;
+        }
         AggregationTable taken = cached == null ? new AggregationTable() : cached;
         taken.reset(states, partitions, budget);
         return taken;
     }
 
     void release(AggregationTable given) {
-
         table = new SoftReference<>(given);
     }
 }
