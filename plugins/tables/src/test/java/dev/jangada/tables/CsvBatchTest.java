@@ -146,6 +146,14 @@ class CsvBatchTest {
     }
 
     @Test
+    void signedNumberMayStandForNull() throws IOException {
+        record Reading(Optional<Double> degrees) {}
+
+        assertThat(TableFiles.read(Csv.of(Reading.class).nulls("-999"), "degrees\n-1.5\n-999\n"))
+                .containsExactly(new Reading(Optional.of(-1.5)), new Reading(Optional.empty()));
+    }
+
+    @Test
     void recordsShareNoArray() throws IOException {
         @SuppressWarnings("ArrayRecordComponent")
         record Blob(byte[] bytes) {}

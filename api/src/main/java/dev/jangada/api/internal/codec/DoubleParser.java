@@ -1,6 +1,5 @@
 package dev.jangada.api.internal.codec;
 
-import dev.jangada.api.internal.text.ShortNumbers;
 import java.math.BigInteger;
 
 /**
@@ -61,19 +60,10 @@ public final class DoubleParser {
         if (isNegative || (at < end && bytes[at] == '+')) {
             at++;
         }
-        long scaled = ShortNumbers.scaled(bytes, at, end - at);
-        long digits =
-                scaled / ShortNumbers.SCALES; // With a point, there are at most 15, so a double holds them exactly.
-        double number =
-                scaled < 0 ? parseDigitByDigit(bytes, at, end) : digits / TENS[(int) (scaled % ShortNumbers.SCALES)];
-        return isNegative ? -number : number;
-    }
-
-    private static double parseDigitByDigit(byte[] bytes, int first, int end) {
         long digits = 0;
         int count = 0;
         int point = -1;
-        int at = first;
+        int first = at;
         for (; at < end; at++) {
             int digit = bytes[at] - '0';
             if (digit >= 0 && digit <= 9) {
@@ -96,7 +86,8 @@ public final class DoubleParser {
             }
             exponent += power;
         }
-        return digits == 0 ? 0 : number(digits, exponent);
+        double number = digits == 0 ? 0 : number(digits, exponent);
+        return isNegative ? -number : number;
     }
 
     /**

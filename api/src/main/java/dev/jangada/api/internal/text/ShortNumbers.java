@@ -9,9 +9,6 @@ import org.jspecify.annotations.Nullable;
  * Thread-safe.
  */
 public final class ShortNumbers {
-    /** A short decimal has a scale below this number. */
-    public static final int SCALES = 8;
-
     private static final long EACH = 0x0101010101010101L;
 
     private static final long EIGHT_DIGITS = 100_000_000;
@@ -41,16 +38,10 @@ public final class ShortNumbers {
      * must be among the last eight characters.
      */
     public static @Nullable BigDecimal decimal(byte[] bytes, int offset, int length) {
-        long number = scaled(bytes, offset, length);
-        return number < 0 ? null : BigDecimal.valueOf(number / SCALES, (int) (number % SCALES));
-    }
-
-    /** Parses like {@link #decimal}, and returns the unscaled value times {@link #SCALES} plus the scale, or -1. */
-    public static long scaled(byte[] bytes, int offset, int length) {
         int head = Math.max(0, length - Long.BYTES);
         long high = head == 0 ? 0 : wholeWord(bytes, offset, head);
         if (length < 1 || high < 0) {
-            return -1;
+            return null;
         }
         long digits = digits(bytes, offset + head, length - head);
         long others = otherCharacters(digits);
@@ -58,12 +49,12 @@ public final class ShortNumbers {
         if (others != 0) {
             scale = Long.numberOfTrailingZeros(others) / Byte.SIZE;
             if (length == 1 || Long.bitCount(others) > 1 || bytes[offset + length - 1 - scale] != '.') {
-                return -1;
+                return null;
             }
             long fraction = (1L << (Byte.SIZE * scale)) - 1;
             digits = ((digits >>> Byte.SIZE) & ~fraction) | (digits & fraction);
         }
-        return (high * (others == 0 ? EIGHT_DIGITS : EIGHT_DIGITS / 10) + value(digits)) * SCALES + scale;
+        return BigDecimal.valueOf(high * (others == 0 ? EIGHT_DIGITS : EIGHT_DIGITS / 10) + value(digits), scale);
     }
 
     /** Returns one byte for each character, with the last one lowest. Only a digit gives a byte from 0 to 9. */

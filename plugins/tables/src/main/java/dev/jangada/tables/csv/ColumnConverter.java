@@ -1,7 +1,6 @@
 package dev.jangada.tables.csv;
 
 import dev.jangada.api.format.FormatException;
-import dev.jangada.api.internal.text.ShortNumbers;
 import dev.jangada.api.text.Utf8;
 import dev.jangada.api.type.Schema.Primitive;
 import dev.jangada.tables.model.RowReader;
@@ -55,7 +54,7 @@ final class ColumnConverter {
                 scalar,
                 name,
                 scan.options().zone());
-        this.trustsDigits = markers.stream().noneMatch(text -> text.matches("[0-9.]+"));
+        this.trustsDigits = markers.stream().noneMatch(text -> text.matches(".*[0-9].*"));
         this.values = new Object[capacity];
         this.cache = new ValueCache(
                 scalar.kind(),
@@ -131,7 +130,7 @@ final class ColumnConverter {
     }
 
     private Object convert(byte[] bytes, int start, int end) {
-        Object value = trustsDigits ? plainNumber(bytes, start, end - start) : null;
+        Object value = trustsDigits ? TextValues.plainNumber(scalar.kind(), bytes, start, end - start) : null;
         if (value == null) {
             int quote = start < end && bytes[start] == '"' ? 1 : 0;
             try {
@@ -144,14 +143,5 @@ final class ColumnConverter {
             return Optional.ofNullable(value);
         }
         return value == null ? RowReader.INVALID : value;
-    }
-
-    /** Parses the most common fields that do not repeat, without the general parser's indirect calls. */
-    private @Nullable Object plainNumber(byte[] bytes, int offset, int length) {
-        if (scalar.kind() == Primitive.LONG) {
-            long number = ShortNumbers.whole(bytes, offset, length);
-            return number < 0 ? null : number;
-        }
-        return scalar.kind() == Primitive.DECIMAL ? ShortNumbers.decimal(bytes, offset, length) : null;
     }
 }

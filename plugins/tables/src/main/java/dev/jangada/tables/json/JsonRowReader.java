@@ -157,6 +157,10 @@ final class JsonRowReader extends RowReader {
     private ValueCache cache(Shape.Scalar shape, int size) {
         Function<Utf8, Object> parser = TextValues.parser(shape, scan.options().zone());
         return new ValueCache(shape.kind(), size, (bytes, start, end) -> {
+            Object number = TextValues.plainNumber(shape.kind(), bytes, start, end - start);
+            if (number != null) {
+                return number;
+            }
             boolean hasEscape = ByteScan.find(bytes, start, end, (byte) '\\') < end;
             return parser.apply(
                     hasEscape ? encode(JsonScanner.unescape(bytes, start, end)) : Utf8.wrap(bytes, start, end - start));

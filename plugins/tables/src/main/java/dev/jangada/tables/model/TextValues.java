@@ -3,10 +3,13 @@ package dev.jangada.tables.model;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.fasterxml.jackson.core.io.NumberOutput;
+import dev.jangada.api.internal.codec.DoubleParser;
 import dev.jangada.api.internal.codec.TimeParser;
 import dev.jangada.api.internal.text.PrintableText;
+import dev.jangada.api.internal.text.ShortNumbers;
 import dev.jangada.api.text.Utf8;
 import dev.jangada.api.type.ExactSum;
+import dev.jangada.api.type.Schema.Primitive;
 import java.math.BigDecimal;
 import java.time.LocalDateTime;
 import java.time.LocalTime;
@@ -18,6 +21,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Converts single values to and from the text of CSV, JSON and directory names. A failure is an
@@ -45,6 +49,18 @@ public final class TextValues {
             case INSTANT -> text -> TimeParser.instant(text, zone.orElse(null));
             default -> shape.kind()::parseValue;
         };
+    }
+
+    /** Parses the most common texts that do not repeat, without the indirect calls of a {@link #parser}, or returns null. */
+    public static @Nullable Object plainNumber(Primitive kind, byte[] bytes, int offset, int length) {
+        if (kind == Primitive.LONG) {
+            long number = ShortNumbers.whole(bytes, offset, length);
+            return number < 0 ? null : number;
+        } else if (kind == Primitive.DOUBLE) {
+            double number = DoubleParser.parse(bytes, offset, length);
+            return Double.isNaN(number) ? null : number;
+        }
+        return kind == Primitive.DECIMAL ? ShortNumbers.decimal(bytes, offset, length) : null;
     }
 
     private static Object constant(Shape.Scalar shape, Utf8 text) {
