@@ -1,5 +1,6 @@
 package dev.jangada.simulator;
 
+import dev.jangada.core.TypeSwitch;
 import dev.jangada.protocol.v1.AttemptRef;
 import dev.jangada.protocol.v1.Directive;
 import dev.jangada.protocol.v1.ErrorCode;
@@ -24,7 +25,25 @@ import org.jspecify.annotations.Nullable;
  * Drives a worker's real {@link WorkerCore} and {@link LeaderConnection}, in place of the session thread of a real
  * worker.
  */
-final class SimSession implements Instruction.Visitor, SimStream.Caller {
+final class SimSession implements SimStream.Caller {
+    private static final TypeSwitch.Statement<SimSession, Instruction> INSTRUCTIONS = new TypeSwitch.Statement<
+                    SimSession, Instruction>(Instruction.class)
+            .on(Instruction.Attach.class, SimSession::attach)
+            .on(Instruction.Describe.class, (session, it) -> session.current().describe(it.job()))
+            .on(
+                    Instruction.UpdateMapOutputs.class,
+                    (session, it) -> session.current().learn(it.changes()))
+            .on(Instruction.Start.class, (session, it) -> session.current().start(it.assignment()))
+            .on(Instruction.Stop.class, (session, it) -> session.current().stop(it.attempt()))
+            .on(
+                    Instruction.GrantCommit.class,
+                    (session, it) -> session.current().grantCommit(it.attempt()))
+            .on(Instruction.Forget.class, SimSession::forget)
+            .on(Instruction.Abandon.class, SimSession::abandon)
+            .ignore(Instruction.Reconnect.class) // The connection has already reconnected.
+            .on(Instruction.End.class, SimSession::end)
+            .exhaustive();
+
     private static final long NANOS_PER_MICRO = 1_000;
     /** How long a draining worker lets its attempts run before it releases them. */
     private static final long GRACE = 1_500 * EventQueue.MILLI;
@@ -176,7 +195,7 @@ final class SimSession implements Instruction.Visitor, SimStream.Caller {
         }
         for (Instruction instruction : instructions) {
             if (isRunning) {
-                instruction.accept(this);
+                INSTRUCTIONS.run(this, instruction);
             }
         }
         if (isRunning && core.isAttached()) {
@@ -219,8 +238,7 @@ final class SimSession implements Instruction.Visitor, SimStream.Caller {
         return current;
     }
 
-    @Override
-    public void attach(Instruction.Attach attach) {
+    private void attach(Instruction.Attach attach) {
         sim.costs().welcomed(self);
         if (!attach.welcome().getRelayedBy().isEmpty()) {
             sim.cover(Coverage.SESSION_RELAYED);
@@ -230,39 +248,12 @@ final class SimSession implements Instruction.Visitor, SimStream.Caller {
         }
     }
 
-    @Override
-    public void describe(Instruction.Describe instruction) {
-        current().describe(instruction.job());
-    }
-
-    @Override
-    public void updateMapOutputs(Instruction.UpdateMapOutputs instruction) {
-        current().learn(instruction.changes());
-    }
-
-    @Override
-    public void start(Instruction.Start instruction) {
-        current().start(instruction.assignment());
-    }
-
-    @Override
-    public void stop(Instruction.Stop instruction) {
-        current().stop(instruction.attempt());
-    }
-
-    @Override
-    public void grantCommit(Instruction.GrantCommit instruction) {
-        current().grantCommit(instruction.attempt());
-    }
-
-    @Override
-    public void forget(Instruction.Forget instruction) {
+    private void forget(Instruction.Forget instruction) {
         current().forget(instruction.job());
         self.deleteJob(core.token().getEpoch(), instruction.job());
     }
 
-    @Override
-    public void abandon(Instruction.Abandon instruction) {
+    private void abandon(Instruction.Abandon instruction) {
         SimExecutor old = executor;
         executor = null;
         if (old != null) {
@@ -271,13 +262,7 @@ final class SimSession implements Instruction.Visitor, SimStream.Caller {
         self.deleteEpoch(instruction.epoch());
     }
 
-    @Override
-    public void reconnect(Instruction.Reconnect instruction) {
-        // The connection has already reconnected.
-    }
-
-    @Override
-    public void end(Instruction.End instruction) {
+    private void end(Instruction.End instruction) {
         if (instruction.why().getCode() == ErrorCode.SUPERSEDED) {
             sim.cover(Coverage.WORKER_SUPERSEDED);
         }

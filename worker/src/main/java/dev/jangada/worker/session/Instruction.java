@@ -10,77 +10,34 @@ import dev.jangada.protocol.v1.Welcome;
 /** An action that {@link WorkerCore} asks its caller to perform. Instructions must be performed in order. */
 public sealed interface Instruction {
 
-    /** Calls the visitor's method for this kind of instruction. */
-    void accept(Visitor visitor);
-
     /**
      * The leader has accepted the worker.
      *
      * @param welcome the leader's response
      * @param isNewEpoch whether the worker starts a new epoch, with no attempts and no outputs
      */
-    record Attach(Welcome welcome, boolean isNewEpoch) implements Instruction {
-        @Override
-        public void accept(Visitor visitor) {
-            visitor.attach(this);
-        }
-    }
+    record Attach(Welcome welcome, boolean isNewEpoch) implements Instruction {}
 
     /** Register a job with the executor, or update its description. */
-    record Describe(JobDescription job) implements Instruction {
-        @Override
-        public void accept(Visitor visitor) {
-            visitor.describe(this);
-        }
-    }
+    record Describe(JobDescription job) implements Instruction {}
 
     /** Apply changes to a job's map outputs. The changes include the location of each worker that they name. */
-    record UpdateMapOutputs(MapOutputs changes) implements Instruction {
-        @Override
-        public void accept(Visitor visitor) {
-            visitor.updateMapOutputs(this);
-        }
-    }
+    record UpdateMapOutputs(MapOutputs changes) implements Instruction {}
 
     /** Start an attempt or an upload. */
-    record Start(Assignment assignment) implements Instruction {
-        @Override
-        public void accept(Visitor visitor) {
-            visitor.start(this);
-        }
-    }
+    record Start(Assignment assignment) implements Instruction {}
 
     /** Stop an attempt, whose outcome will not be reported, or an upload. */
-    record Stop(AttemptRef attempt) implements Instruction {
-        @Override
-        public void accept(Visitor visitor) {
-            visitor.stop(this);
-        }
-    }
+    record Stop(AttemptRef attempt) implements Instruction {}
 
     /** Tell a waiting attempt that it holds the right to commit. */
-    record GrantCommit(AttemptRef attempt) implements Instruction {
-        @Override
-        public void accept(Visitor visitor) {
-            visitor.grantCommit(this);
-        }
-    }
+    record GrantCommit(AttemptRef attempt) implements Instruction {}
 
     /** Delete a job's files. */
-    record Forget(String job) implements Instruction {
-        @Override
-        public void accept(Visitor visitor) {
-            visitor.forget(this);
-        }
-    }
+    record Forget(String job) implements Instruction {}
 
     /** Stop all attempts and delete all files of an epoch that has ended. */
-    record Abandon(long epoch) implements Instruction {
-        @Override
-        public void accept(Visitor visitor) {
-            visitor.abandon(this);
-        }
-    }
+    record Abandon(long epoch) implements Instruction {}
 
     /**
      * Close the current stream and open another.
@@ -88,41 +45,8 @@ public sealed interface Instruction {
      * @param why the reason, which may name the leader
      * @param isSameMaster whether to reconnect to the same master immediately
      */
-    record Reconnect(ErrorDetail why, boolean isSameMaster) implements Instruction {
-        @Override
-        public void accept(Visitor visitor) {
-            visitor.reconnect(this);
-        }
-    }
+    record Reconnect(ErrorDetail why, boolean isSameMaster) implements Instruction {}
 
     /** Shut down, because the cluster has permanently refused this worker. */
-    record End(ErrorDetail why) implements Instruction {
-        @Override
-        public void accept(Visitor visitor) {
-            visitor.end(this);
-        }
-    }
-
-    /** Performs each kind of instruction. A new kind does not compile until every visitor handles it. */
-    interface Visitor {
-        void attach(Attach instruction);
-
-        void describe(Describe instruction);
-
-        void updateMapOutputs(UpdateMapOutputs instruction);
-
-        void start(Start instruction);
-
-        void stop(Stop instruction);
-
-        void grantCommit(GrantCommit instruction);
-
-        void forget(Forget instruction);
-
-        void abandon(Abandon instruction);
-
-        void reconnect(Reconnect instruction);
-
-        void end(End instruction);
-    }
+    record End(ErrorDetail why) implements Instruction {}
 }

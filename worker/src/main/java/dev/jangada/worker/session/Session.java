@@ -250,7 +250,7 @@ public final class Session implements AutoCloseable {
         if (message.getMastersCount() > 0 || message.hasWelcome()) {
             masters = connection.masters();
         }
-        instructions.forEach(instruction -> instruction.accept(instructionRunner));
+        instructions.forEach(instructionRunner::run);
     }
 
     private void finished(Outcome outcome) {
@@ -316,16 +316,38 @@ public final class Session implements AutoCloseable {
 
         @Override
         public void closed(MasterLink from, ErrorDetail reason) {
-            inbox.add(() ->
-                    connection.closed(from, reason, now).forEach(instruction -> instruction.accept(instructionRunner)));
+            inbox.add(() -> connection.closed(from, reason, now).forEach(instructionRunner::run));
         }
     }
 
     /** Performs the core's instructions. */
-    private final class InstructionRunner implements Instruction.Visitor {
+    private final class InstructionRunner {
 
-        @Override
-        public void attach(Instruction.Attach attach) {
+        void run(Instruction instruction) {
+            if (instruction instanceof Instruction.Attach attach) {
+                attach(attach);
+            } else if (instruction instanceof Instruction.Describe describe) {
+                describe(describe);
+            } else if (instruction instanceof Instruction.UpdateMapOutputs update) {
+                current().mapOutputs(update.changes());
+            } else if (instruction instanceof Instruction.Start start) {
+                start(start.assignment());
+            } else if (instruction instanceof Instruction.Stop stop) {
+                stop(stop);
+            } else if (instruction instanceof Instruction.GrantCommit grant) {
+                current().grantCommit(grant.attempt());
+            } else if (instruction instanceof Instruction.Forget forget) {
+                forget(forget);
+            } else if (instruction instanceof Instruction.Abandon abandon) {
+                abandon(abandon);
+            } else if (instruction instanceof Instruction.Reconnect reconnect) {
+                reconnect(reconnect);
+            } else {
+                end((Instruction.End) instruction);
+            }
+        }
+
+        private void attach(Instruction.Attach attach) {
             String relay = attach.welcome().getRelayedBy();
             String address = masters.get(0) + (relay.isEmpty() ? "" : " (relayed by " + relay + ")");
             wasAttached = true;
@@ -353,8 +375,7 @@ public final class Session implements AutoCloseable {
             }
         }
 
-        @Override
-        public void describe(Instruction.Describe describe) {
+        private void describe(Instruction.Describe describe) {
             if (jobs.put(describe.job().getJob(), describe.job()) == null) {
                 telemetry.began(describe.job());
             }
@@ -366,16 +387,6 @@ public final class Session implements AutoCloseable {
                             .build());
         }
 
-        @Override
-        public void updateMapOutputs(Instruction.UpdateMapOutputs learn) {
-            current().mapOutputs(learn.changes());
-        }
-
-        @Override
-        public void start(Instruction.Start start) {
-            start(start.assignment());
-        }
-
         private void start(Assignment assignment) {
             mounts.start(
                     assignment.getAttempt(),
@@ -383,15 +394,9 @@ public final class Session implements AutoCloseable {
                     () -> current().start(assignment));
         }
 
-        @Override
-        public void stop(Instruction.Stop stop) {
+        private void stop(Instruction.Stop stop) {
             mounts.stop(stop.attempt());
             current().stop(stop.attempt());
-        }
-
-        @Override
-        public void grantCommit(Instruction.GrantCommit grant) {
-            current().grantCommit(grant.attempt());
         }
 
         private Executor current() {
@@ -402,16 +407,14 @@ public final class Session implements AutoCloseable {
             return current;
         }
 
-        @Override
-        public void forget(Instruction.Forget forget) {
+        private void forget(Instruction.Forget forget) {
             jobs.remove(forget.job());
             place.forget(executorEpoch, forget.job(), current().closeJob(forget.job()));
             place.keepArtifactsOf(jobs.values());
             telemetry.watchStorageOf(jobs.values());
         }
 
-        @Override
-        public void abandon(Instruction.Abandon abandon) {
+        private void abandon(Instruction.Abandon abandon) {
             LOG.warn(
                     "worker {}: epoch {} has ended; stopping all attempts and deleting their files",
                     core.token().getWorker(),
@@ -423,8 +426,7 @@ public final class Session implements AutoCloseable {
             executor = null;
         }
 
-        @Override
-        public void reconnect(Instruction.Reconnect reconnect) {
+        private void reconnect(Instruction.Reconnect reconnect) {
             if (reconnect.why().getCode() == ErrorCode.DATA_LOSS
                     && !connection.lastError().equals(lastDataLoss)) {
                 lastDataLoss = connection.lastError();
@@ -435,8 +437,7 @@ public final class Session implements AutoCloseable {
             }
         }
 
-        @Override
-        public void end(Instruction.End end) {
+        private void end(Instruction.End end) {
             isRunning = false;
             ended.completeExceptionally(WorkerRefusedException.of(core.token().getWorker(), end.why()));
         }

@@ -86,7 +86,7 @@ final class WorkerCoreHarness {
 
     private WorkerCoreHarness receive(LeaderMessage message) {
         for (Instruction instruction : core.receive(message)) {
-            instruction.accept(new Writer());
+            write(instruction);
         }
         return this;
     }
@@ -105,7 +105,7 @@ final class WorkerCoreHarness {
 
     WorkerCoreHarness finished(Outcome outcome) {
         line("> finished " + AttemptNames.text(outcome.getAttempt()));
-        core.finished(outcome).forEach(assignment -> new Instruction.Start(assignment).accept(new Writer()));
+        core.finished(outcome).forEach(assignment -> write(new Instruction.Start(assignment)));
         return this;
     }
 
@@ -164,60 +164,34 @@ final class WorkerCoreHarness {
         return transcript.toString();
     }
 
-    private final class Writer implements Instruction.Visitor {
-        @Override
-        public void attach(Instruction.Attach instruction) {
+    private void write(Instruction next) {
+        if (next instanceof Instruction.Attach instruction) {
             line("attach" + (instruction.isNewEpoch() ? " new epoch" : ""));
-        }
-
-        @Override
-        public void describe(Instruction.Describe instruction) {
+        } else if (next instanceof Instruction.Describe instruction) {
             line("describe " + instruction.job().getJob());
-        }
-
-        @Override
-        public void updateMapOutputs(Instruction.UpdateMapOutputs instruction) {
+        } else if (next instanceof Instruction.UpdateMapOutputs instruction) {
             line("learn " + instruction.changes().getFromVersion() + ".."
                     + instruction.changes().getToVersion() + " with "
                     + instruction.changes().getWorkersCount() + " locations");
-        }
-
-        @Override
-        public void start(Instruction.Start instruction) {
+        } else if (next instanceof Instruction.Start instruction) {
             line("start " + AttemptNames.text(instruction.assignment().getAttempt()));
-        }
-
-        @Override
-        public void stop(Instruction.Stop instruction) {
+        } else if (next instanceof Instruction.Stop instruction) {
             line("stop " + AttemptNames.text(instruction.attempt()));
-        }
-
-        @Override
-        public void grantCommit(Instruction.GrantCommit instruction) {
+        } else if (next instanceof Instruction.GrantCommit instruction) {
             line("grant " + AttemptNames.text(instruction.attempt()));
-        }
-
-        @Override
-        public void forget(Instruction.Forget instruction) {
+        } else if (next instanceof Instruction.Forget instruction) {
             line("forget " + instruction.job());
-        }
-
-        @Override
-        public void abandon(Instruction.Abandon instruction) {
+        } else if (next instanceof Instruction.Abandon instruction) {
             line("abandon epoch " + instruction.epoch());
-        }
-
-        @Override
-        public void reconnect(Instruction.Reconnect instruction) {
+        } else if (next instanceof Instruction.Reconnect instruction) {
             line("reconnect " + (instruction.isSameMaster() ? "to the same" : "elsewhere")
                     + (instruction.why().getLeaderAddress().isEmpty()
                             ? ""
                             : ", best to " + instruction.why().getLeaderAddress()));
-        }
-
-        @Override
-        public void end(Instruction.End instruction) {
+        } else if (next instanceof Instruction.End instruction) {
             line("end " + instruction.why().getCode());
+        } else {
+            throw new AssertionError(next);
         }
     }
 }

@@ -30,7 +30,6 @@ final class SimulatedWorker {
     private final int number;
     private final Security security;
     private final Fleet fleet;
-    private final InstructionHandler handler = new InstructionHandler();
     private final Map<String, JobDescription> jobs = new HashMap<>();
     private final Map<String, Long> versions = new HashMap<>();
     private final List<AttemptRef> held = new ArrayList<>();
@@ -85,7 +84,7 @@ final class SimulatedWorker {
 
     private synchronized void received(Stream from, LeaderMessage message) {
         if (from.equals(stream)) {
-            core.receive(message).forEach(instruction -> instruction.accept(handler));
+            core.receive(message).forEach(this::perform);
             report();
         }
     }
@@ -135,74 +134,49 @@ final class SimulatedWorker {
         report();
     }
 
-    /** Carries out the instructions of the worker core, without executors. */
-    private final class InstructionHandler implements Instruction.Visitor {
-        @Override
-        public void attach(Instruction.Attach attach) {
+    /** Carries out an instruction of the worker core, without executors. */
+    private void perform(Instruction instruction) {
+        if (instruction instanceof Instruction.Attach) {
             setAttached(true);
-        }
-
-        @Override
-        public void describe(Instruction.Describe describe) {
+        } else if (instruction instanceof Instruction.Describe describe) {
             jobs.put(describe.job().getJob(), describe.job());
-        }
-
-        @Override
-        public void updateMapOutputs(Instruction.UpdateMapOutputs learn) {
+        } else if (instruction instanceof Instruction.UpdateMapOutputs learn) {
             versions.put(learn.changes().getJob(), learn.changes().getToVersion());
-        }
-
-        @Override
-        public void start(Instruction.Start start) {
-            AttemptRef attempt = start.assignment().getAttempt();
-            core.started(attempt);
-            fleet.started(attempt);
-            if (attempt.getStage() == TaskStage.REDUCE && fleet.holdsReduces()) {
-                held.add(attempt);
-            } else if (attempt.getStage() == TaskStage.PLAN) {
-                plan(Objects.requireNonNull(jobs.get(attempt.getJob())), start.assignment());
-            } else {
-                finish(attempt);
-            }
-        }
-
-        @Override
-        public void stop(Instruction.Stop stop) {
+        } else if (instruction instanceof Instruction.Start start) {
+            start(start);
+        } else if (instruction instanceof Instruction.Stop stop) {
             held.remove(stop.attempt());
             core.finished(Outcome.newBuilder()
                     .setAttempt(stop.attempt())
                     .setReleased("stopped")
                     .build());
-        }
-
-        @Override
-        public void grantCommit(Instruction.GrantCommit grant) {
-            // These attempts never ask for the right to commit.
-        }
-
-        @Override
-        public void forget(Instruction.Forget forget) {
+        } else if (instruction instanceof Instruction.Forget forget) {
             jobs.remove(forget.job());
             versions.remove(forget.job());
-        }
-
-        @Override
-        public void abandon(Instruction.Abandon abandon) {
+        } else if (instruction instanceof Instruction.Abandon) {
             jobs.clear();
             versions.clear();
             held.clear();
-        }
-
-        @Override
-        public void reconnect(Instruction.Reconnect reconnect) {
+        } else if (instruction instanceof Instruction.Reconnect reconnect) {
             leave();
-            fleet.connectAgain(SimulatedWorker.this, reconnect.why().getLeaderAddress());
-        }
-
-        @Override
-        public void end(Instruction.End end) {
+            fleet.connectAgain(this, reconnect.why().getLeaderAddress());
+        } else if (instruction instanceof Instruction.End end) {
             throw new IllegalStateException(
                     "the masters rejected a simulated worker: " + end.why().getMessage());
+        }
+        // These attempts never ask for the right to commit.
+    }
+
+    private void start(Instruction.Start start) {
+        AttemptRef attempt = start.assignment().getAttempt();
+        core.started(attempt);
+        fleet.started(attempt);
+        if (attempt.getStage() == TaskStage.REDUCE && fleet.holdsReduces()) {
+            held.add(attempt);
+        } else if (attempt.getStage() == TaskStage.PLAN) {
+            plan(Objects.requireNonNull(jobs.get(attempt.getJob())), start.assignment());
+        } else {
+            finish(attempt);
         }
     }
 
