@@ -9,6 +9,10 @@ import dev.jangada.client.internal.classpath.ClassPathLibraries;
 import dev.jangada.client.internal.classpath.SourceFileCompiler;
 import dev.jangada.data.Warehouse;
 import dev.jangada.pipe.ShippedFiles;
+import dev.jangada.protocol.JobRequests;
+import dev.jangada.protocol.v1.Compression;
+import dev.jangada.protocol.v1.JobOptions;
+import dev.jangada.protocol.v1.WorkerOptions;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -18,6 +22,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -42,13 +47,18 @@ public final class JobSettings implements Job, Cloneable {
     private boolean uploadsInputs;
     private boolean hasRemotePaths;
     private @Nullable Warehouse warehouse;
+    /** The number of attempts, or 0 for the default. */
     private int attempts;
+
     private boolean speculates = true;
+    /** Zero if the timeout is disabled, or null for the default. */
     private @Nullable Duration attemptTimeout;
+    /** Zero if checkpoints are disabled, or null for the default. */
     private @Nullable Duration checkpointEvery;
+
     private @Nullable Duration holdAfter;
     private @Nullable Duration holdFor;
-    private Duration deadline = Duration.ZERO;
+    private Duration deadline = Duration.ZERO; // Zero if there is none.
     private int skippableRecords;
     private @Nullable String token;
     private boolean acceptsStale;
@@ -411,25 +421,6 @@ public final class JobSettings implements Job, Cloneable {
         return Optional.ofNullable(warehouse);
     }
 
-    /** Returns the number, or 0 for the default. */
-    public int attempts() {
-        return attempts;
-    }
-
-    public boolean speculates() {
-        return speculates;
-    }
-
-    /** Returns the timeout, zero if it is disabled, or empty for the default. */
-    public Optional<Duration> attemptTimeout() {
-        return Optional.ofNullable(attemptTimeout);
-    }
-
-    /** Returns the interval, zero if checkpoints are disabled, or empty for the default. */
-    public Optional<Duration> checkpointEvery() {
-        return Optional.ofNullable(checkpointEvery);
-    }
-
     /** Returns the time, or empty for the default. */
     public Optional<Duration> holdAfter() {
         return Optional.ofNullable(holdAfter);
@@ -440,26 +431,9 @@ public final class JobSettings implements Job, Cloneable {
         return Optional.ofNullable(holdFor);
     }
 
-    /** Returns the limit, or zero if there is none. */
-    public Duration deadline() {
-        return deadline;
-    }
-
-    public int skippableRecords() {
-        return skippableRecords;
-    }
-
     /** Returns the codec, or empty if the output format decides. */
     public Optional<Codec> compression() {
         return Optional.ofNullable(compression);
-    }
-
-    public boolean reusesExecutors() {
-        return reusesExecutors;
-    }
-
-    public boolean profiles() {
-        return profiles;
     }
 
     /** Returns the token, or empty if none is set. */
@@ -469,6 +443,50 @@ public final class JobSettings implements Job, Cloneable {
 
     public boolean acceptsStale() {
         return acceptsStale;
+    }
+
+    WorkerOptions workerOptions() {
+        WorkerOptions.Builder options = WorkerOptions.newBuilder()
+                .setDefaults(JobRequests.defaultsOfThisJvm())
+                .setReducers(reducers)
+                .setSplitBytes(splitSize)
+                .setReuseExecutors(reusesExecutors)
+                .setProfile(profiles);
+        compression().ifPresent(codec -> options.setCompression(Compression.valueOf(codec.name())));
+        return options.build();
+    }
+
+    /**
+     * Returns the attempt limit, or 0 for the masters' default. Embedded jobs on this JVM's class path default to one
+     * attempt: their classes cannot be reloaded, so static state from a failed attempt could corrupt a retry.
+     */
+    private int failureBudget(boolean embedded) {
+        boolean isOfThisProgram = embedded && type != null && jar == null;
+        return attempts == 0 && isOfThisProgram && skippableRecords == 0 ? 1 : attempts;
+    }
+
+    JobOptions.Builder options(boolean embedded) {
+        JobOptions.Builder options = JobOptions.newBuilder()
+                .setFailureBudget(failureBudget(embedded))
+                .setSpeculation(speculates)
+                .setDeadlineMillis(millis(deadline))
+                .setSkippableRecords(skippableRecords);
+        Optional.ofNullable(attemptTimeout).ifPresent(timeout -> options.setAttemptTimeoutMillis(millis(timeout)));
+        // An embedded cluster ends with its only worker, so a checkpoint would never be read.
+        Optional.ofNullable(checkpointEvery)
+                .or(() -> embedded ? Optional.of(Duration.ZERO) : Optional.empty())
+                .ifPresent(interval -> options.setCheckpointMillis(millis(interval)));
+        holdAfter().ifPresent(time -> options.setHoldAfterMillis(millis(time)));
+        // A held job would leave its staging directory behind when an embedded cluster ends.
+        holdFor()
+                .or(() -> embedded && holdAfter().isEmpty() ? Optional.of(Duration.ZERO) : Optional.empty())
+                .ifPresent(time -> options.setHoldForMillis(millis(time)));
+        return options;
+    }
+
+    /** Saturates on overflow. The masters then refuse the value with a clear message. */
+    private static long millis(Duration time) {
+        return TimeUnit.MILLISECONDS.convert(time);
     }
 
     @Override

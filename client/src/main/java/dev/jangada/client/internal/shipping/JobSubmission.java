@@ -20,22 +20,17 @@ import dev.jangada.planner.loader.LinkageAdvice;
 import dev.jangada.planner.loader.LocalClassRegistry;
 import dev.jangada.protocol.JobRequests;
 import dev.jangada.protocol.v1.Argument;
-import dev.jangada.protocol.v1.Compression;
-import dev.jangada.protocol.v1.JobOptions;
 import dev.jangada.protocol.v1.JobProgram;
 import dev.jangada.protocol.v1.JobRequest;
-import dev.jangada.protocol.v1.WorkerOptions;
 import dev.jangada.storage.Checksums;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.HexFormat;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -247,9 +242,9 @@ public record JobSubmission(JobRequest request, Map<String, byte[]> artifacts, O
                 .putAllLabels(job.labels())
                 .setPriority(JobRequests.encode(job.priority()))
                 .setProgram(program(job, embedded))
-                .setWorkerOptions(workerOptions(job).toByteString())
+                .setWorkerOptions(job.workerOptions().toByteString())
                 .addAllArtifacts(artifacts.keySet())
-                .setOptions(options(job, embedded).setFailureBudget(attempts(job, embedded)));
+                .setOptions(job.options(embedded));
         job.arguments()
                 .forEach((key, value) ->
                         request.addArguments(Argument.newBuilder().setKey(key).setValue(value)));
@@ -262,17 +257,6 @@ public record JobSubmission(JobRequest request, Map<String, byte[]> artifacts, O
         }
         return JobRequests.ofClass(
                 embedded ? job.type().map(LocalClassRegistry::nameOf).orElse(job.definition()) : job.definition());
-    }
-
-    private static WorkerOptions workerOptions(JobSettings job) {
-        WorkerOptions.Builder options = WorkerOptions.newBuilder()
-                .setDefaults(JobRequests.defaultsOfThisJvm())
-                .setReducers(job.reducers())
-                .setSplitBytes(job.splitSize())
-                .setReuseExecutors(job.reusesExecutors())
-                .setProfile(job.profiles());
-        job.compression().ifPresent(codec -> options.setCompression(Compression.valueOf(codec.name())));
-        return options.build();
     }
 
     private static JobRequest withPlaces(
@@ -298,38 +282,5 @@ public record JobSubmission(JobRequest request, Map<String, byte[]> artifacts, O
                     null);
         }
         return whole;
-    }
-
-    /**
-     * Returns the attempt limit, or 0 for the masters' default. Embedded jobs on this JVM's class path default to one
-     * attempt: their classes cannot be reloaded, so static state from a failed attempt could corrupt a retry.
-     */
-    private static int attempts(JobSettings job, boolean embedded) {
-        boolean isOfThisProgram =
-                embedded && job.type().isPresent() && job.jar().isEmpty();
-        return job.attempts() == 0 && isOfThisProgram && job.skippableRecords() == 0 ? 1 : job.attempts();
-    }
-
-    private static JobOptions.Builder options(JobSettings job, boolean embedded) {
-        JobOptions.Builder options = JobOptions.newBuilder()
-                .setSpeculation(job.speculates())
-                .setDeadlineMillis(millis(job.deadline()))
-                .setSkippableRecords(job.skippableRecords());
-        job.attemptTimeout().ifPresent(timeout -> options.setAttemptTimeoutMillis(millis(timeout)));
-        // An embedded cluster ends with its only worker, so a checkpoint would never be read.
-        job.checkpointEvery()
-                .or(() -> embedded ? Optional.of(Duration.ZERO) : Optional.empty())
-                .ifPresent(interval -> options.setCheckpointMillis(millis(interval)));
-        job.holdAfter().ifPresent(time -> options.setHoldAfterMillis(millis(time)));
-        // A held job would leave its staging directory behind when an embedded cluster ends.
-        job.holdFor()
-                .or(() -> embedded && job.holdAfter().isEmpty() ? Optional.of(Duration.ZERO) : Optional.empty())
-                .ifPresent(time -> options.setHoldForMillis(millis(time)));
-        return options;
-    }
-
-    /** Saturates on overflow. The masters then refuse the value with a clear message. */
-    private static long millis(Duration time) {
-        return TimeUnit.MILLISECONDS.convert(time);
     }
 }
