@@ -1,24 +1,20 @@
 package dev.jangada.storage.hadoop;
 
-import dev.jangada.storage.Ancestor;
-import dev.jangada.storage.InputFile;
 import dev.jangada.storage.JobIdentity;
 import dev.jangada.storage.MetadataStore;
 import dev.jangada.storage.OutputArea;
-import dev.jangada.storage.OutputVerification;
-import dev.jangada.storage.ReadableFile;
 import dev.jangada.storage.Storage;
 import dev.jangada.storage.StorageException;
 import dev.jangada.storage.fs.PathResolver;
 import dev.jangada.storage.routing.Storages;
-import java.util.List;
+import dev.jangada.storage.support.ForwardingStorage;
 import java.util.Locale;
 
 /**
  * Storage backed by a Hadoop installation. It reads any Hadoop file system. It writes only to HDFS, because publishing
  * requires atomic renames.
  */
-final class HadoopStorage implements Storage {
+final class HadoopStorage extends ForwardingStorage {
 
     static final String HDFS = "hdfs";
 
@@ -29,13 +25,8 @@ final class HadoopStorage implements Storage {
     }
 
     @Override
-    public List<InputFile> list(String pattern, String displayAs) throws StorageException {
-        return files.list(pattern, displayAs);
-    }
-
-    @Override
-    public ReadableFile open(String path) throws StorageException {
-        return files.open(path);
+    protected Storage storageFor(String path) {
+        return files;
     }
 
     @Override
@@ -49,23 +40,12 @@ final class HadoopStorage implements Storage {
     }
 
     @Override
-    public void checkDisjoint(List<String> inputs, List<InputFile> files, String output) throws StorageException {
-        this.files.checkDisjoint(inputs, files, output);
-    }
-
-    @Override
-    public OutputVerification verify(String output) throws StorageException {
-        return files.verify(output);
-    }
-
-    @Override
     public MetadataStore metadata(String place) throws StorageException {
-        return isHdfs(place) ? files.metadata(place) : Storage.super.metadata(place);
-    }
-
-    @Override
-    public List<Ancestor> ancestors(String path) throws StorageException {
-        return files.ancestors(path);
+        if (!isHdfs(place)) {
+            throw StorageException.permanent(
+                    "Cannot keep data sets at " + place + ": choose a warehouse on a file system, in S3 or in HDFS.");
+        }
+        return files.metadata(place);
     }
 
     private static boolean isHdfs(String path) {
