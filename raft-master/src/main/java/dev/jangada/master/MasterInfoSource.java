@@ -11,8 +11,6 @@ import dev.jangada.protocol.ResourceUse;
 import dev.jangada.protocol.Transport;
 import dev.jangada.protocol.v1.DescribeRequest;
 import dev.jangada.protocol.v1.MasterInfo;
-import dev.jangada.security.Security;
-import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.function.DoubleSupplier;
@@ -27,12 +25,8 @@ final class MasterInfoSource implements Function<DescribeRequest, MasterInfo> {
     private static final long HASH_KEPT_NANOS = 300_000_000;
 
     private final RatisNode replica;
-    private final MasterAddress self;
+    private final MasterConfiguration configuration;
     private final String version;
-    private final String warehouse;
-    private final String restartCommand;
-    private final Path directory;
-    private final Security security;
     private final RefusalCounter refusals;
     private final UploadSpace uploads;
     private final long startedMillis = System.currentTimeMillis();
@@ -42,13 +36,9 @@ final class MasterInfoSource implements Function<DescribeRequest, MasterInfo> {
     MasterInfoSource(
             RatisNode replica, MasterConfiguration configuration, RefusalCounter refusals, UploadSpace uploads) {
         this.uploads = uploads;
-        this.warehouse = configuration.warehouse();
-        this.restartCommand = configuration.restartCommand();
-        this.directory = configuration.directory();
         this.refusals = refusals;
-        this.security = configuration.security();
         this.replica = replica;
-        this.self = configuration.self();
+        this.configuration = configuration;
         String packaged = MasterInfoSource.class.getPackage().getImplementationVersion();
         this.version = packaged == null ? "development" : packaged;
         this.digest = replica.stateDigest();
@@ -57,6 +47,7 @@ final class MasterInfoSource implements Function<DescribeRequest, MasterInfo> {
 
     @Override
     public MasterInfo apply(DescribeRequest request) {
+        MasterAddress self = configuration.self();
         Leadership here = replica.leadership();
         Map<String, DoubleSupplier> raft = replica.metrics().all();
         ToDoubleFunction<String> measured =
@@ -74,11 +65,11 @@ final class MasterInfoSource implements Function<DescribeRequest, MasterInfo> {
                 .setCommitIndex(Math.max(0, here.commitIndex()))
                 .setAlive(here.alive())
                 .setVersion(version)
-                .setWarehouse(warehouse)
-                .setRestartCommand(restartCommand)
+                .setWarehouse(configuration.warehouse())
+                .setRestartCommand(configuration.restartCommand())
                 .setKnownFormat(replica.knownFormats().own())
                 .setAgreedFormat(replica.read(ClusterState::format))
-                .setResources(ResourceUse.of(directory))
+                .setResources(ResourceUse.of(configuration.directory()))
                 .setUploadShortage(uploads.shortage())
                 .setSyncP50Seconds(measured.applyAsDouble("ratis.log_worker.syncTime.p50.seconds"))
                 .setSyncP99Seconds(measured.applyAsDouble("ratis.log_worker.syncTime.p99.seconds"))
@@ -87,7 +78,7 @@ final class MasterInfoSource implements Function<DescribeRequest, MasterInfo> {
                 .setLeaderSilentMillis(here.silentMillis())
                 .setClockMillis(System.currentTimeMillis())
                 .setStartedAtMillis(startedMillis);
-        security.credentials().map(Transport::describe).ifPresent(info::setCertificate);
+        configuration.security().credentials().map(Transport::describe).ifPresent(info::setCertificate);
         if (!request.getBrief()) {
             StateDigest state = digest();
             info.setAppliedIndex(state.index()).setStateHash(state.hex());

@@ -13,6 +13,11 @@ import java.util.Locale;
  */
 public record Setting(String key, String label, String defaultValue, String description) {
 
+    /** Returns a setting that takes a value and has no default. */
+    public static Setting of(String key, String label, String description) {
+        return of(key, label, "", description);
+    }
+
     /** Returns a setting that takes a value. */
     public static Setting of(String key, String label, String defaultValue, String description) {
         return new Setting(key, label, defaultValue, description);

@@ -38,13 +38,11 @@ public final class ConsoleCommand extends ServerCommand {
 
     private static final String BEYOND_LOOPBACK = "allow-plaintext-beyond-loopback";
     private static final List<Setting> SETTINGS = List.of(
-            Setting.of(
-                    "masters", "PROFILE", "", "your profile, or the API addresses of the masters if security is off"),
+            Setting.of("masters", "PROFILE", "your profile, or the API addresses of the masters if security is off"),
             Setting.of("http-address", "HOST:PORT", "127.0.0.1:7100", "address to listen on"),
             Setting.of(
                     "host-names",
                     "NAME,...",
-                    "",
                     "other names by which browsers reach this server, such as that of a proxy"),
             Setting.flag(
                     BEYOND_LOOPBACK, "allow a non-loopback --http-address, even though this server does not use TLS"));

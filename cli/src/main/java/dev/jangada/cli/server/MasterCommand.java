@@ -1,9 +1,9 @@
 package dev.jangada.cli.server;
 
+import dev.jangada.api.internal.text.Durations;
 import dev.jangada.cli.cluster.ClusterLayout.MasterNode;
 import dev.jangada.cli.config.Setting;
 import dev.jangada.cli.config.Settings;
-import dev.jangada.cli.render.Format;
 import dev.jangada.cli.terminal.CommandException;
 import dev.jangada.cli.terminal.Terminal;
 import dev.jangada.console.ConsoleExtension;
@@ -23,7 +23,6 @@ import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.TypeConversionException;
 
 /** Implements {@code jangada master}, which reads the master's settings and runs it in the foreground. */
 @Command(
@@ -40,30 +39,22 @@ public final class MasterCommand extends ServerCommand {
     private static final int MAX_TIMEOUT_SCALE = 60;
 
     private static final List<Setting> SETTINGS = List.of(
-            Setting.of("id", "ID", "", "id of this master; must not change between starts"),
-            Setting.of(
-                    "directory", "DIR", "", "directory for the Raft log and snapshots, preferably on a dedicated disk"),
+            Setting.of("id", "ID", "id of this master; must not change between starts"),
+            Setting.of("directory", "DIR", "directory for the Raft log and snapshots, preferably on a dedicated disk"),
             Setting.of(
                     "group",
                     RaftGroupSetting.FORM,
-                    "",
                     "all masters and their Raft, API and HTTP addresses, each HOST:PORT"),
-            Setting.of("cluster-id", "ID", "", "id of the cluster (default for a new cluster: derived from --group)"),
-            Setting.of("listen-host", "HOST", "", "host to listen on (default: the host in this master's addresses)"),
+            Setting.of("cluster-id", "ID", "id of the cluster (default for a new cluster: derived from --group)"),
+            Setting.of("listen-host", "HOST", "host to listen on (default: the host in this master's addresses)"),
             Setting.of(
                     "warehouse",
                     "LOCATION",
-                    "",
-                    "location of named data sets: a directory shared by all workers, s3://... or" + " hdfs://..."),
-            Setting.of(
-                    "otlp-endpoint",
-                    "URL",
-                    "",
-                    "OpenTelemetry collector for job traces, such as http://collector:4318"),
+                    "location of named data sets: a directory shared by all workers, s3://... or hdfs://..."),
+            Setting.of("otlp-endpoint", "URL", "OpenTelemetry collector for job traces, such as http://collector:4318"),
             Setting.of(
                     "restart-command",
                     "TEXT",
-                    "",
                     "command that the console suggests for restarting a process; {} stands for its id"),
             Setting.of(
                     "job-retention",
@@ -75,16 +66,14 @@ public final class MasterCommand extends ServerCommand {
                     "N",
                     "1",
                     "multiplies the timeouts of elections, workers and shuffles, for slow machines; give all masters the same value"),
-            Setting.of("snapshot-entries", "N", "", "advanced: number of log entries between snapshots"),
+            Setting.of("snapshot-entries", "N", "advanced: number of log entries between snapshots"),
             Setting.of(
                     "retained-entries",
                     "N",
-                    "",
                     "advanced: number of log entries to retain before a snapshot; requires --snapshot-entries"),
             Setting.of(
                     "raft-log-format",
                     "N",
-                    "",
                     "advanced: keep writing this log format after an upgrade, so that you can roll back"),
             Setting.flag(
                     "bootstrap", "create a new cluster with the other masters in --group; requires an empty directory"),
@@ -151,15 +140,11 @@ public final class MasterCommand extends ServerCommand {
     }
 
     private static Duration retention(String text) {
-        try {
-            Duration time = Format.parseDuration(text);
-            if (time.compareTo(Duration.ofMinutes(1)) >= 0 && time.toDays() <= MAX_RETENTION_DAYS) {
-                return time;
-            }
-        } catch (TypeConversionException e) {
-            throw new IllegalArgumentException(e.getMessage(), e);
+        Duration time = Durations.parse(text);
+        if (time.compareTo(Duration.ofMinutes(1)) < 0 || time.toDays() > MAX_RETENTION_DAYS) {
+            throw new IllegalArgumentException("must be from 1m to " + MAX_RETENTION_DAYS + "d");
         }
-        throw new IllegalArgumentException("must be from 1m to " + MAX_RETENTION_DAYS + "d");
+        return time;
     }
 
     private static int timeoutScale(Settings settings) {

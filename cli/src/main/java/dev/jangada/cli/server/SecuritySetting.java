@@ -16,7 +16,6 @@ final class SecuritySetting {
     static final Setting SETTING = Setting.of(
             "security",
             "DIR|none",
-            "",
             "directory with ca.crt, tls.crt and tls.key from 'jangada security issue'; none"
                     + " disables authentication and encryption");
 

@@ -1,8 +1,8 @@
 package dev.jangada.cli.server;
 
+import dev.jangada.api.internal.text.Durations;
 import dev.jangada.cli.config.Setting;
 import dev.jangada.cli.config.Settings;
-import dev.jangada.cli.render.Format;
 import dev.jangada.cli.terminal.Terminal;
 import dev.jangada.client.address.HostPort;
 import dev.jangada.client.address.MasterAddresses;
@@ -39,41 +39,36 @@ public final class WorkerCommand extends ServerCommand {
     private static final String MEMORY_OUTPUTS = "memory-outputs";
 
     private static final List<Setting> SETTINGS = List.of(
-            Setting.of("id", "ID", "", "id of this worker; must not change between starts"),
-            Setting.of("directory", "DIR", "", "directory for map outputs, caches and logs"),
+            Setting.of("id", "ID", "id of this worker; must not change between starts"),
+            Setting.of("directory", "DIR", "directory for map outputs, caches and logs"),
             Setting.of(
                     "disks",
                     "DIR,...",
-                    "",
                     "one directory on each local disk, for map outputs and spills (default: use --directory)"),
-            Setting.of("masters", "HOST:PORT,...", "", "API addresses of the masters"),
-            Setting.of("slots", "N", "", "number of concurrent task attempts (default: the number of cores)"),
+            Setting.of("masters", "HOST:PORT,...", "API addresses of the masters"),
+            Setting.of("slots", "N", "number of concurrent task attempts (default: the number of cores)"),
             Setting.of(
                     "executor",
                     "process|in-process",
                     "process",
                     "run job code in a separate JVM per job, or in the worker's JVM"),
-            Setting.of("executor-options", "OPTIONS", "", "additional options for executor JVMs"),
+            Setting.of("executor-options", "OPTIONS", "additional options for executor JVMs"),
             Setting.of(
                     "executor-environment",
                     "NAME,...",
-                    "",
                     "environment variables to pass to job code, in addition to standard ones such"
                             + " as PATH and HOME"),
             Setting.of(
                     "memory-per-slot",
                     "SIZE",
-                    "",
                     "executor heap per slot (default: 384MiB, and up to 2GiB on hosts with more than 32 GiB)"),
             Setting.of(
                     "listen-host",
                     "HOST",
-                    "",
                     "host on which to serve map outputs (default: the local address used to reach the masters)"),
             Setting.of(
                     "listen-port",
                     "PORT",
-                    "",
                     "port on which to serve map outputs; 0 selects a free port (default: "
                             + DataPortSettings.DEFAULT_PORT + ", or a free port on a loopback address)"),
             Setting.of(
@@ -81,12 +76,11 @@ public final class WorkerCommand extends ServerCommand {
                     "PORT",
                     "0",
                     "port for /livez and /readyz, on --listen-host or else 127.0.0.1; 0 selects a free port"),
-            Setting.of("advertised-host", "HOST", "", "host name that other workers use to reach this worker"),
+            Setting.of("advertised-host", "HOST", "host name that other workers use to reach this worker"),
             Setting.of("drain-grace", "TIME", "30s", "maximum time that a stopping worker spends draining"),
             Setting.of(
                     "host-id",
                     "NAME",
-                    "",
                     "identifies the machine; workers with the same value read each other's map"
                             + " outputs from disk (default: detected)"),
             Setting.of("spare-executors", "N", "1", "number of executor JVMs to start and warm up in advance"),
@@ -104,12 +98,11 @@ public final class WorkerCommand extends ServerCommand {
                     "auto|required|none",
                     "auto",
                     "whether bubblewrap confines each job to its inputs and output; auto uses it where it works"),
-            Setting.of("allow-read", "PATH,...", "", "paths and S3 prefixes that every job in the sandbox may read"),
-            Setting.of("allow-write", "PATH,...", "", "paths and S3 prefixes that every job in the sandbox may change"),
+            Setting.of("allow-read", "PATH,...", "paths and S3 prefixes that every job in the sandbox may read"),
+            Setting.of("allow-write", "PATH,...", "paths and S3 prefixes that every job in the sandbox may change"),
             Setting.of(
                     "hide",
                     "PATH,...",
-                    "",
                     "additional paths that the sandbox hides from jobs, such as a master's directory"),
             SecuritySetting.SETTING);
 
@@ -194,7 +187,7 @@ public final class WorkerCommand extends ServerCommand {
                 slots,
                 dataPort,
                 executors,
-                settings.parsed("drain-grace", WorkerCommand::duration).orElse(Duration.ZERO),
+                settings.parsed("drain-grace", Durations::parse).orElse(Duration.ZERO),
                 settings.find("host-id").orElse(""),
                 settings.isOn(MEMORY_OUTPUTS),
                 settings.text("cache-size").equals("0") ? 0 : settings.size("cache-size"),
@@ -261,13 +254,5 @@ public final class WorkerCommand extends ServerCommand {
             case "in-process" -> ExecutorKind.IN_PROCESS;
             default -> throw new IllegalArgumentException("must be process or in-process");
         };
-    }
-
-    private static Duration duration(String text) {
-        try {
-            return Format.parseDuration(text);
-        } catch (picocli.CommandLine.TypeConversionException e) {
-            throw new IllegalArgumentException(e.getMessage(), e);
-        }
     }
 }
