@@ -24,12 +24,7 @@ import picocli.CommandLine.ParseResult;
 import picocli.CommandLine.UnmatchedArgumentException;
 
 /** Converts an exception to a message and an exit code. Stack traces are printed only with {@code --verbose}. */
-final class ErrorHandler implements IExecutionExceptionHandler, IParameterExceptionHandler {
-    private final Terminal terminal;
-
-    ErrorHandler(Terminal terminal) {
-        this.terminal = terminal;
-    }
+record ErrorHandler(Terminal terminal) implements IExecutionExceptionHandler, IParameterExceptionHandler {
 
     @Override
     public int handleParseException(ParameterException e, String[] args) {

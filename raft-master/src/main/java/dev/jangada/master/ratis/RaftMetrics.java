@@ -17,16 +17,8 @@ import org.apache.ratis.thirdparty.com.codahale.metrics.Timer;
  * Exposes the Ratis metrics of one replica without exposing the shaded metrics library that Ratis uses. Registries
  * appear and disappear with leadership, so do not cache the result.
  */
-public final class RaftMetrics {
+public record RaftMetrics(String master, IntSupplier batchesInFlight) {
     private static final double NANOS_PER_SECOND = 1e9;
-
-    private final String master;
-    private final IntSupplier batchesInFlight;
-
-    RaftMetrics(String master, IntSupplier batchesInFlight) {
-        this.master = master;
-        this.batchesInFlight = batchesInFlight;
-    }
 
     /**
      * Returns the metrics by name, such as {@code ratis.log_worker.flushTime.p99.seconds}. Each timer appears three

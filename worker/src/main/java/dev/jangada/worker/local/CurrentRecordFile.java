@@ -10,7 +10,6 @@ import java.nio.MappedByteBuffer;
 import java.nio.channels.FileChannel;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
-import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.HexFormat;
@@ -93,8 +92,6 @@ public final class CurrentRecordFile implements SkipMode.Listener, Closeable {
         ByteBuffer mark;
         try {
             mark = ByteBuffer.wrap(UntrustedFiles.read(file, BYTES));
-        } catch (NoSuchFileException e) {
-            return Optional.empty();
         } catch (IOException e) {
             return Optional.empty(); // The failure is then reported without its record.
         }

@@ -27,9 +27,7 @@ public final class JobWatch {
     private final ClusterView view;
     private final String job;
     private final Predicate<JobInfo> isAwaited;
-    private final Optional<Duration> limit;
-    private final Consumer<JobInfo> onChange;
-    private final Consumer<String> onNotice;
+    private final Options options;
     private final RunningClock clock = new RunningClock(System::nanoTime);
     private final ClientTimeouts timeouts;
     private LeaderSearch search;
@@ -50,9 +48,7 @@ public final class JobWatch {
         this.view = view;
         this.timeouts = timeouts;
         this.job = job;
-        this.limit = options.limit();
-        this.onChange = options.onChange();
-        this.onNotice = options.onNotice();
+        this.options = options;
         this.search = newSearch();
     }
 
@@ -110,7 +106,7 @@ public final class JobWatch {
 
     private LeaderSearch newSearch() {
         return new LeaderSearch(
-                view, view.isKnown() ? timeouts.forKnownCluster() : timeouts, "WatchJob", onNotice, clock);
+                view, view.isKnown() ? timeouts.forKnownCluster() : timeouts, "WatchJob", options.onNotice(), clock);
     }
 
     private CompletableFuture<JobStream> open(HostPort master) {
@@ -131,9 +127,9 @@ public final class JobWatch {
         boolean wasPaused = isPaused;
         isPaused = response.getJob().getState() == JobPhase.PAUSED;
         if (isPaused && !wasPaused) {
-            onNotice.accept("the job is paused until it is resumed");
+            options.onNotice().accept("the job is paused until it is resumed");
         }
-        onChange.accept(response.getJob());
+        options.onChange().accept(response.getJob());
         return isTerminal(response.getJob().getState()) || isAwaited.test(response.getJob())
                 ? Optional.of(response.getJob())
                 : Optional.empty();
@@ -149,23 +145,24 @@ public final class JobWatch {
             String where = steps.getRollbackSteps() > 0
                     ? "rolled back to its checkpoint " + position
                     : "restarted from its inputs";
-            onNotice.accept("the job " + where + " because an intermediate result was lost"
-                    + (steps.getRollbackCause().isEmpty() ? "" : ": " + steps.getRollbackCause()));
+            options.onNotice()
+                    .accept("the job " + where + " because an intermediate result was lost"
+                            + (steps.getRollbackCause().isEmpty() ? "" : ": " + steps.getRollbackCause()));
         }
     }
 
     private void checkLimit() {
-        if (limit.isPresent() && left(limit.get()).isNegative()) {
-            throw new WaitTimedOutException(job, limit.get(), hasHeard);
+        if (options.limit().isPresent() && left(options.limit().get()).isNegative()) {
+            throw new WaitTimedOutException(job, options.limit().get(), hasHeard);
         }
     }
 
     /** Returns {@code time}, capped at the remaining limit plus a millisecond so that the limit has then expired. */
     private Duration within(Duration time) {
-        if (limit.isEmpty()) {
+        if (options.limit().isEmpty()) {
             return time;
         }
-        Duration left = left(limit.get()).plusMillis(1);
+        Duration left = left(options.limit().get()).plusMillis(1);
         return left.compareTo(time) < 0 ? left : time;
     }
 

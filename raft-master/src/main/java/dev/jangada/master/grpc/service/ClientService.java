@@ -78,6 +78,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
 
 /**
  * The gRPC service for clients and operators. The calls that only explain or inspect are implemented by the console,
@@ -374,9 +375,7 @@ public final class ClientService extends ClientGrpc.ClientImplBase {
                 return caller.map(who -> "(" + who.name() + ") " + (given.isEmpty() ? "no reason was given" : given))
                         .orElse(given);
             });
-            return leader.submit(new Command.CancelJob(id, reason, request.getForce()))
-                    .thenApply(Responses::accepted)
-                    .thenApply(decided -> queries.readApplied(leader, at -> at.jobResponse(id)));
+            return change(leader, new Command.CancelJob(id, reason, request.getForce()), at -> at.jobResponse(id));
         });
     }
 
@@ -385,9 +384,7 @@ public final class ClientService extends ClientGrpc.ClientImplBase {
         Responses.answer(guard, call, () -> {
             LeaderSession leader = guard.leader(request.getHeader());
             JobId id = ownedJob(leader, request.getJob());
-            return leader.submit(new Command.PauseJob(id))
-                    .thenApply(Responses::accepted)
-                    .thenApply(decided -> queries.readApplied(leader, at -> at.jobResponse(id)));
+            return change(leader, new Command.PauseJob(id), at -> at.jobResponse(id));
         });
     }
 
@@ -401,9 +398,7 @@ public final class ClientService extends ClientGrpc.ClientImplBase {
             }
             Priority priority = SpecCodec.decode(request.getPriority());
             checkPriority(priority);
-            return leader.submit(new Command.SetPriority(id, priority))
-                    .thenApply(Responses::accepted)
-                    .thenApply(decided -> queries.readApplied(leader, at -> at.jobResponse(id)));
+            return change(leader, new Command.SetPriority(id, priority), at -> at.jobResponse(id));
         });
     }
 
@@ -423,10 +418,17 @@ public final class ClientService extends ClientGrpc.ClientImplBase {
             String submitter =
                     queries.readApplied(leader, at -> at.job(id).spec().origin().submitter());
             return requireArtifacts(changes.artifacts(), submitter)
-                    .thenCompose(stored -> leader.submit(new Command.ResumeJob(id, changes)))
-                    .thenApply(Responses::accepted)
-                    .thenApply(decided -> queries.readApplied(leader, at -> at.jobResponse(id)));
+                    .thenCompose(
+                            stored -> change(leader, new Command.ResumeJob(id, changes), at -> at.jobResponse(id)));
         });
+    }
+
+    /** Submits a command, and reads the state after it was accepted. */
+    private <T> CompletableFuture<T> change(
+            LeaderSession leader, Command command, Function<StateQueries.ReadContext, T> reader) {
+        return leader.submit(command)
+                .thenApply(Responses::accepted)
+                .thenApply(decided -> queries.readApplied(leader, reader));
     }
 
     /** Returns the id of a job, or throws unless the caller submitted it or is an operator. */
@@ -444,9 +446,7 @@ public final class ClientService extends ClientGrpc.ClientImplBase {
         Responses.answer(guard, call, () -> {
             LeaderSession leader = guard.leader(request.getHeader());
             WorkerId worker = IdCodec.worker(request.getWorker());
-            return leader.submit(new Command.DrainWorker(worker))
-                    .thenApply(Responses::accepted)
-                    .thenApply(decided -> queries.readApplied(leader, StateQueries.ReadContext::workers));
+            return change(leader, new Command.DrainWorker(worker), StateQueries.ReadContext::workers);
         });
     }
 
@@ -474,9 +474,7 @@ public final class ClientService extends ClientGrpc.ClientImplBase {
                         ErrorCode.WRONG_STATE,
                         "the process of worker " + id + " is stopping or not attached: start it again");
             }
-            return leader.submit(new Command.ResumeWorker(id))
-                    .thenApply(Responses::accepted)
-                    .thenApply(decided -> queries.readApplied(leader, StateQueries.ReadContext::workers));
+            return change(leader, new Command.ResumeWorker(id), StateQueries.ReadContext::workers);
         });
     }
 

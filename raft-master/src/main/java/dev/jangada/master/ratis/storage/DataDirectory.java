@@ -96,11 +96,7 @@ public final class DataDirectory {
             return opened;
         } catch (IOException e) {
             release(lockFile);
-            throw new MasterStartException(
-                    Reason.DIRECTORY_UNUSABLE,
-                    "the directory " + directory + " cannot be used (" + FileErrors.reason(e)
-                            + "): check its permissions and its disk",
-                    e);
+            throw unusable(directory, e);
         } catch (MasterStartException e) {
             release(lockFile);
             throw e;
@@ -115,6 +111,14 @@ public final class DataDirectory {
         } catch (IOException | RuntimeException e) {
             throw unusableLog(configuration, String.valueOf(e.getMessage()), e);
         }
+    }
+
+    private static MasterStartException unusable(Path directory, IOException cause) {
+        return new MasterStartException(
+                Reason.DIRECTORY_UNUSABLE,
+                "the directory " + directory + " cannot be used (" + FileErrors.reason(cause)
+                        + "): check its permissions and its disk",
+                cause);
     }
 
     /** Returns the refusal of a master whose log cannot be read or written. */
@@ -161,11 +165,7 @@ public final class DataDirectory {
             return new DataDirectory(directory, lockFile, identity, KnownPeers.in(directory));
         } catch (IOException e) {
             release(lockFile);
-            throw new MasterStartException(
-                    Reason.DIRECTORY_UNUSABLE,
-                    "the directory " + directory + " cannot be used (" + FileErrors.reason(e)
-                            + "): check its permissions and its disk",
-                    e);
+            throw unusable(directory, e);
         } catch (MasterStartException e) {
             release(lockFile);
             throw e;
