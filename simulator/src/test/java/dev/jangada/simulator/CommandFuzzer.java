@@ -66,7 +66,7 @@ final class CommandFuzzer {
 
     private final SplittableRandom random;
     private final Coordinator core = new Coordinator(new ClusterState());
-    private final AppliedCore replica = new AppliedCore(Simulation.CLUSTER);
+    private final AppliedCore replica = new AppliedCore(Simulation.CLUSTER, LogFormat.latest());
     private final boolean hasSteps;
     private long term = 1;
     private long index;
@@ -189,7 +189,7 @@ final class CommandFuzzer {
 
     /** Checks that a replica ignores an entry that was proposed in an earlier term. */
     private void applyInStaleTerm(Command command) {
-        AppliedCore other = new AppliedCore(Simulation.CLUSTER);
+        AppliedCore other = new AppliedCore(Simulation.CLUSTER, LogFormat.latest());
         other.restore(ClusterState.of(core.state().image()), new AppliedCore.LogPosition(term, index));
         long hash = other.digest().hash();
         other.apply(

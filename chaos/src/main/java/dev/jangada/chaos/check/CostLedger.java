@@ -77,15 +77,10 @@ public final class CostLedger {
     }
 
     /**
-     * Records that a fault has begun. Faults do not overlap.
+     * Records that a fault has begun, and which losses of finished work it explains. Faults do not overlap.
      *
      * @param touched the workers that it touches
      */
-    public void began(String fault, Set<String> touched) {
-        began(fault, touched, Impact.Damage.ANY);
-    }
-
-    /** Records that a fault has begun, and which losses of finished work it explains. */
     public void began(String fault, Set<String> touched, Impact.Damage damage) {
         if (accounts.size() == MAX_FAULTS) {
             accounts.remove(0);

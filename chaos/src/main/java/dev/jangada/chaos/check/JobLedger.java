@@ -121,11 +121,6 @@ public final class JobLedger {
         return new Snapshot(acknowledged(), ended);
     }
 
-    /** Calls {@link #compare(Snapshot, List)} with the current contents. No other thread may be using the ledger. */
-    public void compare(List<JobStatus> listed) {
-        compare(snapshot(), listed);
-    }
-
     /**
      * Checks the leader's list of all jobs: no acknowledged job is missing, none appears twice, and no finished job is
      * running again.

@@ -40,7 +40,7 @@ class CostLedgerTest {
 
     @Test
     void faultOfAMasterExplainsNoLoss() {
-        ledger.began("#1 pause of m1", Set.of());
+        ledger.began("#1 pause of m1", Set.of(), Impact.Damage.ANY);
         ledger.charge(fence("w1"), Duration.ZERO);
         ledger.charge(new Loss(Loss.Kind.TASKS, 1, Set.of(), "a reduce task runs again"), Duration.ZERO);
         assertThat(findings.violations())
@@ -51,7 +51,7 @@ class CostLedgerTest {
 
     @Test
     void faultOfAWorkerExplainsOnlyItsOwnLosses() {
-        ledger.began("#1 kill of w1", Set.of("w1"));
+        ledger.began("#1 kill of w1", Set.of("w1"), Impact.Damage.ANY);
         ledger.charge(fence("w1"), Duration.ZERO);
         assertThat(findings.violations()).isEmpty();
         ledger.charge(fence("w2"), Duration.ZERO);
@@ -87,9 +87,9 @@ class CostLedgerTest {
 
     @Test
     void lateLossIsChargedToTheFaultThatExplainsItUntilItsAftermathIsOver() {
-        ledger.began("#1 cut of w1", Set.of("w1"));
+        ledger.began("#1 cut of w1", Set.of("w1"), Impact.Damage.ANY);
         ledger.healed(ofSeconds(10));
-        ledger.began("#2 kill of m1", Set.of());
+        ledger.began("#2 kill of m1", Set.of(), Impact.Damage.ANY);
         ledger.charge(fence("w1"), CostLedger.GRACE_PERIOD.plusSeconds(10));
         assertThat(findings.violations()).isEmpty();
         assertThat(counts(Loss.Kind.FENCE)).containsExactly(1, 0);

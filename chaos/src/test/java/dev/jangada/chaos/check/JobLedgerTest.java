@@ -62,10 +62,10 @@ class JobLedgerTest {
     @Test
     void aJobThatEndsAsItShouldBreaksNothing() {
         acknowledged("t", Expectation.success(output -> Optional.empty()));
-        ledger.compare(List.of(job("job-1", "t", JobState.RUNNING, 0)));
+        ledger.compare(ledger.snapshot(), List.of(job("job-1", "t", JobState.RUNNING, 0)));
         assertThat(ledger.open()).containsExactly("job-1 (t)");
-        ledger.compare(List.of(job("job-1", "t", JobState.SUCCEEDED, 7)));
-        ledger.compare(List.of(job("job-1", "t", JobState.SUCCEEDED, 7)));
+        ledger.compare(ledger.snapshot(), List.of(job("job-1", "t", JobState.SUCCEEDED, 7)));
+        ledger.compare(ledger.snapshot(), List.of(job("job-1", "t", JobState.SUCCEEDED, 7)));
         assertThat(ledger.open()).isEmpty();
         assertThat(broken()).isEmpty();
         assertThat(ledger.ends()).containsExactly(Map.entry("SUCCEEDED", 1));
@@ -83,9 +83,9 @@ class JobLedgerTest {
     void aListWithoutPartsIsNoChangeAndOtherPartsAre() {
         acknowledged("t", Expectation.anyEnd());
         JobStatus listed = job("job-1", "t", JobState.SUCCEEDED, 7);
-        ledger.compare(List.of(listed));
+        ledger.compare(ledger.snapshot(), List.of(listed));
         ledger.observe(withPart(listed, 1));
-        ledger.compare(List.of(listed));
+        ledger.compare(ledger.snapshot(), List.of(listed));
         ledger.observe(withPart(listed, 1));
         assertThat(broken()).isEmpty();
         ledger.observe(withPart(listed, 2));
@@ -141,14 +141,14 @@ class JobLedgerTest {
     @Test
     void aForgottenJobBreaksA() {
         acknowledged("t", Expectation.anyEnd());
-        ledger.compare(List.of());
+        ledger.compare(ledger.snapshot(), List.of());
         assertThat(broken()).containsExactly('A');
     }
 
     @Test
     void aWrongOutputBreaksB() {
         acknowledged("t", Expectation.success(output -> Optional.of("one word too many in " + output)));
-        ledger.compare(List.of(job("job-1", "t", JobState.SUCCEEDED, 7)));
+        ledger.compare(ledger.snapshot(), List.of(job("job-1", "t", JobState.SUCCEEDED, 7)));
         assertThat(findings.violations()).hasToString("[B: job-1 (t): one word too many in /out]");
     }
 
@@ -162,23 +162,25 @@ class JobLedgerTest {
     @Test
     void twoListedJobsForATokenBreakC() {
         acknowledged("t", Expectation.anyEnd());
-        ledger.compare(List.of(job("job-1", "t", JobState.RUNNING, 0), job("job-2", "t", JobState.RUNNING, 0)));
+        ledger.compare(
+                ledger.snapshot(),
+                List.of(job("job-1", "t", JobState.RUNNING, 0), job("job-2", "t", JobState.RUNNING, 0)));
         assertThat(broken()).containsExactly('C');
     }
 
     @Test
     void anotherResultBreaksD() {
         acknowledged("t", Expectation.anyEnd());
-        ledger.compare(List.of(job("job-1", "t", JobState.SUCCEEDED, 7)));
-        ledger.compare(List.of(job("job-1", "t", JobState.SUCCEEDED, 8)));
-        ledger.compare(List.of(job("job-1", "t", JobState.RUNNING, 8)));
+        ledger.compare(ledger.snapshot(), List.of(job("job-1", "t", JobState.SUCCEEDED, 7)));
+        ledger.compare(ledger.snapshot(), List.of(job("job-1", "t", JobState.SUCCEEDED, 8)));
+        ledger.compare(ledger.snapshot(), List.of(job("job-1", "t", JobState.RUNNING, 8)));
         assertThat(broken()).containsExactly('D', 'D');
     }
 
     @Test
     void unexpectedFailureBreaksH() {
         acknowledged("t", Expectation.cancelled());
-        ledger.compare(List.of(job("job-1", "t", JobState.FAILED, 0)));
+        ledger.compare(ledger.snapshot(), List.of(job("job-1", "t", JobState.FAILED, 0)));
         assertThat(broken()).containsExactly('H');
     }
 }

@@ -5,6 +5,7 @@ import static java.time.Duration.ofSeconds;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.jangada.chaos.check.MachineLoad.Deadline;
+import dev.jangada.chaos.fault.Impact;
 import java.time.Duration;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
@@ -32,7 +33,7 @@ class MachineLoadTest {
 
     @Test
     void busyMachineExcusesNothing() {
-        ledger.began("#1 kill of m1", Set.of());
+        ledger.began("#1 kill of m1", Set.of(), Impact.Damage.ANY);
         run(30, 20);
         pause(1);
         ledger.charge(FENCE, Duration.ZERO);
@@ -42,7 +43,7 @@ class MachineLoadTest {
 
     @Test
     void fenceOnAStarvedMachineIsNotBlamedOnTheFault() {
-        ledger.began("#1 kill of m1", Set.of());
+        ledger.began("#1 kill of m1", Set.of(), Impact.Damage.ANY);
         run(10, 70);
         ledger.charge(FENCE, Duration.ZERO);
         assertThat(findings.violations()).isEmpty();
@@ -52,7 +53,7 @@ class MachineLoadTest {
 
     @Test
     void overloadHidesNoCostThatAFaultExplains() {
-        ledger.began("#1 kill of w1", Set.of("w1"));
+        ledger.began("#1 kill of w1", Set.of("w1"), Impact.Damage.ANY);
         pause(10);
         ledger.charge(FENCE, Duration.ZERO);
         assertThat(ledger.costs().get(0).losses()).containsExactly(FENCE);

@@ -8,6 +8,7 @@ import dev.jangada.chaos.check.CostLedger;
 import dev.jangada.chaos.check.CostMeter;
 import dev.jangada.chaos.check.FaultCost;
 import dev.jangada.chaos.check.MachineLoad;
+import dev.jangada.chaos.fault.Impact;
 import dev.jangada.chaos.fault.Injection;
 import dev.jangada.chaos.fault.Roles;
 import dev.jangada.chaos.inject.NetworkFaults;
@@ -97,7 +98,8 @@ final class PageRankTrial implements AutoCloseable {
         Set<String> touched = injection.impact().touched();
         ledger.began(
                 injection.description(),
-                cluster.workers().stream().filter(touched::contains).collect(Collectors.toSet()));
+                cluster.workers().stream().filter(touched::contains).collect(Collectors.toSet()),
+                Impact.Damage.ANY);
         Duration recovery = awaitEnd(job, injection);
         JobStatus end = job.await(Timeouts.LONG);
         assertThat(graph.ranksAfter(rounds).problem(output)).isEmpty();

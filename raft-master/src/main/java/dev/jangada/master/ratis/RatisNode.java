@@ -100,15 +100,11 @@ public final class RatisNode implements ReplicatedCore, MasterGroup, AutoCloseab
     private volatile boolean closed;
 
     /**
-     * Starts the replica. Returns once it participates in the group, which may be before a leader is elected.
+     * Starts the replica after a handshake with the other masters, which can reveal that its disk is stale. Returns
+     * once it participates in the group, which may be before a leader is elected.
      *
      * @throws MasterStartException if it cannot start; the message says why and what to do
      */
-    public static RatisNode start(RatisConfiguration configuration) throws MasterStartException {
-        return start(configuration, HandshakeClient.none());
-    }
-
-    /** Starts the replica after a handshake with the other masters, which can reveal that its disk is stale. */
     public static RatisNode start(RatisConfiguration configuration, HandshakeClient handshakes)
             throws MasterStartException {
         ProcessHooks.disableRatisExits();

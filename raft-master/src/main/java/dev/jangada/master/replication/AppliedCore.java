@@ -1,7 +1,6 @@
 package dev.jangada.master.replication;
 
 import dev.jangada.core.EntryPosition;
-import dev.jangada.core.LogFormat;
 import dev.jangada.core.command.Command;
 import dev.jangada.core.command.Refusal;
 import dev.jangada.core.command.Reply;
@@ -33,11 +32,6 @@ public final class AppliedCore {
     private long appliedTerm;
     private boolean broken;
     private volatile long timeMillis;
-
-    /** Creates an empty core that supports all log formats of this version. */
-    public AppliedCore(String clusterId) {
-        this(clusterId, LogFormat.latest());
-    }
 
     /** Creates an empty core that supports log formats up to {@code knownFormat}. */
     public AppliedCore(String clusterId, int knownFormat) {

@@ -11,9 +11,4 @@ public interface HandshakeClient {
      * in time.
      */
     List<PeerHandshake> handshake(PeerHandshake self, Collection<String> addresses);
-
-    /** Returns a client that contacts no masters. */
-    static HandshakeClient none() {
-        return (self, addresses) -> List.of();
-    }
 }

@@ -74,7 +74,7 @@ class StoredBytesFuzzTest {
     @MethodSource("entries")
     @FuzzTest(maxDuration = TIME)
     void logEntry(byte[] bytes) throws Exception {
-        AppliedCore core = new AppliedCore(CLUSTER);
+        AppliedCore core = new AppliedCore(CLUSTER, LogFormat.latest());
         core.apply(new AppliedCore.LogPosition(1, 1), entry(before()));
         try {
             core.apply(new AppliedCore.LogPosition(1, 2), ByteBuffer.wrap(bytes));
@@ -90,7 +90,7 @@ class StoredBytesFuzzTest {
     }
 
     static Stream<byte[]> states() throws IOException {
-        AppliedCore core = new AppliedCore(CLUSTER);
+        AppliedCore core = new AppliedCore(CLUSTER, LogFormat.latest());
         core.apply(new AppliedCore.LogPosition(1, 1), entry(before()));
         byte[] ofOneStep = Codecs.STATE.encode(core.freeze().image()).toByteArray();
         core.apply(new AppliedCore.LogPosition(1, 2), entry(SampleSteps.inSecondStep(new JobId("job-2"))));

@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class AppliedCoreTest {
-    private final AppliedCore core = new AppliedCore(LogBytes.CLUSTER);
+    private final AppliedCore core = new AppliedCore(LogBytes.CLUSTER, LogFormat.latest());
     private final Command register = TestGroup.registration("w1");
 
     private List<Reply> apply(long term, long index, LogEntry entry) {
@@ -102,7 +102,7 @@ class AppliedCoreTest {
     void restoredStateHasTheHashOfTheFrozenOne() {
         apply(2, 1, LogBytes.entry(2, register));
         AppliedCore.StateCopy frozen = core.freeze();
-        AppliedCore other = new AppliedCore(LogBytes.CLUSTER);
+        AppliedCore other = new AppliedCore(LogBytes.CLUSTER, LogFormat.latest());
         other.restore(ClusterState.of(frozen.image()), new AppliedCore.LogPosition(2, frozen.index()));
         assertThat(other.digest()).isEqualTo(core.digest());
         assertThat(frozen.image().hash()).isEqualTo(core.digest().hash());

@@ -34,7 +34,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 class CoordinatorStateMachineTest {
     private final ClientId local = ClientId.randomId();
     private final FatalRecorder fatal = new FatalRecorder();
-    private final AppliedCore core = new AppliedCore(LogBytes.CLUSTER);
+    private final AppliedCore core = new AppliedCore(LogBytes.CLUSTER, LogFormat.latest());
     private final PendingProposals proposals = new PendingProposals(Runnable::run, 10);
     private final LeadershipTracker tracker = new LeadershipTracker(Runnable::run);
     private final CoordinatorStateMachine machine = new CoordinatorStateMachine(

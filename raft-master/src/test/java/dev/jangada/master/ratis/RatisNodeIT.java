@@ -247,18 +247,20 @@ class RatisNodeIT {
         for (int round = 1; round <= 3; round++) {
             long begin = System.nanoTime();
             try (TestGroup group = new TestGroup(base, 1, RaftTuning.single())) {
-                RatisNode node = RatisNode.start(new RatisConfiguration(
-                        "laptop",
-                        group.address("m1"),
-                        List.of(group.address("m1")),
-                        base.resolve("one"),
-                        StartMode.BOOTSTRAP,
-                        null,
-                        RaftTuning.single(),
-                        group.fatal,
-                        LogFormat.latest(),
-                        Security.NONE,
-                        new RefusalCounter()));
+                RatisNode node = RatisNode.start(
+                        new RatisConfiguration(
+                                "laptop",
+                                group.address("m1"),
+                                List.of(group.address("m1")),
+                                base.resolve("one"),
+                                StartMode.BOOTSTRAP,
+                                null,
+                                RaftTuning.single(),
+                                group.fatal,
+                                LogFormat.latest(),
+                                Security.NONE,
+                                new RefusalCounter()),
+                        (self, addresses) -> List.of());
                 await().atMost(Timeouts.SHORT)
                         .pollInterval(java.time.Duration.ofMillis(1))
                         .until(() -> node.leadership().leaderReady());

@@ -118,7 +118,7 @@ public final class TestGroup implements AutoCloseable {
     }
 
     public RatisNode start(String id, StartMode mode, List<MasterAddress> founders) throws MasterStartException {
-        RatisNode node = RatisNode.start(configuration(id, mode, founders));
+        RatisNode node = RatisNode.start(configuration(id, mode, founders), (self, addresses) -> List.of());
         LeadershipLog log = new LeadershipLog();
         node.listen(log);
         nodes.put(id, node);

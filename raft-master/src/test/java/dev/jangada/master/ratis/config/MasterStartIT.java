@@ -34,7 +34,9 @@ class MasterStartIT {
 
     private static Reason refusal(RatisConfiguration configuration) {
         MasterStartException refused = catchThrowableOfType(
-                MasterStartException.class, () -> RatisNode.start(configuration).close());
+                MasterStartException.class,
+                () -> RatisNode.start(configuration, (self, addresses) -> List.of())
+                        .close());
         assertThat(refused).isNotNull();
         assertThat(refused.getMessage()).matches("(?s).{40,500}").doesNotContain("Exception");
         return refused.reason();
@@ -184,7 +186,8 @@ class MasterStartIT {
             assertThat(taken.isBound()).isTrue();
             assertThat(refusal(group.configuration("m1", StartMode.BOOTSTRAP))).isEqualTo(Reason.ADDRESS_UNAVAILABLE);
         }
-        RatisNode.start(group.configuration("m1", StartMode.BOOTSTRAP)).close();
+        RatisNode.start(group.configuration("m1", StartMode.BOOTSTRAP), (self, addresses) -> List.of())
+                .close();
     }
 
     @Test

@@ -90,7 +90,7 @@ class RecordedLogTest {
     private static void keep(String name, byte[] log) throws Exception {
         Path version = GoldenFiles.version(KIND, name);
         GoldenFiles.createIfAsked(version.resolve("log.bin"), log);
-        AppliedCore core = new AppliedCore(clusterOf(version));
+        AppliedCore core = new AppliedCore(clusterOf(version), LogFormat.latest());
         replay(version, core);
         AppliedCore.StateCopy frozen = core.freeze();
         ByteString body = Codecs.STATE.encode(frozen.image()).toByteString();
@@ -141,7 +141,7 @@ class RecordedLogTest {
     @MethodSource("logs")
     @Tag("scenario:master-log-replay")
     void recordedLogGivesTheRecordedState(Path log) throws Exception {
-        AppliedCore core = new AppliedCore(clusterOf(log));
+        AppliedCore core = new AppliedCore(clusterOf(log), LogFormat.latest());
         replay(log, core);
         AppliedCore.StateCopy frozen = core.freeze();
         GoldenFiles.check(
