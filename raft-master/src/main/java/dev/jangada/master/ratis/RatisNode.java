@@ -485,29 +485,7 @@ public final class RatisNode implements ReplicatedCore, MasterGroup, AutoCloseab
      */
     @Override
     public void close() {
-        if (beginStop(true)) {
-            finishStop();
-        }
-    }
-
-    /**
-     * Like {@link #close}, but does not wait for the log to close. This is safe for a process that is about to exit,
-     * because the log is crash-safe.
-     *
-     * @return a future that completes when the Raft port and the directory are released
-     */
-    public CompletableFuture<Void> closeInBackground() {
-        CompletableFuture<Void> stopped = new CompletableFuture<>();
-        if (beginStop(true)) {
-            Runnable rest = () -> {
-                finishStop();
-                stopped.complete(null);
-            };
-            DaemonThreads.start(selfId + "-stop", rest);
-        } else {
-            stopped.complete(null);
-        }
-        return stopped;
+        stop(true);
     }
 
     /** Returns the Ratis object for this replica. */
@@ -517,15 +495,13 @@ public final class RatisNode implements ReplicatedCore, MasterGroup, AutoCloseab
 
     /** Stops without transferring leadership, as in a crash. */
     void abandon() {
-        if (beginStop(false)) {
-            finishStop();
-        }
+        stop(false);
     }
 
-    private boolean beginStop(boolean handOver) {
+    private void stop(boolean handOver) {
         synchronized (proposalLock) {
             if (closed) {
-                return false;
+                return;
             }
             closed = true;
         }
@@ -537,10 +513,6 @@ public final class RatisNode implements ReplicatedCore, MasterGroup, AutoCloseab
             transfer.handOver(STOP_TRANSFER_MILLIS);
         }
         tracker.lost();
-        return true;
-    }
-
-    private void finishStop() {
         ServerShutdown.complete(server, division);
         proposals.allUnknown("this master is stopping");
         replies.shutdown();

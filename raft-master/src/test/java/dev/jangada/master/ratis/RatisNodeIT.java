@@ -273,9 +273,8 @@ class RatisNodeIT {
                 int workers = node.read(state -> state.workers().size());
                 assertThat(workers).isEqualTo(round);
                 begin = System.nanoTime();
-                CompletableFuture<Void> stopped = node.closeInBackground();
+                node.close();
                 LOG.info("group of one, stop {}: {} ms", round, (System.nanoTime() - begin) / 1_000_000);
-                stopped.get(Timeouts.SHORT.toSeconds(), TimeUnit.SECONDS);
             }
         }
     }
