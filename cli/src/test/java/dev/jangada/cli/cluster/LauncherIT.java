@@ -139,6 +139,18 @@ class LauncherIT {
     }
 
     @Test
+    void onlyEmbeddedRunsWaitForTheCompilerAndOnlyServersMoveTheArchive() throws Exception {
+        String waits = "BackgroundCompilation,dev.jangada.engine.*::*,false";
+        String fixedAddress = "-XX:ArchiveRelocationMode=0";
+        assertThat(start("", "run", "wordcount", "in")).contains(waits, fixedAddress);
+        assertThat(start("m1:7101", "run", "wordcount", "in"))
+                .contains(fixedAddress)
+                .doesNotContain(waits);
+        assertThat(start("m1:7101", "worker")).doesNotContain(waits, fixedAddress);
+        assertThat(start("", "master", "--id", "m1")).doesNotContain(waits, fixedAddress);
+    }
+
+    @Test
     @Timeout(60)
     void aServerDoesNotWaitForTheArchive() throws Exception {
         Path busy = Files.createFile(home.resolve("jdk/bin/busy"));
