@@ -81,10 +81,14 @@ abstract class ObjectAccumulator extends Accumulator {
     static final class Extreme extends ObjectAccumulator {
         private final int direction;
 
+        /** Defines the order. The first value needs none. */
+        private final Type<Object> keyType;
+
         /** Creates an accumulator. {@code direction} is 1 for the largest value, -1 for the smallest, and 0 for the first. */
         Extreme(Type<Object> type, int direction) {
             super(2, type);
             this.direction = direction;
+            this.keyType = direction == 0 ? type : type.asKey();
         }
 
         /** The state refers to the encoding as a key, which defines the order, and to the value's own encoding. */
@@ -94,11 +98,11 @@ abstract class ObjectAccumulator extends Accumulator {
                 return;
             }
             scratch.clear();
-            type.asKey().encode(value, scratch);
+            keyType.encode(value, scratch);
             int order = order(scratch.bytes(), scratch.length(), states[at]);
-            if (order > 0 || (order == 0 && type.asKey() != type)) {
+            if (order > 0 || (order == 0 && keyType != type)) {
                 byte[] key = Arrays.copyOf(scratch.bytes(), scratch.length());
-                offer(states, at, key, type.asKey() == type ? key : encode(type, value));
+                offer(states, at, key, keyType == type ? key : encode(type, value));
             }
         }
 
@@ -125,7 +129,7 @@ abstract class ObjectAccumulator extends Accumulator {
 
         @Override
         void write(long[] states, int at, ByteSink out) {
-            int encodings = states[at] == 0 ? 0 : type.asKey() == type ? 1 : 2;
+            int encodings = states[at] == 0 ? 0 : keyType == type ? 1 : 2;
             PartialResult.writeNumber(encodings, out);
             for (int i = 0; i < encodings; i++) {
                 PartialResult.writeBytes((byte[]) get(states[at + i]), out);
