@@ -6,6 +6,7 @@ import dev.jangada.api.internal.codec.ColumnReader;
 import dev.jangada.api.internal.codec.ColumnWriter;
 import dev.jangada.api.internal.codec.FieldCodec;
 import dev.jangada.api.internal.codec.FieldReader;
+import dev.jangada.api.internal.codec.HashedBytes;
 import dev.jangada.api.internal.codec.ListCodec;
 import dev.jangada.api.internal.codec.OptionalCodec;
 import dev.jangada.api.internal.codec.RecordCodec;

@@ -7,7 +7,7 @@ import dev.jangada.api.error.JobDefinitionException;
 import dev.jangada.api.format.ReadFormat;
 import dev.jangada.api.format.WriteFormat;
 import dev.jangada.api.internal.DynamicType;
-import dev.jangada.api.internal.HashedBytes;
+import dev.jangada.api.internal.codec.HashedBytes;
 import dev.jangada.api.text.ByteSink;
 import dev.jangada.api.text.Utf8;
 import dev.jangada.api.type.JsonValue;

@@ -1,6 +1,5 @@
 package dev.jangada.api.internal.codec;
 
-import dev.jangada.api.internal.HashedBytes;
 import dev.jangada.api.text.ByteSink;
 import dev.jangada.api.text.Utf8;
 import java.util.AbstractMap;

@@ -2,7 +2,7 @@ package dev.jangada.planner.transform;
 
 import dev.jangada.api.function.Operator;
 import dev.jangada.api.internal.Encoding;
-import dev.jangada.api.internal.HashedBytes;
+import dev.jangada.api.internal.codec.HashedBytes;
 import dev.jangada.api.text.Utf8;
 import dev.jangada.api.type.Type;
 import java.util.HashSet;

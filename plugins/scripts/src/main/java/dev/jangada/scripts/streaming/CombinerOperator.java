@@ -6,6 +6,7 @@ import dev.jangada.api.Command;
 import dev.jangada.api.function.Collector;
 import dev.jangada.api.function.Operator;
 import dev.jangada.api.function.TaskContext;
+import dev.jangada.api.internal.codec.HashedBytes;
 import dev.jangada.api.text.ByteSink;
 import dev.jangada.api.text.Utf8;
 import dev.jangada.pipe.CommandException;
@@ -45,7 +46,7 @@ final class CombinerOperator implements Operator<Utf8, Utf8> {
 
     private final Command command;
     private final KeyFields fields;
-    private final Map<Utf8, ByteSink> linesByKey = new HashMap<>();
+    private final Map<HashedBytes, ByteSink> linesByKey = new HashMap<>();
     private long bufferedBytes;
     private boolean needsCheck;
 
@@ -68,10 +69,10 @@ final class CombinerOperator implements Operator<Utf8, Utf8> {
     public void accept(Utf8 line) throws InterruptedException {
         int keyLength = fields.keyLength(line);
         Utf8 key = fields.shuffledKey(line, keyLength);
-        ByteSink lines = linesByKey.get(key);
+        ByteSink lines = linesByKey.get(new HashedBytes(key));
         if (lines == null) {
             lines = new ByteSink(line.length() + 2);
-            linesByKey.put(key.copy(), lines);
+            linesByKey.put(new HashedBytes(key.copy()), lines);
             bufferedBytes += KEY_OVERHEAD_BYTES + key.length();
         }
         fields.join(key, fields.isCustom() ? line : line.slice(keyLength), true, lines);

@@ -3,8 +3,10 @@ package dev.jangada.tables.json;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.jangada.api.format.BadRecordException;
+import dev.jangada.api.text.Utf8;
 import dev.jangada.api.type.JsonValue;
 import dev.jangada.api.type.Schema;
 import dev.jangada.api.type.Type;
@@ -187,6 +189,15 @@ class JsonRowReaderTest {
                         Collections.nCopies(
                                 6, read("{\"id\":1}", List.of()).rows().get(0)),
                         6));
+    }
+
+    @Test
+    void parserConvertsSingleObjects() throws IOException {
+        JsonRowParser parser = new JsonRowParser((Shape.Struct) Shape.of(Schema.of(Type.record(Point.class))));
+
+        assertThatThrownBy(() -> parser.parse(Utf8.of(" "))).hasMessage("the row is empty");
+        assertThatThrownBy(() -> parser.parse(Utf8.of("{\"y\":true}"))).hasMessageContaining("'x' is null or missing");
+        assertThat((Object[]) parser.parse(Utf8.of("{\"x\":1}"))).containsExactly(1, Optional.empty());
     }
 
     /** Returns a line with one character for each byte. */
