@@ -26,9 +26,7 @@ final class BufferPool {
         SortBuffer cached = sortBuffer == null ? null : sortBuffer.get();
         sortBuffer = null;
         AggregationTable other = table == null ? null : table.get();
-        if (other != null && other.retainedBytes() > budget / 4) {
-            table = null;
-        }
+        table = other != null && other.retainedBytes() > budget / 4 ? null : table;
         SortBuffer taken = cached == null ? new SortBuffer() : cached;
         taken.reset(partitions, budget);
         return taken;
@@ -43,9 +41,7 @@ final class BufferPool {
         AggregationTable cached = table == null ? null : table.get();
         table = null;
         SortBuffer other = sortBuffer == null ? null : sortBuffer.get();
-        if (other != null && other.retainedBytes() > budget / 4) {
-            sortBuffer = null;
-        }
+        sortBuffer = other != null && other.retainedBytes() > budget / 4 ? null : sortBuffer;
         AggregationTable taken = cached == null ? new AggregationTable() : cached;
         taken.reset(states, partitions, budget);
         return taken;

@@ -21,6 +21,7 @@ import java.io.Closeable;
 import java.io.EOFException;
 import java.io.IOException;
 import java.io.InputStream;
+import java.lang.ref.SoftReference;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -43,7 +44,11 @@ import org.jspecify.annotations.Nullable;
 public final class ShuffledSegments implements Closeable {
 
     /** A large heap has room for segments that do not fit into an array. */
-    static final int MAX_ARRAY_BYTES = 1 << 30;
+    private static final int MAX_ARRAY_BYTES = 1 << 30;
+
+    /** The memory for segments, between the attempts of a thread. New arrays would all reach the old generation. */
+    private static final ThreadLocal<SoftReference<ByteBuffer>> IDLE =
+            ThreadLocal.withInitial(() -> new SoftReference<>(ByteBuffer.allocate(0)));
 
     private final ReduceTask task;
     private final Resources resources;
@@ -58,7 +63,7 @@ public final class ShuffledSegments implements Closeable {
 
     private final List<SegmentReader> open = new ArrayList<>();
     private @Nullable FetchFile fetched;
-    private @Nullable FetchBuffer buffer;
+    private ByteBuffer buffer = Objects.requireNonNullElse(IDLE.get().get(), ByteBuffer.allocate(0));
     private long memory;
     private long bytes;
 
@@ -141,6 +146,7 @@ public final class ShuffledSegments implements Closeable {
     /** Creates an empty set of segments that are sorted by a comparator. */
     public ShuffledSegments(
             ReduceTask task, Resources resources, Combiner combiner, CounterTally tally, KeyComparator comparator) {
+        IDLE.remove();
         this.task = task;
         this.resources = resources;
         this.comparator = comparator;
@@ -200,19 +206,23 @@ public final class ShuffledSegments implements Closeable {
     }
 
     private InMemory readIntoMemory(Segment.Streamed segment, InputStream stream) throws SegmentUnavailableException {
-        buffer = buffer == null ? FetchBuffer.take() : buffer;
-        ByteBuffer content = buffer.allocate(Math.toIntExact(segment.length()));
+        int length = Math.toIntExact(segment.length());
+        if (length > buffer.remaining()) {
+            long room = Math.min(MAX_ARRAY_BYTES, resources.memoryBytes() / 2 - memory);
+            buffer = ByteBuffer.allocate((int) Math.max(length, Math.min(room, 2L * buffer.capacity())));
+        }
+        int offset = buffer.position();
         int read;
         try {
-            read = stream.readNBytes(content.array(), content.arrayOffset(), content.capacity());
+            read = stream.readNBytes(buffer.array(), offset, length);
         } catch (IOException e) {
             throw new SegmentUnavailableException(segment.mapIndex(), e);
         }
-        if (read < content.capacity()) {
+        if (read < length) {
             throw endedEarly(segment, read);
         }
         memory += read;
-        return new InMemory(segment.mapIndex(), content.array(), content.arrayOffset(), read);
+        return new InMemory(segment.mapIndex(), buffer.position(offset + length).array(), offset, length);
     }
 
     private FetchedSegment copyToFile(Segment.Streamed segment, InputStream stream) throws IOException, TaskException {
@@ -377,10 +387,8 @@ public final class ShuffledSegments implements Closeable {
     @Override
     public void close() throws IOException {
         closeReaders();
-        if (buffer != null) {
-            buffer.release();
-            buffer = null;
-        }
+        IDLE.set(new SoftReference<>(buffer.clear()));
+        buffer = ByteBuffer.allocate(0);
         if (fetched != null) {
             fetched.close();
         }

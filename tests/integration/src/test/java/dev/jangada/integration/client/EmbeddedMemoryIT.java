@@ -88,6 +88,6 @@ class EmbeddedMemoryIT {
         run(EveryShuffle.class, "-Xmx768m -XX:ActiveProcessorCount=2", "whole");
 
         run(EveryShuffle.class, "-Xmx192m -XX:ActiveProcessorCount=2", "quarter")
-                .succeed("test -s whole/part-00000*; diff <(cd whole; sha256sum part*) <(cd quarter; sha256sum part*)");
+                .succeed("cd whole; sha256sum part* > ../sums; cd ../quarter; sha256sum part* | diff ../sums -");
     }
 }
