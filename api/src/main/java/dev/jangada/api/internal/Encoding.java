@@ -4,14 +4,19 @@ import dev.jangada.api.error.JobDefinitionException;
 import dev.jangada.api.internal.text.PrintableText;
 import dev.jangada.api.text.ByteSink;
 import dev.jangada.api.text.Utf8;
+import dev.jangada.api.type.Schema;
 import dev.jangada.api.type.Type;
 import java.util.Arrays;
+import java.util.Set;
 import java.util.function.Function;
 
 /** Encodes, decodes and quotes single values, such as the keys and values of a named data set. */
 public final class Encoding {
     /** The character that the JDK substitutes for invalid UTF-8. */
     private static final char REPLACEMENT = '\ufffd';
+
+    /** The encoding of -0.0, which a key also changes. */
+    private static final long NEGATIVE_ZERO = Long.MAX_VALUE;
 
     private Encoding() {}
 
@@ -22,12 +27,42 @@ public final class Encoding {
         return Utf8.wrap(bytes.bytes(), 0, bytes.length());
     }
 
-    /** Refuses a value whose encoding as a key drops zeros. The two encodings differ only in the scales of decimals. */
+    /** Returns whether the values of a schema are encoded differently as keys. */
+    public static boolean hasKeyEncoding(Schema schema) {
+        return contains(schema, Set.of(Schema.Primitive.DECIMAL, Schema.Primitive.DOUBLE, Schema.Primitive.FLOAT));
+    }
+
+    /** Returns whether a type is known to have no decimals. As keys, its values then lose nothing but the sign of a zero. */
+    public static boolean lacksDecimals(Type<?> type) {
+        try {
+            return !contains(Schema.of(type), Set.of(Schema.Primitive.DECIMAL));
+        } catch (JobDefinitionException hasNoSchema) {
+            return false;
+        }
+    }
+
+    private static boolean contains(Schema schema, Set<Schema> wanted) {
+        if (schema instanceof Schema.Struct struct) {
+            return struct.fields().stream().anyMatch(field -> contains(field.schema(), wanted));
+        } else if (schema instanceof Schema.ListOf list) {
+            return contains(list.element(), wanted);
+        } else if (schema instanceof Schema.MapOf map) {
+            return contains(map.key(), wanted) || contains(map.value(), wanted);
+        }
+        return schema instanceof Schema.OptionalOf optional
+                ? contains(optional.element(), wanted)
+                : wanted.contains(schema);
+    }
+
+    /** Refuses a value whose encoding as a key drops the trailing zeros of a decimal. */
     public static <T> void requireKeyForm(Type<T> type, T value, String reason) {
         Utf8 exact = encode(type, value);
         Utf8 key = encode(type.asKey(), value);
         for (int i = 0; i < Math.min(exact.length(), key.length()); i++) {
-            if (Byte.compareUnsigned(exact.byteAt(i), key.byteAt(i)) > 0) {
+            if (KeyBytes.word(exact.bytes(), i, exact.length() - i) == NEGATIVE_ZERO
+                    && key.byteAt(i) != exact.byteAt(i)) {
+                i += Long.BYTES - 1;
+            } else if (Byte.compareUnsigned(exact.byteAt(i), key.byteAt(i)) > 0) {
                 throw new JobDefinitionException(PrintableText.quoted(
                                 value instanceof Object[] fields ? Arrays.deepToString(fields) : value.toString())
                         + " would lose its trailing zeros, because " + reason + ", or call stripTrailingZeros()");

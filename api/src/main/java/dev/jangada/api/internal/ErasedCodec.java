@@ -55,6 +55,9 @@ final class ErasedCodec implements FieldCodec {
 
     private final String origin;
 
+    /** Whether the job sorts the values. It is set while the job is defined. */
+    volatile boolean isSorted;
+
     /** The codecs by their first byte. Those of primitives are created on first use, and are immutable. */
     private final @Nullable FieldCodec[] codecs = new FieldCodec[FIRST_PRIMITIVE + PRIMITIVES.length];
 
@@ -135,6 +138,9 @@ final class ErasedCodec implements FieldCodec {
         if (isKey) {
             RecordComparisons.check(type, false);
         }
+        if (isSorted) {
+            RecordComparisons.check(type, true);
+        }
         byName.put(new HashedBytes(Utf8.of(type.getName())), codec);
         tag.writeUtf8(type.getName() + ";");
         return new Tagged(Utf8.wrap(tag.bytes(), 0, tag.length()), codec, checked(type));
@@ -143,7 +149,7 @@ final class ErasedCodec implements FieldCodec {
     @SuppressWarnings("unchecked") // It only encodes values of that class.
     private @Nullable Type<Object> checked(Class<?> values) {
         Type<?> type = isShown && values.getTypeParameters().length == 0 ? Type.of(values) : Type.LONG;
-        return type.asKey() == type ? null : (Type<Object>) type;
+        return type.asKey() == type || Encoding.lacksDecimals(type) ? null : (Type<Object>) type;
     }
 
     /** A sorted collection is not accepted, because its decoded copy would lack the comparator. */

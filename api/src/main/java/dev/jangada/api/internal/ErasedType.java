@@ -49,6 +49,12 @@ public final class ErasedType implements Type<Object> {
                 : new ErasedType(declared, loaders, origin, true, true);
     }
 
+    /** Makes the type refuse a record with an order of its own, when it encodes the first one. */
+    void refuseOtherOrders() {
+        codec.isSorted = true;
+        keyType.codec.isSorted = true;
+    }
+
     /** Returns what is known about the class of the values. */
     public java.lang.reflect.Type declared() {
         return declared;

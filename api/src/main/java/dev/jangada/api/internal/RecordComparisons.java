@@ -21,6 +21,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.UUID;
 import java.util.stream.IntStream;
@@ -68,6 +69,8 @@ public final class RecordComparisons {
     public static void check(Type<?> values, boolean isSorted) {
         if (values instanceof RecordType<?> records) {
             check(records.recordClass(), isSorted);
+        } else if ((Object) values instanceof ErasedType erased && isSorted) {
+            erased.refuseOtherOrders();
         }
     }
 
@@ -120,10 +123,14 @@ public final class RecordComparisons {
     /** Returns values of a type. Records have different encodings, and are in their order. */
     private static List<?> examples(java.lang.reflect.Type type) {
         if (type instanceof ParameterizedType generic) {
-            Stream<?> parts = examples(generic.getActualTypeArguments()[0]).stream();
-            return generic.getRawType() == Map.class
-                    ? List.of(Map.of())
-                    : parts.map(part -> generic.getRawType() == List.class ? List.of(part) : Optional.of(part))
+            Class<?> raw = (Class<?>) generic.getRawType();
+            return raw.isRecord()
+                    ? examples(raw)
+                    : examples(generic.getActualTypeArguments()[0]).stream()
+                            .flatMap(part -> Stream.of(
+                                    List.of(part), Set.of(part), Optional.of(part), Map.entry(part, part), Map.of()))
+                            .filter(raw::isInstance)
+                            .distinct()
                             .toList();
         }
         if (!(type instanceof Class<?> declared)) {

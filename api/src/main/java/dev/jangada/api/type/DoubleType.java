@@ -16,13 +16,27 @@ final class DoubleType extends ScalarType<Double> {
      */
     private static final Pattern DECIMAL = Pattern.compile("[+-]?([0-9]++(\\.[0-9]*+)?|\\.[0-9]++)([eE][+-]?[0-9]++)?");
 
+    private final DoubleType keyType;
+
     DoubleType() {
         super("DOUBLE", Double.BYTES);
+        this.keyType = new DoubleType(name());
+    }
+
+    /** Creates the type of keys, in which -0.0 is 0.0. */
+    private DoubleType(String name) {
+        super(name, Double.BYTES);
+        this.keyType = this;
+    }
+
+    @Override
+    public DoubleType asKey() {
+        return keyType;
     }
 
     @Override
     public void encode(Double value, ByteSink out) {
-        OrderedNumbers.writeDouble(value, out);
+        OrderedNumbers.writeDouble(keyType == this ? value + 0.0 : value, out);
     }
 
     @Override

@@ -8,13 +8,27 @@ import dev.jangada.api.text.Utf8;
 /** The type of {@code Float}. It has the same encoding as {@link Type#DOUBLE}. */
 final class FloatType extends ScalarType<Float> {
 
+    private final FloatType keyType;
+
     FloatType() {
         super("FLOAT", Double.BYTES);
+        this.keyType = new FloatType(name());
+    }
+
+    /** Creates the type of keys, in which -0.0 is 0.0. */
+    private FloatType(String name) {
+        super(name, Double.BYTES);
+        this.keyType = this;
+    }
+
+    @Override
+    public FloatType asKey() {
+        return keyType;
     }
 
     @Override
     public void encode(Float value, ByteSink out) {
-        OrderedNumbers.writeDouble(value, out);
+        OrderedNumbers.writeDouble(keyType == this ? value + 0.0 : value, out);
     }
 
     @Override

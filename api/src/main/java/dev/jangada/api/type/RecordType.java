@@ -2,6 +2,7 @@ package dev.jangada.api.type;
 
 import dev.jangada.api.annotation.Experimental;
 import dev.jangada.api.error.JobDefinitionException;
+import dev.jangada.api.internal.Encoding;
 import dev.jangada.api.internal.codec.ColumnLayout;
 import dev.jangada.api.internal.codec.ColumnWriter;
 import dev.jangada.api.internal.codec.FieldCodec;
@@ -71,7 +72,7 @@ public final class RecordType<R extends Record> implements Type<R> {
         this.codec = TypeDerivation.recordCodec(record, isKey);
         this.columns = ColumnLayout.of(codec);
         this.name = codec.declaration();
-        this.keyType = isKey || !TypeDerivation.hasDecimals(TypeDerivation.schemaOf(record))
+        this.keyType = isKey || !Encoding.hasKeyEncoding(TypeDerivation.schemaOf(record))
                 ? this
                 : new RecordType<>(record, true);
     }

@@ -44,7 +44,7 @@ public interface Type<T> {
 
     /**
      * Floating-point numbers, encoded as 8 bytes and rendered by {@link Double#toString(double)}. They are ordered as
-     * by {@link Double#compare}, so NaN is a single key and the largest. The exception is -0.0, which is encoded as
+     * by {@link Double#compare}, so NaN is a single key and the largest. As a {@linkplain #asKey key}, -0.0 is
      * 0.0.
      */
     Type<Double> DOUBLE = new DoubleType();
@@ -89,7 +89,7 @@ public interface Type<T> {
     /**
      * Returns the type that encodes these values when they are keys. It differs from this type only if values that are
      * equal as keys have different encodings. That is the case for decimals: as values, 1.0 and 1.00 keep their scales, and
-     * as keys, both become 1. The two types have the same name, and each decodes the encodings of the other.
+     * as keys, both become 1. Likewise, -0.0 becomes 0.0. The two types have the same name, and each decodes the encodings of the other.
      *
      * @return the type of keys, which is the same instance for each call; by default, this type
      */

@@ -92,20 +92,6 @@ final class TypeDerivation {
         return raw == List.class ? new Schema.ListOf(first) : new Schema.OptionalOf(first);
     }
 
-    /** Returns whether values of a schema contain decimals, which are encoded differently as keys. */
-    static boolean hasDecimals(Schema schema) {
-        if (schema instanceof Schema.Struct struct) {
-            return struct.fields().stream().anyMatch(field -> hasDecimals(field.schema()));
-        } else if (schema instanceof Schema.ListOf list) {
-            return hasDecimals(list.element());
-        } else if (schema instanceof Schema.MapOf map) {
-            return hasDecimals(map.key()) || hasDecimals(map.value());
-        } else if (schema instanceof Schema.OptionalOf optional) {
-            return hasDecimals(optional.element());
-        }
-        return schema == Schema.Primitive.DECIMAL;
-    }
-
     /**
      * Returns a codec that needs no user classes: it represents records as arrays, and enum constants as their names.
      */

@@ -188,8 +188,8 @@ class TypeTest {
     /** Both zeros are the same key, which matches the == operator. */
     @Test
     void bothZerosAreEncodedAlikeAndSoAreAllNaNs() {
-        assertThat(encode(Type.DOUBLE, -0.0)).isEqualTo(encode(Type.DOUBLE, 0.0));
-        assertThat(render(Type.DOUBLE, -0.0)).isEqualTo("0.0");
+        assertThat(encode(Type.DOUBLE.asKey(), -0.0)).isEqualTo(encode(Type.DOUBLE, 0.0));
+        assertThat(render(Type.DOUBLE, -0.0)).isEqualTo("-0.0");
         assertThat(encode(Type.DOUBLE, Double.longBitsToDouble(0xfff8000000000001L)))
                 .isEqualTo(encode(Type.DOUBLE, Double.NaN));
     }

@@ -1,5 +1,6 @@
 package dev.jangada.engine;
 
+import dev.jangada.api.DataSet;
 import dev.jangada.api.type.JsonValue;
 import dev.jangada.api.type.Type;
 import java.math.BigDecimal;
@@ -8,6 +9,7 @@ import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -226,6 +228,55 @@ class RecordKeysTest {
                         .top(1)
                         .writeText(),
                 message);
+    }
+
+    private static <T> DataSet<T> sortedByItself(DataSet<T> records) {
+        return records.orderBy(by -> by.asc(record -> Optional.of(record)));
+    }
+
+    record Tagged<T>(Set<T> tags, T id) {
+        @Override
+        public boolean equals(Object other) {
+            return other instanceof Tagged<?> tagged && tagged.id.equals(id);
+        }
+
+        @Override
+        public int hashCode() {
+            return id.hashCode();
+        }
+    }
+
+    @Test
+    void erasedAndGenericRecordsAreCheckedToo() {
+        both.assertFails(
+                job -> sortedByItself(job.readText().map(line -> new Score(line, 1)))
+                        .writeText(),
+                "Score has its own compareTo");
+        both.assertFails(
+                job -> job.readText()
+                        .map(line -> new Tagged<>(Set.of(line), line))
+                        .distinct()
+                        .writeText(),
+                "Tagged has its own equals");
+    }
+
+    @Test
+    void negativeZeroKeepsItsSignAsAValueButNotAsAKey() throws Exception {
+        record Point(double x, float y) {}
+        both.assertOutput(
+                job -> job.of(List.of(new Point(-0.0, -0f), new Point(0.0, 0f)))
+                        .keyBy(point -> point)
+                        .first()
+                        .writeText(),
+                "0.0\t0.0\t-0.0\t-0.0");
+        both.assertOutput(
+                job -> job.of(List.of(-0.0, 0.0))
+                        .keyBy(x -> List.of(x))
+                        .count()
+                        .values()
+                        .writeText(),
+                "2");
+        both.assertOutput(job -> job.of(List.of(-0.0, 0.0)).countByValue().writeText(), "0.0\t2");
     }
 
     @Test

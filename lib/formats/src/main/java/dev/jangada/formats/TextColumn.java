@@ -40,7 +40,7 @@ record TextColumn(Type<Object> type, boolean isChecked, int columns, boolean isL
     }
 
     private static boolean mayContainText(Object type) {
-        return type != Type.LONG && type != Type.DOUBLE;
+        return type != Type.LONG && type != Type.DOUBLE && type != Type.DOUBLE.asKey();
     }
 
     void render(byte[] encoded, int offset, int length, ByteSink out) throws FormatException {

@@ -214,7 +214,7 @@ final class PairDataSet<K, V> implements KeyedDataSet<K, V> {
         PairDataSet<K, V> pairs = valueType.trySet(values)
                 ? this
                 : thenPairs(new Transform.MapValues(value -> value), LazyType.of(values));
-        return pairs.withKeys(keys);
+        return pairs.withKeys(LazyType.of(keys).asStoredKey().type());
     }
 
     /** Returns the pairs with another encoding of their keys. The planner then knows that their partitioning is lost. */

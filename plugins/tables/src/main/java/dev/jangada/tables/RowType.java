@@ -57,7 +57,7 @@ enum RowType implements DynamicType<Row> {
             out.write((byte) (value == null ? 0 : 1));
         }
         if (value instanceof Double || value instanceof Float) {
-            out.writeLong(Double.doubleToLongBits(((Number) value).doubleValue())); // Type.DOUBLE loses -0.0.
+            out.writeLong(Double.doubleToLongBits(((Number) value).doubleValue()));
         } else if (value instanceof List<?> elements) {
             writeCount(elements.size(), out);
             elements.forEach(each -> write(((Shape.ListOf) shape.content()).element(), each, scratch, out));

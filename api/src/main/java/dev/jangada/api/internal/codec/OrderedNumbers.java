@@ -26,7 +26,7 @@ public final class OrderedNumbers {
      * flipped.
      */
     public static void writeDouble(double value, ByteSink out) {
-        long bits = Double.doubleToLongBits(value + 0.0); // The addition turns -0.0 into 0.0.
+        long bits = Double.doubleToLongBits(value);
         out.writeLong(bits ^ ((bits >> 63) | Long.MIN_VALUE));
     }
 

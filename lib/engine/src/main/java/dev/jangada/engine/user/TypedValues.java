@@ -28,6 +28,7 @@ public final class TypedValues {
             Type.STRING,
             Type.LONG,
             Type.DOUBLE,
+            Type.DOUBLE.asKey(),
             Type.BYTES,
             Type.of(Integer.class),
             Type.of(Boolean.class),

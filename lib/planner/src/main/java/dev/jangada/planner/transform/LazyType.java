@@ -1,6 +1,7 @@
 package dev.jangada.planner.transform;
 
 import dev.jangada.api.error.JobDefinitionException;
+import dev.jangada.api.internal.Encoding;
 import dev.jangada.api.internal.EngineAccess;
 import dev.jangada.api.internal.ErasedType;
 import dev.jangada.api.internal.RecordComparisons;
@@ -115,7 +116,9 @@ public final class LazyType {
 
     /** Returns the type in which keys are stored and written. A decimal keeps its scale there, or is refused. */
     public LazyType asStoredKey() {
-        return new LazyType(() -> type() instanceof ErasedType erased ? erased.asStoredKey() : type());
+        return new LazyType(() -> type() instanceof ErasedType erased
+                ? erased.asStoredKey()
+                : Encoding.lacksDecimals(type()) ? type().asKey() : type());
     }
 
     /**
