@@ -132,7 +132,7 @@ final class RecordShapes {
         return new Shape.Struct(
                 record.getSimpleName(),
                 List.copyOf(fields),
-                EngineAccess.uncheckedConstructor(type),
+                new Shape.Constructor(record, EngineAccess.uncheckedConstructor(type)),
                 (row, index) -> type.component(record.cast(row), index));
     }
 

@@ -179,9 +179,10 @@ class ParquetReaderIT {
                 .hasMessageContaining("column 'large' is beyond the range of the type int");
     }
 
-    /** The pages take about 20 bytes for each row. A string would take at least 40 more. */
+    /** A box or a string for each row would take at least 16 bytes. */
     @Test
-    void excludedRowsAreNotConverted() throws Exception {
+    void rowsAllocateOnlyTheirRecords() throws Exception {
+        record Sale(long id, double score, String shop, LocalDate day) {}
         record Visit(String shop, String url) {}
         int rows = 1_000_000;
         InputRange file = write(
@@ -190,8 +191,9 @@ class ParquetReaderIT {
                         + " 'u' || i AS url FROM range(" + rows + ") t(i)",
                 "COMPRESSION zstd");
 
+        assertThat(allocated(Parquet.of(Sale.class), file, rows) / rows).isLessThan(40 + 12);
         assertThat(allocated(Parquet.of(Visit.class).where("shop", Where.equalTo("s7")), file, rows) / rows)
-                .isLessThan(40);
+                .isLessThan(12);
     }
 
     private static long allocated(ReadFormat<?> format, InputRange file, long rows) throws IOException {

@@ -37,7 +37,7 @@ public enum BlockCodec {
     public static final int MAX_BYTES = 256 << 20;
 
     /** Sizes up to this are allocated at once. A larger buffer grows only as the data really arrives. */
-    private static final int TRUSTED_BYTES = 8 << 20;
+    public static final int TRUSTED_BYTES = 8 << 20;
 
     private static final int ZSTD_LEVEL = 3; // DuckDB and Spark use it too. Level 1 makes text up to 15% larger.
 

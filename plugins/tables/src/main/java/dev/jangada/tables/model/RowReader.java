@@ -23,6 +23,12 @@ public abstract class RowReader implements Closeable {
 
     private @Nullable String problem;
 
+    /** The record of the current row, if the reader has created it instead of setting the values. It satisfies the filters. */
+    protected @Nullable Object record;
+
+    /** The number of rows that the reader has left out because they fail a filter. */
+    protected long droppedRows;
+
     /**
      * Reads the next row into the fields that the file has columns for.
      *

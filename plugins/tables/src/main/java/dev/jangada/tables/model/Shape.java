@@ -158,6 +158,15 @@ public sealed interface Shape {
         }
     }
 
+    /** The constructor of a {@link Struct} whose fields are the components of a record class. */
+    record Constructor(Class<?> record, Function<Object[], Object> function) implements Function<Object[], Object> {
+
+        @Override
+        public Object apply(Object[] values) {
+            return function.apply(values);
+        }
+    }
+
     /**
      * A component of a record.
      *

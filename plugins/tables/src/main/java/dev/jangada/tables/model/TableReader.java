@@ -54,6 +54,12 @@ public final class TableReader<T> implements ReadFormat.Reader<T> {
     public boolean next() throws IOException {
         while (rows.next(values)) {
             problem = rows.takeProblem();
+            if (rows.record != null && mode != Mode.BAD) {
+                record = rows.record;
+                return true;
+            } else if (rows.record != null) {
+                continue;
+            }
             if (!scan.constants().isEmpty()) {
                 applyDirectoryValues();
             }
@@ -155,7 +161,7 @@ public final class TableReader<T> implements ReadFormat.Reader<T> {
 
     @Override
     public long filteredRecords() {
-        return filtered;
+        return filtered + (mode == Mode.BAD ? 0 : rows.droppedRows);
     }
 
     @Override

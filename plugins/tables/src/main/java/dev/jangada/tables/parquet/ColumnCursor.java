@@ -1,207 +1,289 @@
 package dev.jangada.tables.parquet;
 
 import static dev.jangada.tables.parquet.EncodingChecks.require;
+import static dev.jangada.tables.parquet.PageSource.take;
+import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.jangada.api.text.ByteSink;
+import dev.jangada.api.type.Schema.Primitive;
 import dev.jangada.tables.model.RowReader;
+import dev.jangada.tables.model.Shape;
 import java.io.IOException;
 import java.nio.ByteBuffer;
-import java.nio.ByteOrder;
+import java.nio.IntBuffer;
 import java.time.DateTimeException;
-import java.util.Objects;
+import java.util.Arrays;
 import java.util.function.UnaryOperator;
 import org.apache.parquet.bytes.ByteBufferInputStream;
-import org.apache.parquet.bytes.BytesInput;
 import org.apache.parquet.bytes.BytesUtils;
-import org.apache.parquet.column.ColumnDescriptor;
-import org.apache.parquet.column.Dictionary;
-import org.apache.parquet.column.Encoding;
 import org.apache.parquet.column.ValuesType;
-import org.apache.parquet.column.page.DictionaryPage;
 import org.apache.parquet.column.values.ValuesReader;
-import org.apache.parquet.column.values.rle.RunLengthBitPackingHybridDecoder;
+import org.apache.parquet.format.ColumnMetaData;
 import org.apache.parquet.format.DataPageHeader;
 import org.apache.parquet.format.DataPageHeaderV2;
+import org.apache.parquet.format.Encoding;
 import org.apache.parquet.format.PageHeader;
 import org.apache.parquet.format.Type;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Steps through the entries of one column. An entry has a repetition level, a definition level and, at the highest
- * definition level, a value. Corrupt data causes an {@link IOException} or a {@link RuntimeException}. Owned by one thread.
+ * Decodes the entries of one column in batches, and steps through them. An entry has a repetition level, a definition
+ * level and, at the highest definition level, a value. A batch never extends beyond a page.
+ *
+ * <p>Each value is decoded to a <i>word</i>: the bits of a number, the offset and the length of some bytes, or an index
+ * into the dictionary. It becomes an object only on request. Corrupt data causes an {@link IOException} or a
+ * {@link RuntimeException}. Owned by one thread.
  */
 final class ColumnCursor {
 
     /** Both levels have this value after the last entry of a row group. */
     static final int END = -1;
 
-    private static final Levels ZEROS = () -> 0;
+    private static final String FEW_VALUES = "a page has fewer values than its levels say";
+    private static final Decoder EMPTY = (out, count) -> require(count == 0, FEW_VALUES);
+
+    /** The limit on a batch of strings that share prefixes. Each of them can be as long as their page. */
+    private static final int MAX_EXPANDED_BYTES = 64 << 20;
 
     private final StoredColumn column;
-    private final ColumnDescriptor descriptor;
     private final Type type;
+    private final int maxRepetition;
+    private final int maxDefinition;
     private final String name;
     private final UnaryOperator<Object> conversion;
+    private final boolean isString;
     private final RowReader rows;
+    private final PageSource pages;
 
-    private @Nullable PageSource pages;
     private long entriesInChunk;
     private int entriesInPage;
-    private Levels repetitions = ZEROS;
-    private Levels definitions = ZEROS;
-    private @Nullable ValuesReader values;
-
-    /** The number of further values that the page is known to contain. */
-    private long valuesInPage;
-
-    private @Nullable Dictionary dictionary;
+    private int maxBatch;
+    private Decoder repetitionDecoder = EMPTY;
+    private Decoder definitionDecoder = EMPTY;
+    private Decoder valueDecoder = EMPTY;
     private boolean usesDictionary;
+
+    private long[] dictionary = {};
+    private byte[] dictionaryBytes = {};
 
     /** The converted values of the dictionary, which are created on first use. */
     private @Nullable Object[] converted = {};
 
-    private int repetition = END;
-    private int definition = END;
+    private long[] repetitions = {};
+    private long[] definitions = {};
+    private long[] words = {};
 
-    private interface Levels {
-        int next() throws IOException;
+    /** The array that the words of the batch point into. */
+    private byte[] bytes = {};
+
+    /** Whether each entry of the batch has a value. If so, {@link #definitions} may be out of date. */
+    private boolean isDense;
+
+    private int size;
+    private int at;
+
+    /** Decodes the levels or the values of a page. */
+    interface Decoder {
+
+        /** Stores the next numbers at the start of an array. */
+        void read(long[] out, int count);
+
+        /** Consumes the next numbers and returns true, if it is cheap to see that all of them have a value. */
+        default boolean skipRepeats(long value, int count) {
+            return false;
+        }
     }
 
-    /** Creates a cursor that passes values through {@code conversion}, and reports those that fail to {@code rows}. */
-    ColumnCursor(StoredColumn column, String name, UnaryOperator<Object> conversion, RowReader rows) {
+    /** Creates a cursor that converts values to {@code target}, and reports those that fail to {@code rows}. */
+    ColumnCursor(
+            StoredColumn column,
+            String name,
+            Shape target,
+            UnaryOperator<Object> conversion,
+            RowReader rows,
+            PageSource pages) {
         this.column = column;
-        this.descriptor = column.descriptor();
         this.type = column.element().getType();
+        this.maxRepetition = column.descriptor().getMaxRepetitionLevel();
+        this.maxDefinition = column.descriptor().getMaxDefinitionLevel();
         this.name = name;
         this.conversion = conversion;
+        this.isString = column.isPlain() && type == Type.BYTE_ARRAY && target.equals(Shape.Scalar.of(Primitive.STRING));
         this.rows = rows;
+        this.pages = pages;
     }
 
     StoredColumn column() {
         return column;
     }
 
-    int repetition() {
-        return repetition;
-    }
-
-    int definition() {
-        return definition;
+    /** Returns whether a row can have several entries. Such a cursor loads its own batches. */
+    boolean isRepeated() {
+        return maxRepetition > 0;
     }
 
     /** Moves to the first entry of a column chunk. */
-    void start(PageSource source, long entries) throws IOException {
-        pages = source;
-        entriesInChunk = entries;
-        entriesInPage = 0;
-        dictionary = null;
-        advance();
-    }
-
-    /** Moves to the next entry. Use {@link #takeValue} instead if the current entry has a value. */
-    void advance() throws IOException {
-        while (entriesInPage == 0) {
-            if (entriesInChunk == 0) {
-                repetition = END;
-                definition = END;
-                pages = null;
-                return;
-            }
-            readPage(Objects.requireNonNull(pages));
+    void start(ColumnMetaData chunk, int bufferBytes, int batchSize) throws IOException {
+        pages.start(chunk, bufferBytes);
+        entriesInChunk = chunk.getNum_values();
+        dictionaryBytes = new byte[0];
+        if (words.length < batchSize) {
+            repetitions = new long[batchSize];
+            definitions = new long[batchSize];
+            words = new long[batchSize];
         }
-        entriesInPage--;
-        repetition = repetitions.next();
-        definition = definitions.next();
     }
 
-    /** Returns the converted value of the current entry, and moves on. */
-    Object takeValue() throws IOException {
-        require(valuesInPage-- > 0, "a page has fewer values than its levels say");
-        ValuesReader reader = Objects.requireNonNull(values);
-        Object value = usesDictionary ? fromDictionary(reader.readValueDictionaryId()) : convert(physical(reader));
-        advance();
-        return value;
+    /** Returns the largest possible size of the next batch, which is 0 at the end. It invalidates the current batch. */
+    int available() throws IOException {
+        while (entriesInPage == 0 && entriesInChunk > 0) {
+            readPage();
+        }
+        return Math.min(entriesInPage, maxBatch);
     }
 
-    /** Moves past all entries of some rows, and converts no value. */
-    void skipRows(long count) throws IOException {
-        for (long i = 0; i < count; i++) {
-            require(repetition == 0, FieldAssembler.BAD_LEVELS);
+    /** Decodes the next batch, and moves to its first entry. */
+    void load(int count) {
+        entriesInPage -= count;
+        size = count;
+        at = 0;
+        if (maxRepetition > 0) {
+            repetitionDecoder.read(repetitions, count);
+        }
+        isDense = maxDefinition == 0 || definitionDecoder.skipRepeats(maxDefinition, count);
+        if (isDense) {
+            valueDecoder.read(words, count);
+        } else {
+            loadSparse();
+        }
+    }
+
+    private void loadSparse() {
+        definitionDecoder.read(definitions, size);
+        int values = 0;
+        for (int i = 0; i < size; i++) {
+            values += definitions[i] == maxDefinition ? 1 : 0;
+        }
+        valueDecoder.read(words, values);
+        for (int i = size - 1; values > 0 && i >= values; i--) {
+            words[i] = words[values - 1];
+            values -= definitions[i] == maxDefinition ? 1 : 0;
+        }
+    }
+
+    private boolean hasEntry() throws IOException {
+        if (at == size && available() > 0) {
+            load(available());
+        }
+        return at < size;
+    }
+
+    int repetition() throws IOException {
+        return hasEntry() ? (int) repetitions[at] : END;
+    }
+
+    int definition() throws IOException {
+        return !hasEntry() ? END : isDense ? maxDefinition : (int) definitions[at];
+    }
+
+    /** Moves past the current entry, whose levels the caller has checked. */
+    void advance() {
+        at++;
+    }
+
+    /** Moves past all entries of some rows. */
+    void skipRows(int count) throws IOException {
+        at += isRepeated() ? 0 : count;
+        for (int i = 0; isRepeated() && i < count; i++) {
+            require(repetition() == 0, FieldAssembler.BAD_LEVELS);
             do {
-                if (definition == descriptor.getMaxDefinitionLevel()) {
-                    require(valuesInPage-- > 0, "a page has fewer values than its levels say");
-                    Objects.requireNonNull(values).skip();
-                }
-                advance();
-            } while (repetition > 0);
+                at++;
+            } while (repetition() > 0);
         }
     }
 
-    private Object physical(ValuesReader reader) {
-        return switch (type) {
-            case BOOLEAN -> reader.readBoolean();
-            case INT32 -> reader.readInteger();
-            case INT64 -> reader.readLong();
-            case FLOAT -> reader.readFloat();
-            case DOUBLE -> reader.readDouble();
-            case BYTE_ARRAY, FIXED_LEN_BYTE_ARRAY, INT96 -> reader.readBytes().getBytes();
-        };
+    /** Returns the converted value of the current entry, or reports its problem. Then it moves on. */
+    Object takeValue() {
+        Object value = value(at++);
+        return value == RowReader.INVALID ? convert(word(at - 1), true) : value;
     }
 
-    private Object fromDictionary(int id) {
-        Object known = converted[id];
-        if (known != null) {
-            return known;
+    boolean hasValue(int entry) {
+        return isDense || definitions[entry] == maxDefinition;
+    }
+
+    /** Returns the size of the dictionary that the batch uses, or 0 if it uses none. */
+    int dictionarySize() {
+        return usesDictionary ? dictionary.length : 0;
+    }
+
+    /** Returns the index into the dictionary of an entry of the batch. */
+    int index(int entry) {
+        return (int) words[entry];
+    }
+
+    /** Returns the word for the value of an entry of the batch. */
+    long word(int entry) {
+        return usesDictionary ? dictionary[index(entry)] : words[entry];
+    }
+
+    /** Returns the converted value of an entry of the batch, or {@link RowReader#INVALID}. It reports nothing. */
+    Object value(int entry) {
+        Object value = usesDictionary ? converted[index(entry)] : null;
+        if (value == null) {
+            value = convert(word(entry), false);
+            if (usesDictionary && !(value instanceof byte[])) { // A job may change an array.
+                converted[index(entry)] = value;
+            }
         }
-        Dictionary all = Objects.requireNonNull(dictionary);
-        Object value = convert(
-                switch (type) {
-                    case BOOLEAN -> all.decodeToBoolean(id);
-                    case INT32 -> all.decodeToInt(id);
-                    case INT64 -> all.decodeToLong(id);
-                    case FLOAT -> all.decodeToFloat(id);
-                    case DOUBLE -> all.decodeToDouble(id);
-                    case BYTE_ARRAY, FIXED_LEN_BYTE_ARRAY, INT96 ->
-                        all.decodeToBinary(id).getBytes();
-                });
-        converted[id] =
-                value == RowReader.INVALID || value instanceof byte[] ? null : value; // A job may change an array.
         return value;
     }
 
-    private Object convert(Object physical) {
-        Object value = physical;
+    private Object convert(long word, boolean reports) {
+        byte[] source = usesDictionary ? dictionaryBytes : bytes;
+        int offset = (int) (word >>> Integer.SIZE);
+        if (isString) {
+            String text = new String(source, offset, (int) word, UTF_8);
+            if (text.indexOf('\ufffd') < 0) { // Otherwise the bytes may not be UTF-8, which the conversion checks.
+                return text;
+            }
+        }
+        Object value = switch (type) {
+            case BOOLEAN -> word != 0;
+            case INT32 -> (int) word;
+            case INT64 -> word;
+            case FLOAT -> Float.intBitsToFloat((int) word);
+            case DOUBLE -> Double.longBitsToDouble(word);
+            case BYTE_ARRAY, FIXED_LEN_BYTE_ARRAY, INT96 -> Arrays.copyOfRange(source, offset, offset + (int) word);
+        };
         try {
-            value = column.decoder().apply(physical);
+            value = column.decoder().apply(value);
             return conversion.apply(value);
         } catch (IllegalArgumentException | DateTimeException | ArithmeticException e) {
-            return rows.reject(name, value, e);
+            return reports ? rows.reject(name, value, e) : RowReader.INVALID;
         }
     }
 
-    private void readPage(PageSource source) throws IOException {
-        PageSource.Page page = source.next();
+    private void readPage() throws IOException {
+        PageSource.Page page = pages.next();
         PageHeader header = page.header();
         if (header.isSetDictionary_page_header()) {
             readDictionary(
-                    source.content(page, 0, true),
+                    pages.content(page, true),
                     header.getDictionary_page_header().getNum_values());
         } else if (header.isSetData_page_header()) {
             DataPageHeader data = header.getData_page_header();
             beginPage(data.getNum_values());
-            ByteBuffer in = ByteBuffer.wrap(source.content(page, 0, true)).order(ByteOrder.LITTLE_ENDIAN);
-            repetitions = levels(in, data.getRepetition_level_encoding().name(), ValuesType.REPETITION_LEVEL);
-            definitions = levels(in, data.getDefinition_level_encoding().name(), ValuesType.DEFINITION_LEVEL);
-            readValues(in.slice(), Encoding.valueOf(data.getEncoding().name()));
+            ByteBuffer in = pages.content(page, true);
+            repetitionDecoder = levels(in, data.getRepetition_level_encoding(), maxRepetition);
+            definitionDecoder = levels(in, data.getDefinition_level_encoding(), maxDefinition);
+            valueDecoder = values(take(in, in.remaining()), data.getEncoding());
         } else if (header.isSetData_page_header_v2()) {
             DataPageHeaderV2 data = header.getData_page_header_v2();
             beginPage(data.getNum_values());
-            ByteBuffer in = ByteBuffer.wrap(page.stored());
-            repetitions = runs(take(in, data.getRepetition_levels_byte_length()), descriptor.getMaxRepetitionLevel());
-            definitions = runs(take(in, data.getDefinition_levels_byte_length()), descriptor.getMaxDefinitionLevel());
-            byte[] content = source.content(page, in.position(), data.isIs_compressed());
-            readValues(
-                    ByteBuffer.wrap(content),
-                    Encoding.valueOf(data.getEncoding().name()));
+            repetitionDecoder = runs(take(page.stored(), data.getRepetition_levels_byte_length()), maxRepetition);
+            definitionDecoder = runs(take(page.stored(), data.getDefinition_levels_byte_length()), maxDefinition);
+            valueDecoder = values(pages.content(page, data.isIs_compressed()), data.getEncoding());
         }
     }
 
@@ -209,85 +291,125 @@ final class ColumnCursor {
         require(entries >= 0 && entries <= entriesInChunk, "a page has more values than its column");
         entriesInPage = entries;
         entriesInChunk -= entries;
+        maxBatch = words.length;
     }
 
-    private void readDictionary(byte[] content, int count) throws IOException {
-        require(dictionary == null, "a column has two dictionaries");
-        int width = switch (type) {
-            case BOOLEAN -> 1;
-            case INT32, FLOAT -> Integer.BYTES;
-            case INT64, DOUBLE -> Long.BYTES;
-            case INT96 -> Long.BYTES + Integer.BYTES;
-            case FIXED_LEN_BYTE_ARRAY -> column.element().getType_length();
-            case BYTE_ARRAY -> 0;
-        };
-        EncodingChecks.checkDictionary(content, count, width);
-        dictionary = Encoding.PLAIN.initDictionary(
-                descriptor, new DictionaryPage(BytesInput.from(content), count, Encoding.PLAIN));
+    private void readDictionary(ByteBuffer content, int count) {
+        require(dictionaryBytes.length == 0, "a column has two dictionaries");
+        long width = type == Type.FIXED_LEN_BYTE_ARRAY ? column.element().getType_length() : Integer.BYTES;
+        require(count >= 0 && count * width <= content.remaining(), "a dictionary is too short");
+        dictionaryBytes = new byte[content.remaining() + PageSource.PADDING];
+        content.get(0, dictionaryBytes, 0, content.remaining());
+        dictionary = new long[count];
         converted = new Object[count];
-    }
-
-    private static ByteBuffer take(ByteBuffer in, int length) {
-        require(length >= 0 && length <= in.remaining(), "a page is shorter than its levels");
-        ByteBuffer part = in.slice(in.position(), length);
-        in.position(in.position() + length);
-        return part;
+        plain(take(ByteBuffer.wrap(dictionaryBytes), content.remaining()), "a dictionary is too short")
+                .read(dictionary, count);
     }
 
     /** Opens the levels of a version 1 page, and moves {@code in} past them. */
-    @SuppressWarnings("deprecation") // Old files use the encoding BIT_PACKED.
-    private Levels levels(ByteBuffer in, String encoding, ValuesType which) throws IOException {
-        int max = which == ValuesType.REPETITION_LEVEL
-                ? descriptor.getMaxRepetitionLevel()
-                : descriptor.getMaxDefinitionLevel();
-        if (max == 0) {
-            return ZEROS;
-        } else if (encoding.equals(Encoding.RLE.name())) {
-            return runs(take(in, in.getInt()), max);
+    private Decoder levels(ByteBuffer in, Encoding encoding, int max) {
+        if (max == 0 || encoding == Encoding.RLE) {
+            return max == 0 ? EMPTY : runs(take(in, in.getInt()), max);
         }
-        require(encoding.equals(Encoding.BIT_PACKED.name()), "a page has an invalid encoding of levels");
-        long bits = (long) entriesInPage * BytesUtils.getWidthFromMaxInt(max);
-        ValuesReader reader = Encoding.BIT_PACKED.getValuesReader(descriptor, which);
-        reader.initFromPage(entriesInPage, ByteBufferInputStream.wrap(take(in, (int)
-                ((bits + Byte.SIZE - 1) / Byte.SIZE))));
-        return reader::readInteger;
-    }
-
-    private Levels runs(ByteBuffer data, int max) {
-        if (max == 0) {
-            return ZEROS;
-        }
+        require(encoding == Encoding.BIT_PACKED, "a page has an invalid encoding of levels");
+        // This old encoding starts with the highest bit of each byte and of each level.
         int width = BytesUtils.getWidthFromMaxInt(max);
-        require(EncodingChecks.runValues(data, width, entriesInPage) >= entriesInPage, "a page has too few levels");
-        return new RunLengthBitPackingHybridDecoder(width, ByteBufferInputStream.wrap(data))::readInt;
+        ByteBuffer packed = take(in, (int) (((long) entriesInPage * width + Byte.SIZE - 1) / Byte.SIZE));
+        for (int i = 0; i < packed.limit(); i++) {
+            packed.put(i, (byte) (Integer.reverse(packed.get(i)) >>> (Integer.SIZE - Byte.SIZE)));
+        }
+        Decoder reversed = runs(packed, max).startPacked(Integer.MAX_VALUE);
+        return (out, count) -> {
+            reversed.read(out, count);
+            Arrays.setAll(out, i -> Long.reverse(out[i]) >>> (Long.SIZE - width));
+        };
     }
 
-    @SuppressWarnings("deprecation") // Old files use the encodings PLAIN_DICTIONARY and BIT_PACKED.
-    private void readValues(ByteBuffer data, Encoding encoding) throws IOException {
-        usesDictionary = encoding.usesDictionary();
+    private static RunDecoder runs(ByteBuffer data, int max) {
+        return new RunDecoder(data, BytesUtils.getWidthFromMaxInt(max), "a page has too few levels");
+    }
+
+    @SuppressWarnings("ByteBufferBackingArray") // The words include the offset of the buffer.
+    private Decoder values(ByteBuffer data, Encoding encoding) throws IOException {
+        usesDictionary = encoding == Encoding.PLAIN_DICTIONARY || encoding == Encoding.RLE_DICTIONARY;
+        bytes = data.array();
         if (!data.hasRemaining()) {
-            valuesInPage = 0;
-            return;
+            return EMPTY;
+        } else if (usesDictionary) {
+            require(dictionaryBytes.length > 0, "a page refers to a missing dictionary");
+            return new RunDecoder(data, data.get(), FEW_VALUES);
+        } else if (encoding == Encoding.RLE && type == Type.BOOLEAN) {
+            return new RunDecoder(take(data, data.getInt()), 1, FEW_VALUES);
         }
-        valuesInPage = switch (encoding) {
-            case PLAIN_DICTIONARY, RLE_DICTIONARY ->
-                EncodingChecks.runValues(data.slice(1, data.remaining() - 1), data.get(0), entriesInPage);
-            case RLE -> {
-                ByteBuffer runs = data.slice().order(ByteOrder.LITTLE_ENDIAN);
-                yield EncodingChecks.runValues(take(runs, runs.getInt()), 1, entriesInPage);
+        return encoding == Encoding.PLAIN ? plain(data, FEW_VALUES) : rare(data, encoding);
+    }
+
+    private Decoder plain(ByteBuffer in, String tooShort) {
+        return switch (type) {
+            case BOOLEAN -> new RunDecoder(in, 1, tooShort).startPacked(Long.MAX_VALUE);
+            case INT32, FLOAT -> {
+                IntBuffer numbers = in.asIntBuffer();
+                yield (out, count) -> {
+                    require(count <= numbers.remaining(), tooShort);
+                    for (int i = 0; i < count; i++) {
+                        out[i] = numbers.get();
+                    }
+                };
             }
-            case DELTA_BINARY_PACKED, DELTA_LENGTH_BYTE_ARRAY -> EncodingChecks.deltaValues(data, entriesInPage);
-            case DELTA_BYTE_ARRAY -> {
-                EncodingChecks.checkDeltaStrings(data, entriesInPage);
-                yield entriesInPage;
-            }
-            case PLAIN, BYTE_STREAM_SPLIT -> (long) data.remaining() * (type == Type.BOOLEAN ? Byte.SIZE : 1);
-            case BIT_PACKED -> 0;
+            case INT64, DOUBLE ->
+                (out, count) -> {
+                    require(count <= in.remaining() / Long.BYTES, tooShort);
+                    take(in, count * Long.BYTES).asLongBuffer().get(out, 0, count);
+                };
+            case BYTE_ARRAY, FIXED_LEN_BYTE_ARRAY, INT96 -> (out, count) -> findBytes(in, out, count, tooShort);
         };
-        require(!usesDictionary || dictionary != null, "a page refers to a missing dictionary");
-        values = usesDictionary
-                ? encoding.getDictionaryBasedValuesReader(descriptor, ValuesType.VALUES, dictionary)
-                : encoding.getValuesReader(descriptor, ValuesType.VALUES);
-        values.initFromPage(entriesInPage, ByteBufferInputStream.wrap(data));
+    }
+
+    private void findBytes(ByteBuffer in, long[] out, int count, String tooShort) {
+        int fixed = type == Type.INT96
+                ? Long.BYTES + Integer.BYTES
+                : column.element().getType_length();
+        int prefix = type == Type.BYTE_ARRAY ? Integer.BYTES : 0;
+        int next = in.position();
+        for (int i = 0; i < count; i++) {
+            require(prefix <= in.limit() - next, tooShort);
+            int length = prefix > 0 ? in.getInt(next) : fixed;
+            next += prefix;
+            require(length >= 0 && length <= in.limit() - next, tooShort);
+            out[i] = (long) (in.arrayOffset() + next) << Integer.SIZE | length;
+            next += length;
+        }
+        in.position(next);
+    }
+
+    /** Decodes the delta encodings and {@code BYTE_STREAM_SPLIT} with the library. */
+    private Decoder rare(ByteBuffer data, Encoding encoding) throws IOException {
+        int[] left = {EncodingChecks.values(data, encoding, entriesInPage)};
+        if (encoding == Encoding.DELTA_BYTE_ARRAY) {
+            maxBatch = Math.min(maxBatch, 1 + MAX_EXPANDED_BYTES / data.remaining());
+        }
+        ValuesReader reader = org.apache.parquet.column.Encoding.valueOf(encoding.name())
+                .getValuesReader(column.descriptor(), ValuesType.VALUES);
+        reader.initFromPage(entriesInPage, ByteBufferInputStream.wrap(data));
+        ByteSink expanded = new ByteSink(Long.SIZE);
+        return (out, count) -> {
+            left[0] -= count;
+            require(left[0] >= 0, FEW_VALUES);
+            expanded.clear();
+            for (int i = 0; i < count; i++) {
+                out[i] = switch (type) {
+                    case BOOLEAN, INT32 -> reader.readInteger();
+                    case INT64 -> reader.readLong();
+                    case FLOAT -> Float.floatToRawIntBits(reader.readFloat());
+                    case DOUBLE -> Double.doubleToRawLongBits(reader.readDouble());
+                    case BYTE_ARRAY, FIXED_LEN_BYTE_ARRAY, INT96 -> {
+                        byte[] value = reader.readBytes().getBytesUnsafe();
+                        expanded.write(value, 0, value.length);
+                        yield (long) (expanded.length() - value.length) << Integer.SIZE | value.length;
+                    }
+                };
+            }
+            bytes = expanded.bytes();
+        };
     }
 }

@@ -57,7 +57,13 @@ final class FieldAssembler {
         Shape content = shape.content();
         if (stored.kind() == StoredField.Kind.VALUE) {
             StoredColumn column = stored.leaves().get(0);
-            cursors.add(new ColumnCursor(column, name, conversion(scan, column, content, name), rows));
+            cursors.add(new ColumnCursor(
+                    column,
+                    name,
+                    content,
+                    conversion(scan, column, content, name),
+                    rows,
+                    new PageSource(scan.range())));
             this.children = new FieldAssembler[0];
         } else if (stored.kind() == StoredField.Kind.STRUCT && content instanceof Shape.Struct struct) {
             this.children = fieldsOf(scan, rows, stored, struct, name);

@@ -7,7 +7,6 @@ import dev.jangada.tables.model.RowReader;
 import dev.jangada.tables.model.Scan;
 import dev.jangada.tables.model.Shape;
 import java.io.IOException;
-import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.Iterator;
 import java.util.List;
@@ -29,19 +28,16 @@ final class ParquetRowReader extends RowReader {
 
     private static final int MIN_COLUMN_BUFFER_BYTES = 64 << 10;
 
+    /** A batch has at most this many rows, and fewer if there are many columns. It stays in the processor's cache. */
+    private static final int MAX_BATCH_ROWS = 1 << 10;
+
+    private static final int MAX_BATCH_VALUES = 1 << 14;
+
     private final Scan scan;
     private final InputRange file;
     private final Footer footer;
     private final Iterator<RowGroup> groups;
     private final @Nullable FieldAssembler[] fields;
-
-    /** The fields that are read only if a row satisfies the filters. Their elements of {@link #fields} are null. */
-    private final @Nullable FieldAssembler[] lateFields;
-
-    private final List<ColumnCursor> lateCursors = new ArrayList<>();
-
-    /** The number of rows by which the late fields are behind the others. */
-    private long lateRows;
 
     /** In the order of the file, so that reads move forward. */
     private final List<ColumnCursor> cursors;
@@ -49,8 +45,19 @@ final class ParquetRowReader extends RowReader {
     /** The number of rows of the file up to and including the current one. */
     private long row;
 
+    private final RecordBatch batch;
+    private final int capacity;
+
+    /** The numbers of rows of the file before the batch, up to its end, before the cursors, and up to the group's end. */
+    private long batchStart;
+
+    private long batchEnd;
+    private long cursorRow;
+    private long groupEnd;
+
+    private int selectedRows;
+    private int takenRows;
     private long groupRows;
-    private long rowsLeft;
     private long groupBytes;
     private long finishedBytes;
 
@@ -68,52 +75,31 @@ final class ParquetRowReader extends RowReader {
                 .flatMap(field -> field.cursors().stream())
                 .sorted(Comparator.comparingInt(cursor -> cursor.column().index()))
                 .toList();
-        this.lateFields = new FieldAssembler[fields.length];
-        for (int i = 0; i < fields.length; i++) {
-            FieldAssembler field = fields[i];
-            if (field != null && scan.isLate(i)) {
-                lateCursors.addAll(field.cursors());
-                lateFields[i] = field;
-                fields[i] = null;
-            }
-        }
+        this.capacity = Math.min(MAX_BATCH_ROWS, 1 + MAX_BATCH_VALUES / Math.max(1, cursors.size()));
+        this.batch = new RecordBatch(scan, fields, capacity);
     }
 
     @Override
     public boolean next(Object[] values) throws IOException {
         try {
-            while (rowsLeft == 0) {
-                if (!nextGroup()) {
-                    return false;
-                }
+            if (takenRows == selectedRows && !nextBatch()) {
+                return false;
             }
-            FieldAssembler.readFields(fields, 0, values);
+            row = batchStart + batch.moveTo(takenRows++);
+            record = batch.record();
+            if (record == null) {
+                moveCursors();
+                FieldAssembler.readFields(fields, 0, values);
+                cursorRow++;
+            }
+        } catch (FormatException e) {
+            throw e;
         } catch (IOException | RuntimeException | StackOverflowError e) {
-            throw failure(e, row + 1);
+            // If the storage has failed, the framework reports that failure instead of this one.
+            throw ParquetFormat.corrupt(file, ParquetFormat.describe(e) + " (at row " + (row + 1) + ")");
         }
-        rowsLeft--;
-        lateRows++;
         row++;
         return true;
-    }
-
-    @Override
-    public void readLateFields(Object[] values) throws IOException {
-        try {
-            if (!lateCursors.isEmpty()) {
-                skipLateRows(lateRows - 1);
-                FieldAssembler.readFields(lateFields, 0, values);
-            }
-        } catch (IOException | RuntimeException | StackOverflowError e) {
-            throw failure(e, row);
-        }
-    }
-
-    private void skipLateRows(long count) throws IOException {
-        for (int i = 0; i < lateCursors.size(); i++) {
-            lateCursors.get(i).skipRows(count);
-        }
-        lateRows = 0;
     }
 
     @Override
@@ -121,15 +107,42 @@ final class ParquetRowReader extends RowReader {
         return true;
     }
 
-    /** If the storage has failed, the framework reports that failure instead of this one. */
-    private FormatException failure(Throwable thrown, long number) {
-        return thrown instanceof FormatException known
-                ? known
-                : ParquetFormat.corrupt(file, ParquetFormat.describe(thrown) + " (at row " + number + ")");
+    private void moveCursors() throws IOException {
+        for (int i = 0; row > cursorRow && i < cursors.size(); i++) {
+            cursors.get(i).skipRows((int) (row - cursorRow));
+        }
+        cursorRow = row;
+    }
+
+    /** Moves to the next batch that has a selected row. */
+    private boolean nextBatch() throws IOException {
+        do {
+            row = batchEnd;
+            moveCursors();
+            while (row == groupEnd) {
+                if (!nextGroup()) {
+                    return false;
+                }
+            }
+            int size = (int) Math.min(capacity, groupEnd - row);
+            for (ColumnCursor cursor : cursors) {
+                size = cursor.isRepeated() ? size : Math.min(size, cursor.available());
+            }
+            for (ColumnCursor cursor : cursors) {
+                if (!cursor.isRepeated()) {
+                    cursor.load(size);
+                }
+            }
+            batchStart = row;
+            batchEnd = row + size;
+            takenRows = 0;
+            selectedRows = batch.select(size);
+            droppedRows += size - selectedRows;
+        } while (selectedRows == 0);
+        return true;
     }
 
     private boolean nextGroup() throws IOException {
-        skipLateRows(lateRows);
         for (ColumnCursor cursor : cursors) {
             EncodingChecks.require(
                     cursor.repetition() == ColumnCursor.END, "a column has more rows than its row group");
@@ -141,12 +154,15 @@ final class ParquetRowReader extends RowReader {
         }
         RowGroup group = groups.next();
         long start = Footer.start(group.getColumns().get(0).getMeta_data());
+        groupEnd += group.getNum_rows();
         if (group.getNum_rows() == 0 || start < file.start() || start >= file.end() || !mayMatch(group)) {
-            row += group.getNum_rows();
+            row = groupEnd;
+            batchEnd = row;
+            cursorRow = row;
             return true;
         }
         groupRows = group.getNum_rows();
-        rowsLeft = groupRows;
+        batch.startGroup();
         groupBytes = group.getColumns().stream()
                 .mapToLong(chunk -> chunk.getMeta_data().getTotal_compressed_size())
                 .sum();
@@ -194,8 +210,7 @@ final class ParquetRowReader extends RowReader {
             if (i >= runEnd) {
                 runEnd = announceRun(chunks, i, bufferBytes);
             }
-            ChunkStream in = new ChunkStream(file, Footer.start(chunk), chunk.getTotal_compressed_size(), bufferBytes);
-            cursors.get(i).start(new PageSource(in, chunk.getCodec()), chunk.getNum_values());
+            cursors.get(i).start(chunk, bufferBytes, capacity);
         }
         file.willRead(0, 0);
     }
@@ -226,6 +241,7 @@ final class ParquetRowReader extends RowReader {
 
     @Override
     public long bytesRead() {
-        return finishedBytes + (groupBytes == 0 ? 0 : (long) (groupBytes * (1 - (double) rowsLeft / groupRows)));
+        return finishedBytes
+                + (groupBytes == 0 ? 0 : (long) (groupBytes * (1 - (double) (groupEnd - row) / groupRows)));
     }
 }

@@ -107,6 +107,11 @@ record StoredColumn(
         return element.isSetLogicalType() && element.getLogicalType().isSetUNKNOWN();
     }
 
+    /** Returns whether the physical values are the values of the column. */
+    boolean isPlain() {
+        return decoder.equals(UnaryOperator.identity()) && !isAlwaysNull();
+    }
+
     private static Meaning decimal(SchemaElement element, LogicalType logical) {
         int scale = logical.isSetDECIMAL() ? logical.getDECIMAL().getScale() : element.getScale();
         int precision = logical.isSetDECIMAL() ? logical.getDECIMAL().getPrecision() : element.getPrecision();
