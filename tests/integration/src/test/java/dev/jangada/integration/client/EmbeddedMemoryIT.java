@@ -24,7 +24,7 @@ class EmbeddedMemoryIT {
     private Path directory;
 
     /** Holds more than the budget of one slot, and replaces it until 3 GB have reached the old generation. */
-    public static final class LargeData implements JobDefinition {
+    public static final class HeldArrays implements JobDefinition {
         @Override
         public void define(JobBuilder job) {
             job.generate(1)
@@ -73,7 +73,7 @@ class EmbeddedMemoryIT {
 
     @Test
     void heapHoldsLargeDataButNotAllOfItsGarbage() throws IOException {
-        UserShell shell = run(LargeData.class, "-Xmx6g -XX:ActiveProcessorCount=1 -Xlog:gc:file=gc.log", "out");
+        UserShell shell = run(HeldArrays.class, "-Xmx6g -XX:ActiveProcessorCount=1 -Xlog:gc:file=gc.log", "out");
 
         assertThat(shell.lines("out")).containsExactly("450");
         assertThat(HEAP_AFTER_COLLECTION.matcher(shell.read("gc.log")).results())
