@@ -27,31 +27,13 @@ public final class Encoding {
         return Utf8.wrap(bytes.bytes(), 0, bytes.length());
     }
 
-    /** Returns whether the values of a schema are encoded differently as keys. */
-    public static boolean hasKeyEncoding(Schema schema) {
-        return contains(schema, Set.of(Schema.Primitive.DECIMAL, Schema.Primitive.DOUBLE, Schema.Primitive.FLOAT));
-    }
-
     /** Returns whether a type is known to have no decimals. As keys, its values then lose nothing but the sign of a zero. */
     public static boolean lacksDecimals(Type<?> type) {
         try {
-            return !contains(Schema.of(type), Set.of(Schema.Primitive.DECIMAL));
+            return !Schema.of(type).contains(Set.of(Schema.Primitive.DECIMAL));
         } catch (JobDefinitionException hasNoSchema) {
             return false;
         }
-    }
-
-    private static boolean contains(Schema schema, Set<Schema> wanted) {
-        if (schema instanceof Schema.Struct struct) {
-            return struct.fields().stream().anyMatch(field -> contains(field.schema(), wanted));
-        } else if (schema instanceof Schema.ListOf list) {
-            return contains(list.element(), wanted);
-        } else if (schema instanceof Schema.MapOf map) {
-            return contains(map.key(), wanted) || contains(map.value(), wanted);
-        }
-        return schema instanceof Schema.OptionalOf optional
-                ? contains(optional.element(), wanted)
-                : wanted.contains(schema);
     }
 
     /** Refuses a value whose encoding as a key drops the trailing zeros of a decimal. */

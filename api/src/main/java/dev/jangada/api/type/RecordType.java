@@ -2,7 +2,6 @@ package dev.jangada.api.type;
 
 import dev.jangada.api.annotation.Experimental;
 import dev.jangada.api.error.JobDefinitionException;
-import dev.jangada.api.internal.Encoding;
 import dev.jangada.api.internal.codec.ColumnLayout;
 import dev.jangada.api.internal.codec.ColumnWriter;
 import dev.jangada.api.internal.codec.FieldCodec;
@@ -10,6 +9,7 @@ import dev.jangada.api.internal.codec.FieldReader;
 import dev.jangada.api.internal.codec.RecordCodec;
 import dev.jangada.api.text.ByteSink;
 import dev.jangada.api.text.Utf8;
+import java.util.Set;
 
 /**
  * The {@link Type} of a Java record. Get an instance from {@link Type#record}. Use a record as a key to group or
@@ -72,7 +72,10 @@ public final class RecordType<R extends Record> implements Type<R> {
         this.codec = TypeDerivation.recordCodec(record, isKey);
         this.columns = ColumnLayout.of(codec);
         this.name = codec.declaration();
-        this.keyType = isKey || !Encoding.hasKeyEncoding(TypeDerivation.schemaOf(record))
+        this.keyType = isKey
+                        || !TypeDerivation.schemaOf(record)
+                                .contains(Set.of(
+                                        Schema.Primitive.DECIMAL, Schema.Primitive.DOUBLE, Schema.Primitive.FLOAT))
                 ? this
                 : new RecordType<>(record, true);
     }

@@ -10,6 +10,7 @@ import java.time.LocalDateTime;
 import java.time.LocalTime;
 import java.util.List;
 import java.util.Locale;
+import java.util.Set;
 
 /**
  * Describes the structure of a {@link Type} as a tree, without reference to Java classes. A format uses a schema
@@ -55,6 +56,25 @@ public sealed interface Schema {
         }
         throw new JobDefinitionException("the custom type " + type.name()
                 + " has no schema, so other programs could not read it: use a record, text or a number");
+    }
+
+    /**
+     * Tests whether this schema is one of some primitives, or has one at any depth.
+     *
+     * @param wanted the primitives
+     * @return whether one of them occurs
+     */
+    default boolean contains(Set<Primitive> wanted) {
+        if (this instanceof Struct struct) {
+            return struct.fields().stream().anyMatch(field -> field.schema().contains(wanted));
+        } else if (this instanceof ListOf list) {
+            return list.element().contains(wanted);
+        } else if (this instanceof MapOf map) {
+            return map.key().contains(wanted) || map.value().contains(wanted);
+        } else if (this instanceof OptionalOf optional) {
+            return optional.element().contains(wanted);
+        }
+        return this instanceof Primitive primitive && wanted.contains(primitive);
     }
 
     /**

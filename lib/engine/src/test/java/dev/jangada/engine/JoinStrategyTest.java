@@ -175,7 +175,7 @@ class JoinStrategyTest {
     @Test
     void hashJoinDoesNotSortItsProbeSide() throws Exception {
         Run run = run(job -> sales(job)
-                .leftJoin(products(job, 2), Sale::product, Product::id)
+                .leftJoin(products(job, 4), Sale::product, Product::id)
                 .map((sale, product) -> sale.id())
                 .writeText());
         // Each of the three parts has the sales in the order of the input.

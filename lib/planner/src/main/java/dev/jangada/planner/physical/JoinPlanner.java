@@ -95,20 +95,20 @@ public final class JoinPlanner {
         boolean filters = stored <= MAX_FILTER_SOURCE_BYTES
                 && !state.isComplete(join, other)
                 && isWorthFiltering(state, join, other, stored * ratio);
-        long tableBytes = 2 * maxBroadcastBytes;
+
         int partitions = state.sorted(join, side).partitions(); // 0 in a preview.
 
         // A side that a loop keeps must be sorted, because a later iteration may choose to merge it.
         boolean hashes = plan.mayBroadcast(join, side)
                 && state.sorted(join, other).steps().isEmpty()
                 && !plan.isLoopInvariant(join, other)
-                && (partitions == 0 || stored / partitions < tableBytes);
+                && (partitions == 0 || stored / partitions < 2 * maxBroadcastBytes);
         return new JoinChoice(
                 filters ? Strategy.FILTERED_SHUFFLE : Strategy.SHUFFLE,
                 side,
                 stored,
                 obstacle,
-                hashes ? tableBytes : 0);
+                hashes ? maxBroadcastBytes : 0);
     }
 
     /** Returns what prevents broadcasting a side, as far as that is known without reading it. */
