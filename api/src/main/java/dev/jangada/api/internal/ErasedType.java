@@ -5,6 +5,7 @@ import dev.jangada.api.internal.codec.ColumnWriter;
 import dev.jangada.api.internal.codec.FieldReader;
 import dev.jangada.api.text.ByteSink;
 import dev.jangada.api.type.Type;
+import java.lang.reflect.ParameterizedType;
 import java.util.List;
 import java.util.Optional;
 
@@ -62,6 +63,12 @@ public final class ErasedType implements Type<Object> {
 
     /** Returns the refusal of a destination that needs a schema, such as "a table". */
     public JobDefinitionException hasNoSchema(String destination) {
+        java.lang.reflect.Type raw = declared instanceof ParameterizedType generic ? generic.getRawType() : declared;
+        if (raw instanceof Class<?> generic && generic.isRecord()) {
+            return new JobDefinitionException(
+                    destination + " needs the classes of its columns, but " + origin + " creates the generic record "
+                            + generic.getSimpleName() + ": map it to a record without type parameters");
+        }
         return new JobDefinitionException(
                 destination + " needs the class of its records, but " + origin
                         + (declared == Object.class

@@ -258,6 +258,12 @@ class RecordKeysTest {
                         .distinct()
                         .writeText(),
                 "Tagged has its own equals");
+        both.assertFails(
+                job -> job.readText()
+                        .keyBy(line -> line)
+                        .mapValues(line -> new Tagged<>(Set.of(line), line))
+                        .save("tags"),
+                "without type parameters");
     }
 
     @Test

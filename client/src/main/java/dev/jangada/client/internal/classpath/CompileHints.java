@@ -16,6 +16,7 @@ final class CompileHints {
             Stream<.*Iterable => The function of flatMap returns an Iterable: add toList().
             incompatible parameter types in lambda => The function of map takes (key, value) on pairs, and (left, right) after a join.
             DataSet<\\w+> cannot be converted to (long|Long|int)|method (collect\\w*|toList|toArray|toLocalIterator|iterator|stream|isEmpty|(any|all|none)Match|lookup)\\(.*\\n.*DataSet< => define() only describes the job, and cannot see data. Write the result, or broadcast it.
+            class (Dataset|DataFrame|\\w*RDD)\\b => The types are DataSet<T> for records and KeyedDataSet<K, V> for pairs.
             method (avg|mean)@ => The mean is average() on pairs, and all.average(value) in aggregate.
             method (countDistinct|countApproxDistinct|approx_count_distinct)@ => Use map(value).distinct().count(). For each key, use map(row -> new KeyValue<>(key, value)).distinct().keyBy(KeyValue::key).count().
             method (cache|persist|unpersist|checkpoint|parallel|boxed)@ => Remove the call. Data sets are parallel, and one that is used twice is computed once.

@@ -22,6 +22,7 @@ class CompileHintsTest {
             lines.aggregate(R.class, all -> all.avg(line -> 1))   | average
             pairs.mean()                                          | average
             lines.aggregate(R.class, all -> all.countDistinct())  | distinct()
+            Dataset<String> same = lines                          | DataSet<T> for records
             lines.cache()                                         | computed once
             lines.reduce(String::concat)                          | broadcastReduce
             lines.sum()                                           | all.sum(
