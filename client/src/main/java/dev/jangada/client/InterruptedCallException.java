@@ -5,8 +5,6 @@ package dev.jangada.client;
  */
 public final class InterruptedCallException extends JangadaException {
 
-    private static final long serialVersionUID = 1L;
-
     /**
      * Creates the exception.
      *

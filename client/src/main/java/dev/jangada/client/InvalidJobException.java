@@ -5,8 +5,6 @@ import org.jspecify.annotations.Nullable;
 /** Thrown when the client finds that a job cannot run as described. Nothing has been submitted. */
 public final class InvalidJobException extends JangadaException {
 
-    private static final long serialVersionUID = 1L;
-
     /** The part of the job that is invalid. */
     public enum Fault {
         /** The {@link Job} is incomplete or names something that does not exist, such as a missing jar. */

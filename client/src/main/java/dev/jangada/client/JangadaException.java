@@ -8,8 +8,6 @@ import org.jspecify.annotations.Nullable;
  */
 public abstract class JangadaException extends RuntimeException {
 
-    private static final long serialVersionUID = 1L;
-
     /**
      * Creates the exception.
      *

@@ -3,8 +3,6 @@ package dev.jangada.client;
 /** Thrown when a job that the caller is waiting for is cancelled. */
 public final class JobCancelledException extends JangadaException {
 
-    private static final long serialVersionUID = 1L;
-
     private final transient JobStatus status;
 
     /**

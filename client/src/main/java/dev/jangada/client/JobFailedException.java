@@ -19,8 +19,6 @@ import org.jspecify.annotations.Nullable;
  */
 public final class JobFailedException extends JangadaException {
 
-    private static final long serialVersionUID = 1L;
-
     private final transient JobStatus status;
 
     /**
@@ -56,8 +54,6 @@ public final class JobFailedException extends JangadaException {
 
     /** Stands for an exception of a job whose class cannot be used here. It prints as the original would. */
     public static final class ReportedException extends RuntimeException {
-        private static final long serialVersionUID = 1L;
-
         /** The binary name of the original's class. */
         private final String className;
 

@@ -6,8 +6,6 @@ import org.jspecify.annotations.Nullable;
 /** Thrown when no leader serves a call within the client's timeout. */
 public final class NoLeaderException extends JangadaException {
 
-    private static final long serialVersionUID = 1L;
-
     private final boolean isOutcomeUnknown;
     private final @Nullable String token;
 

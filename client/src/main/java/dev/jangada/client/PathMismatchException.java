@@ -7,8 +7,6 @@ import org.jspecify.annotations.Nullable;
  * suggests a fix.
  */
 public final class PathMismatchException extends JangadaException {
-    private static final long serialVersionUID = 1L;
-
     /**
      * Creates the exception.
      *

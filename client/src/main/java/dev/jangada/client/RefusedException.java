@@ -5,8 +5,6 @@ import org.jspecify.annotations.Nullable;
 /** Thrown when the masters refuse a request. */
 public final class RefusedException extends JangadaException {
 
-    private static final long serialVersionUID = 1L;
-
     /** The reason for a refusal. */
     public enum Reason {
         /** There is no such job. */

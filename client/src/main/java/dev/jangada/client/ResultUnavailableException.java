@@ -5,8 +5,6 @@ import org.jspecify.annotations.Nullable;
 /** Thrown when the records of {@link Jangada#collect} cannot be brought to the client, although the job is valid. */
 public final class ResultUnavailableException extends JangadaException {
 
-    private static final long serialVersionUID = 1L;
-
     private final boolean isRetryable;
 
     /**

@@ -5,8 +5,6 @@ import java.time.Duration;
 /** Thrown when a wait times out before the job ends. The job keeps running. */
 public final class WaitTimedOutException extends JangadaException {
 
-    private static final long serialVersionUID = 1L;
-
     /**
      * Creates the exception.
      *

@@ -5,8 +5,6 @@ package dev.jangada.api.error;
  * message is shown to the user as it is, so it should say what is wrong and how to fix it.
  */
 public final class JobDefinitionException extends RuntimeException {
-    private static final long serialVersionUID = 1L;
-
     /**
      * Creates an exception with a message.
      *

@@ -10,8 +10,6 @@ import dev.jangada.api.annotation.Experimental;
 @Experimental
 public final class BadRecordException extends RuntimeException {
 
-    private static final long serialVersionUID = 1L;
-
     /**
      * Creates an exception without a stack trace, because the fault is in the data.
      *

@@ -12,8 +12,6 @@ import java.io.IOException;
 @Experimental
 public final class FormatException extends IOException {
 
-    private static final long serialVersionUID = 1L;
-
     /**
      * Creates an exception.
      *

@@ -17,8 +17,6 @@ public final class ReplicaHashCheck {
 
     /** The first hash seen at each log index, and its master. The oldest entries are dropped. */
     private final Map<Long, Seen> seen = new LinkedHashMap<>() {
-        private static final long serialVersionUID = 1L;
-
         @Override
         protected boolean removeEldestEntry(Map.Entry<Long, Seen> eldest) {
             return size() > MAX_SAMPLES;

@@ -125,8 +125,6 @@ final class RunningCluster implements AutoCloseable {
 
     /** Adds the location of the logs to a stack trace. */
     private static final class KeptLogs extends RuntimeException {
-        private static final long serialVersionUID = 1L;
-
         KeptLogs(String message) {
             super(message, null, false, false);
         }

@@ -5,8 +5,6 @@ import org.jspecify.annotations.Nullable;
 /** An operation on a local cluster failed. The message tells the user the cause and the fix. */
 public final class LocalClusterException extends RuntimeException {
 
-    private static final long serialVersionUID = 1L;
-
     /** Creates an exception with a message for the user. */
     public LocalClusterException(String message) {
         this(message, null);

@@ -5,8 +5,6 @@ import java.util.List;
 /** Reports invalid settings. The message has one line per problem. */
 public final class SettingsException extends RuntimeException {
 
-    private static final long serialVersionUID = 1L;
-
     /** Creates an exception from a non-empty list of problems. */
     public SettingsException(List<String> problems) {
         super(

@@ -5,8 +5,6 @@ import org.jspecify.annotations.Nullable;
 /** Ends a command with an exit code and a message for the user. */
 public final class CommandException extends RuntimeException {
 
-    private static final long serialVersionUID = 1L;
-
     private final int exitCode;
 
     /** Creates an exception with one of the codes in {@link ExitCode}. */

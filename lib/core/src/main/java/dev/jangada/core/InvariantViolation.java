@@ -5,8 +5,6 @@ package dev.jangada.core;
  * stop so that the cause can be investigated.
  */
 public final class InvariantViolation extends RuntimeException {
-    private static final long serialVersionUID = 1L;
-
     public InvariantViolation(String message) {
         super(message);
     }

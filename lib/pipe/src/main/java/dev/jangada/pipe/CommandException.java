@@ -5,8 +5,6 @@ package dev.jangada.pipe;
  * because the cause is not in Java code.
  */
 public final class CommandException extends RuntimeException {
-    private static final long serialVersionUID = 1L;
-
     private final boolean isPermanent;
 
     private CommandException(String message, boolean isPermanent) {

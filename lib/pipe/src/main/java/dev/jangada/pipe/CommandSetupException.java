@@ -4,8 +4,6 @@ import java.io.IOException;
 
 /** Reports that the machine could not prepare or start a command, for example because its disk is full. */
 public final class CommandSetupException extends RuntimeException {
-    private static final long serialVersionUID = 1L;
-
     private final IOException cause;
 
     CommandSetupException(IOException cause) {

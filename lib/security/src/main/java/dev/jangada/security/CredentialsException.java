@@ -4,8 +4,6 @@ package dev.jangada.security;
  * Thrown when certificates or keys cannot be read, written or used. The message says what to do; a retry does not help.
  */
 public final class CredentialsException extends IllegalArgumentException {
-    private static final long serialVersionUID = 1L;
-
     public CredentialsException(String message) {
         super(message);
     }

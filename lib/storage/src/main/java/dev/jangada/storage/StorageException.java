@@ -9,8 +9,6 @@ import org.jspecify.annotations.Nullable;
  */
 public final class StorageException extends IOException {
 
-    private static final long serialVersionUID = 1L;
-
     private final boolean retryable;
     private final boolean isFull;
 

@@ -9,8 +9,6 @@ import org.jspecify.annotations.Nullable;
  */
 public final class LocalRunException extends RuntimeException {
 
-    private static final long serialVersionUID = 1L;
-
     LocalRunException(String message) {
         super(message);
     }

@@ -5,8 +5,6 @@ import org.jspecify.annotations.Nullable;
 
 /** Thrown when an embedded cluster cannot start on this machine. The message says what to change. */
 public final class EmbeddedStartException extends JangadaException {
-    private static final long serialVersionUID = 1L;
-
     EmbeddedStartException(String message, @Nullable Throwable cause) {
         super(message, cause);
     }

@@ -4,8 +4,6 @@ import java.io.IOException;
 
 /** Thrown when an artifact cannot be stored or read. The message tells the user what to do. */
 public final class ArtifactException extends IOException {
-    private static final long serialVersionUID = 1L;
-
     ArtifactException(String message) {
         super(message);
     }

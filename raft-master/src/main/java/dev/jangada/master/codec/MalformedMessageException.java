@@ -2,8 +2,6 @@ package dev.jangada.master.codec;
 
 /** Thrown when a message has a missing or out-of-range field. Sending the same message again cannot succeed. */
 public final class MalformedMessageException extends Exception {
-    private static final long serialVersionUID = 1L;
-
     public MalformedMessageException(String message) {
         super(message);
     }

@@ -2,8 +2,6 @@ package dev.jangada.master.leader;
 
 /** Thrown when the leader has too many pending requests. A later retry may succeed. */
 public final class OverloadedException extends Exception {
-    private static final long serialVersionUID = 1L;
-
     public OverloadedException(String message) {
         super(message);
     }

@@ -8,8 +8,6 @@ public final class MasterStartException extends Exception {
     public static final String REPLACE =
             "replace this master: start it with --join on an empty directory, and run 'jangada masters replace'";
 
-    private static final long serialVersionUID = 1L;
-
     private final Reason reason;
 
     public MasterStartException(Reason reason, String message) {

@@ -5,8 +5,6 @@ package dev.jangada.master.replication;
  * succeed.
  */
 public final class NotLeadingException extends Exception {
-    private static final long serialVersionUID = 1L;
-
     public NotLeadingException(String message) {
         super(message);
     }

@@ -2,8 +2,6 @@ package dev.jangada.simulator.check;
 
 /** Thrown when a {@link SimCheck} fails. */
 public final class Violation extends RuntimeException {
-    private static final long serialVersionUID = 1L;
-
     private final SimCheck check;
 
     public Violation(SimCheck check, String message) {

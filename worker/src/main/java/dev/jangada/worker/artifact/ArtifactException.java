@@ -6,8 +6,6 @@ import org.jspecify.annotations.Nullable;
 /** A job's jar is unavailable. A retry may succeed. The message is shown to the user. */
 public final class ArtifactException extends IOException {
 
-    private static final long serialVersionUID = 1L;
-
     /** Creates an exception with a user-facing message and a cause. */
     public ArtifactException(String message, @Nullable Throwable cause) {
         super(message, cause);

@@ -5,8 +5,6 @@ import org.jspecify.annotations.Nullable;
 
 /** This worker does not see the files that the job's planner saw. Another worker may. */
 public final class UnsharedPathException extends IOException {
-    private static final long serialVersionUID = 1L;
-
     public UnsharedPathException(String message, @Nullable Throwable cause) {
         super(message, cause);
     }

@@ -5,8 +5,6 @@ import org.jspecify.annotations.Nullable;
 /** A worker cannot use its directory. The message is shown to the user and includes the remedy. */
 public final class WorkerDirectoryException extends Exception {
 
-    private static final long serialVersionUID = 1L;
-
     /** Creates an exception with a user-facing message. */
     public WorkerDirectoryException(String message) {
         this(message, null);

@@ -9,8 +9,6 @@ import dev.jangada.protocol.v1.ErrorDetail;
  */
 public final class WorkerRefusedException extends Exception {
 
-    private static final long serialVersionUID = 1L;
-
     private WorkerRefusedException(String message) {
         super(message);
     }

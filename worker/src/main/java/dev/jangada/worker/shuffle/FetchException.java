@@ -7,8 +7,6 @@ import org.jspecify.annotations.Nullable;
 /** A segment cannot be fetched from the worker that holds it. The message gives the reason. */
 public final class FetchException extends IOException {
 
-    private static final long serialVersionUID = 1L;
-
     private final boolean isGone;
 
     private FetchException(String message, @Nullable Throwable cause, boolean isGone) {

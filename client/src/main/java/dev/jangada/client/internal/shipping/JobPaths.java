@@ -150,8 +150,6 @@ final class JobPaths {
     /** Says that a job needs an output path. The command line then shows the output instead. */
     static final class MissingOutputException extends RuntimeException {
 
-        private static final long serialVersionUID = 1L;
-
         MissingOutputException(String message) {
             super(message);
         }

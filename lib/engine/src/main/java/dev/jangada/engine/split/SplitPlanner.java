@@ -99,7 +99,6 @@ public final class SplitPlanner {
     }
 
     /** Carries a checked exception through the planner. */
-    @SuppressWarnings("serial")
     private static final class ListingFailure extends RuntimeException {
         private final TaskException failure;
 

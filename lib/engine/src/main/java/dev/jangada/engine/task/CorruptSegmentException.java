@@ -5,8 +5,6 @@ import java.util.OptionalInt;
 /** Thrown when a run file has a wrong checksum, magic number or length. */
 public final class CorruptSegmentException extends TaskException {
 
-    private static final long serialVersionUID = 1L;
-
     private final int mapIndex;
 
     /**

@@ -138,8 +138,6 @@ public final class FailureLatch implements AutoCloseable {
 
     /** Unwinds user code after an engine failure. The latch holds the original exception. */
     public static final class EngineFailure extends RuntimeException {
-        private static final long serialVersionUID = 1L;
-
         private EngineFailure(Exception cause) {
             super("the task failed in the engine: " + cause.getMessage(), cause);
         }

@@ -3,8 +3,6 @@ package dev.jangada.engine.task;
 /** Thrown when the input is not what the job expects, for example when a record exceeds a limit. Not retryable. */
 public final class InputException extends TaskException {
 
-    private static final long serialVersionUID = 1L;
-
     /** Creates an exception. The message should name the file. */
     public InputException(String message) {
         super(message, null);

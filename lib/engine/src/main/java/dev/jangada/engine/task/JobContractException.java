@@ -6,8 +6,6 @@ package dev.jangada.engine.task;
  */
 public final class JobContractException extends TaskException {
 
-    private static final long serialVersionUID = 1L;
-
     /** Creates an exception. The message should say how to fix the job. */
     public JobContractException(String message) {
         super(message, null);

@@ -5,8 +5,6 @@ import org.jspecify.annotations.Nullable;
 /** Thrown when a map output cannot be fetched. The map task may have to run again. */
 public final class SegmentUnavailableException extends TaskException {
 
-    private static final long serialVersionUID = 1L;
-
     private final int mapIndex;
 
     /** Creates an exception for the output of the given map task. */

@@ -3,8 +3,6 @@ package dev.jangada.engine.task;
 /** Thrown when an attempt is cancelled or interrupted. */
 public final class TaskCancelledException extends TaskException {
 
-    private static final long serialVersionUID = 1L;
-
     /** Creates an exception with the reason for the cancellation. */
     public TaskCancelledException(String message) {
         super(message, null);

@@ -5,8 +5,6 @@ import org.jspecify.annotations.Nullable;
 /** The base class for failures of a task attempt. Users see the message, so it should name the problem and the fix. */
 public abstract class TaskException extends Exception {
 
-    private static final long serialVersionUID = 1L;
-
     /** Creates an exception with a message and an optional cause. */
     protected TaskException(String message, @Nullable Throwable cause) {
         super(message, cause);

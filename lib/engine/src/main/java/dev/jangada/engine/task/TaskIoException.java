@@ -6,8 +6,6 @@ import java.io.IOException;
 /** Thrown when a read or write fails, either in the storage or on the worker's local disk. */
 public final class TaskIoException extends TaskException {
 
-    private static final long serialVersionUID = 1L;
-
     private final boolean retryable;
 
     /** Wraps a failure. A storage exception keeps its message, and any other is attributed to the worker's disk. */

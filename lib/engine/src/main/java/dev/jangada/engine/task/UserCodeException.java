@@ -11,8 +11,6 @@ import java.util.OptionalLong;
  */
 public final class UserCodeException extends TaskException {
 
-    private static final long serialVersionUID = 1L;
-
     private final transient OptionalLong position;
     private final String where;
 

@@ -100,8 +100,6 @@ public final class Throwables {
 
     /** Replaces an unprintable exception and prints as the original would. */
     private static final class Substitute extends RuntimeException {
-        private static final long serialVersionUID = 1L;
-
         Substitute(String text) {
             super(text);
         }

@@ -146,8 +146,6 @@ final class HadoopJob implements RuntimeJob {
     /** Prints as the stack trace of an exception in a task JVM. */
     @SuppressWarnings("OverrideThrowableToString") // The trace must not start with this class's name.
     private static final class RemoteFailure extends Exception {
-        private static final long serialVersionUID = 1L;
-
         RemoteFailure(String trace) {
             super(trace, null, false, false);
         }

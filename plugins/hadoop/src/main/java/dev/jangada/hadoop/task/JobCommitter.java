@@ -17,8 +17,6 @@ record JobCommitter(JobConf job, TaskAttemptID attempt, Umbilical umbilical) {
 
     /** Says that a job's commit may have begun, and cannot be tried again. */
     static final class UnrepeatableCommitException extends IOException {
-        private static final long serialVersionUID = 1L;
-
         UnrepeatableCommitException(OutputCommitter committer, String what, @Nullable Throwable cause) {
             super(
                     "the commit of the job " + what + ", and "

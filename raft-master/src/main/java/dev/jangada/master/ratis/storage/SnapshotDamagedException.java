@@ -6,8 +6,6 @@ import java.io.IOException;
  * Thrown when a snapshot is corrupt, belongs to another cluster or needs a newer version. The message says what to do.
  */
 public final class SnapshotDamagedException extends IOException {
-    private static final long serialVersionUID = 1L;
-
     SnapshotDamagedException(String message) {
         super(message);
     }

@@ -29,8 +29,6 @@ public final class EventFrames {
     /** The child wrote output that is not an event. */
     public static final class StrayOutputException extends IOException {
 
-        private static final long serialVersionUID = 1L;
-
         private final String text;
 
         StrayOutputException(String text) {
