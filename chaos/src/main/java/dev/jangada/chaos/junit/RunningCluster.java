@@ -53,16 +53,13 @@ final class RunningCluster implements AutoCloseable {
         NodeDisks disks = new NodeDisks(processes, haveDisks ? processes.nodes() : List.of());
         RunningCluster running = new RunningCluster(directory, processes, disks);
         Files.createDirectories(running.data());
-        boolean isStarted = false;
         try {
             disks.mount();
             processes.start();
-            isStarted = true;
-        } finally {
-            if (!isStarted) {
-                processes.close();
-                disks.close();
-            }
+        } catch (Throwable e) {
+            processes.close();
+            disks.close();
+            throw e;
         }
         return running;
     }

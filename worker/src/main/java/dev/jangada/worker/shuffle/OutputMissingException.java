@@ -7,11 +7,6 @@ public final class OutputMissingException extends TaskException {
 
     /** Creates an exception for the given map task. */
     public OutputMissingException(int map) {
-        super("the output of map task " + map + " is being recomputed", null);
-    }
-
-    @Override
-    public boolean retryable() {
-        return true;
+        super("the output of map task " + map + " is being recomputed", null, /* retryable= */ true);
     }
 }

@@ -56,22 +56,12 @@ public final class Combiners {
         }
     }
 
-    private static final class ByFunction implements Combiner {
-        private final ShuffleSpec spec;
-        private final CombineFunction<Object, Object> function;
-        private final CounterTally tally;
-        private final CancellationCheck cancellation;
-
-        ByFunction(
-                ShuffleSpec spec,
-                CombineFunction<Object, Object> function,
-                CounterTally tally,
-                CancellationCheck cancellation) {
-            this.spec = spec;
-            this.function = function;
-            this.tally = tally;
-            this.cancellation = cancellation;
-        }
+    private record ByFunction(
+            ShuffleSpec spec,
+            CombineFunction<Object, Object> function,
+            CounterTally tally,
+            CancellationCheck cancellation)
+            implements Combiner {
 
         @Override
         public void copy(RecordCursor sorted, RunWriter out) throws IOException, TaskException {

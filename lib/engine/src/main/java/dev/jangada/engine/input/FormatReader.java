@@ -57,17 +57,16 @@ public final class FormatReader extends RecordReader {
             throws IOException, TaskException {
         FormatReader probe = new FormatReader(format, split, environment.storage(), environment.cancellation());
         probe.expectedBytes = bytes + bytes / 4;
-        boolean isOpen = false;
+
         try {
             probe.next();
             probe.prefetched = probe.reader;
             probe.reader = null;
-            isOpen = true;
+
             return probe;
-        } finally {
-            if (!isOpen) {
-                probe.close();
-            }
+        } catch (Throwable e) {
+            probe.close();
+            throw e;
         }
     }
 

@@ -32,14 +32,8 @@ public record Split(int number, int source, List<FileRange> ranges, List<DataRan
 
     /** Returns the total size of the ranges. */
     public long bytes() {
-        long sum = 0;
-        for (DataRange range : data) {
-            sum += range.bytes();
-        }
-        for (FileRange range : ranges) {
-            sum += range.length();
-        }
-        return sum;
+        return data.stream().mapToLong(DataRange::bytes).sum()
+                + ranges.stream().mapToLong(FileRange::length).sum();
     }
 
     /** Encodes this split. Common prefixes of consecutive paths are stored once. */

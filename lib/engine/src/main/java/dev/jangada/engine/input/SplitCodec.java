@@ -1,12 +1,10 @@
 package dev.jangada.engine.input;
 
 import dev.jangada.api.internal.DataSetNames;
+import dev.jangada.api.internal.KeyBytes;
 import dev.jangada.api.text.ByteSink;
 import dev.jangada.data.DataSetAddress;
 import dev.jangada.data.HashPartition;
-import java.lang.invoke.MethodHandles;
-import java.lang.invoke.VarHandle;
-import java.nio.ByteOrder;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -33,8 +31,6 @@ final class SplitCodec {
     private static final int BZIP2_PART = 1;
     private static final int NEW_SURVEY = 2;
 
-    private static final VarHandle LONG = MethodHandles.byteArrayViewVarHandle(long[].class, ByteOrder.BIG_ENDIAN);
-
     private final byte[] bytes;
     private int at;
 
@@ -44,11 +40,7 @@ final class SplitCodec {
 
     static byte[] encode(Split split) {
         ByteSink out = new ByteSink(256);
-        if (split.data().isEmpty()) {
-            out.write(VERSION);
-        } else {
-            out.write(DATA_SETS);
-        }
+        out.write(split.data().isEmpty() ? VERSION : DATA_SETS);
         writeNumber(out, split.number());
         writeNumber(out, split.source());
         writeNumber(out, (long) split.ranges().size() + split.data().size());
@@ -108,19 +100,14 @@ final class SplitCodec {
         for (int i = 0; i < count; i++) {
             path = readFront(path);
             name = readFront(name);
-            FileRange range =
-                    new FileRange(text(path), text(name), readNumber(), readNumber(), readNumber(), readLong());
+            long offset = readNumber();
+            long length = readNumber();
+            long firstLine = readNumber();
+            long fileVersion = readLong();
             long flags = readNumber();
             survey = (flags & NEW_SURVEY) == 0 ? survey : text(readFront(new byte[0]));
             ranges.add(new FileRange(
-                    range.path(),
-                    range.displayName(),
-                    range.offset(),
-                    range.length(),
-                    range.firstLine(),
-                    range.version(),
-                    (flags & BZIP2_PART) != 0,
-                    survey));
+                    text(path), text(name), offset, length, firstLine, fileVersion, (flags & BZIP2_PART) != 0, survey));
         }
 
         return new Split(number, source, ranges);
@@ -183,7 +170,7 @@ final class SplitCodec {
     }
 
     private long readLong() {
-        long number = (long) LONG.get(bytes, at);
+        long number = KeyBytes.fullWord(bytes, at);
         at += Long.BYTES;
         return number;
     }

@@ -34,18 +34,16 @@ public final class ResultSegments implements Closeable {
                         environment,
                         Combiners.none(environment.cancellation()),
                         new CounterTally()));
-        boolean isOpen = false;
         try {
             opened.segments.fetchAll(opened.source);
-            isOpen = true;
             return opened;
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
+            opened.close();
             throw new TaskCancelledException("the attempt was interrupted");
-        } finally {
-            if (!isOpen) {
-                opened.close();
-            }
+        } catch (Throwable e) {
+            opened.close();
+            throw e;
         }
     }
 

@@ -53,13 +53,9 @@ public final class BroadcastReader implements StepResults {
     }
 
     /** A read that can fail with a checked exception. */
-    private interface Reading<T> {
-        T read() throws IOException, TaskException;
-    }
-
-    private <T> T recordingFailure(Reading<T> reading) {
+    private <T> T recordingFailure(StepCache.Loader<T> reading) {
         try {
-            return reading.read();
+            return reading.load();
         } catch (IOException e) {
             failure = IoFailures.of(e);
         } catch (TaskException e) {

@@ -54,15 +54,11 @@ final class MergeJoinReader extends RecordReader {
                 .orElseThrow();
         JoinInput input =
                 JoinInput.open(List.of(source.build(), source.probe()), new HashPartition(part, parts), environment);
-        boolean isOpen = false;
         try {
-            MergeJoinReader reader = new MergeJoinReader(source, part, input, environment, latch);
-            isOpen = true;
-            return reader;
-        } finally {
-            if (!isOpen) {
-                input.close();
-            }
+            return new MergeJoinReader(source, part, input, environment, latch);
+        } catch (Throwable e) {
+            input.close();
+            throw e;
         }
     }
 

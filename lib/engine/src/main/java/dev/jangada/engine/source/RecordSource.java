@@ -20,12 +20,10 @@ public interface RecordSource {
     static RecordSource of(SourceKind kind) {
         if (kind instanceof SourceKind.Files files) {
             return new FileSource(files.format());
-        } else if (kind instanceof SourceKind.Generated generated) {
-            return new GeneratedSource(generated);
-        } else if (kind instanceof SourceKind.StepResult result) {
-            return new StepResultSource(result);
-        } else if (kind instanceof SourceKind.MergeJoin joined) {
-            return new MergeJoinSource(joined);
+        } else if (kind instanceof SourceKind.Generated
+                || kind instanceof SourceKind.StepResult
+                || kind instanceof SourceKind.MergeJoin) {
+            return new NumberedSource(kind);
         } else if (kind instanceof SourceKind.Stored stored) {
             return new StoredSource(List.of(stored));
         } else if (kind instanceof SourceKind.StoredJoin join) {

@@ -41,15 +41,11 @@ final class StepResultReader extends RecordReader {
             throws IOException, TaskException {
         ResultSegments segments =
                 ResultSegments.open(List.of(new StepResultParts.Part(result.step(), part)), environment);
-        boolean isOpen = false;
         try {
-            StepResultReader input = new StepResultReader(result.types(), segments);
-            isOpen = true;
-            return input;
-        } finally {
-            if (!isOpen) {
-                segments.close();
-            }
+            return new StepResultReader(result.types(), segments);
+        } catch (Throwable e) {
+            segments.close();
+            throw e;
         }
     }
 

@@ -5,11 +5,6 @@ public final class InputException extends TaskException {
 
     /** Creates an exception. The message should name the file. */
     public InputException(String message) {
-        super(message, null);
-    }
-
-    @Override
-    public boolean retryable() {
-        return false;
+        super(message, null, /* retryable= */ false);
     }
 }

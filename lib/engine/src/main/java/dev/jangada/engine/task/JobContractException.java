@@ -8,11 +8,6 @@ public final class JobContractException extends TaskException {
 
     /** Creates an exception. The message should say how to fix the job. */
     public JobContractException(String message) {
-        super(message, null);
-    }
-
-    @Override
-    public boolean retryable() {
-        return false;
+        super(message, null, /* retryable= */ false);
     }
 }

@@ -5,11 +5,6 @@ public final class OutputException extends TaskException {
 
     /** Creates an exception. The message should show the record. */
     public OutputException(String message) {
-        super(message, null);
-    }
-
-    @Override
-    public boolean retryable() {
-        return false;
+        super(message, null, /* retryable= */ false);
     }
 }

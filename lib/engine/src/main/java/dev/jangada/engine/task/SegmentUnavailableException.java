@@ -9,17 +9,12 @@ public final class SegmentUnavailableException extends TaskException {
 
     /** Creates an exception for the output of the given map task. */
     public SegmentUnavailableException(int mapIndex, @Nullable Throwable cause) {
-        super("the output of map task " + mapIndex + " is not available: " + cause, cause);
+        super("the output of map task " + mapIndex + " is not available: " + cause, cause, /* retryable= */ true);
         this.mapIndex = mapIndex;
     }
 
     /** Returns the index of the map task. */
     public int mapIndex() {
         return mapIndex;
-    }
-
-    @Override
-    public boolean retryable() {
-        return true;
     }
 }

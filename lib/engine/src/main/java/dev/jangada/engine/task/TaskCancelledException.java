@@ -5,11 +5,6 @@ public final class TaskCancelledException extends TaskException {
 
     /** Creates an exception with the reason for the cancellation. */
     public TaskCancelledException(String message) {
-        super(message, null);
-    }
-
-    @Override
-    public boolean retryable() {
-        return false;
+        super(message, null, /* retryable= */ false);
     }
 }

@@ -7,7 +7,7 @@ import java.util.OptionalLong;
 
 /**
  * Thrown when user code fails. The message names the input location or the key, and the cause is the original
- * exception.
+ * exception. It is retryable, because user code may fail for a transient reason. The number of attempts is limited anyway.
  */
 public final class UserCodeException extends TaskException {
 
@@ -16,14 +16,12 @@ public final class UserCodeException extends TaskException {
 
     /** Creates an exception that is not attributed to a record, so skipping cannot avoid it. */
     public UserCodeException(String message, Throwable cause) {
-        super(message, cause);
-        this.position = OptionalLong.empty();
-        this.where = "";
+        this(message, cause, OptionalLong.empty(), "");
     }
 
-    private UserCodeException(String message, Throwable cause, long position, String where) {
-        super(message, cause);
-        this.position = OptionalLong.of(position);
+    private UserCodeException(String message, Throwable cause, OptionalLong position, String where) {
+        super(message, cause, /* retryable= */ true);
+        this.position = position;
         this.where = where;
     }
 
@@ -41,14 +39,18 @@ public final class UserCodeException extends TaskException {
      */
     public static UserCodeException atRecord(String failed, long position, String where, Throwable cause) {
         if (cause instanceof BadRecordException) {
-            return new UserCodeException("bad record in " + where + ": " + cause.getMessage(), cause, position, where);
+            return new UserCodeException(
+                    "bad record in " + where + ": " + cause.getMessage(), cause, OptionalLong.of(position), where);
         }
         String hint = cause instanceof StackOverflowError
                 ? "; if a regular expression caused this, match with" + " Utf8.find, which uses a larger stack"
                 : "";
         Object what = cause instanceof JobDefinitionException ? cause.getMessage() : Throwables.describe(cause);
         return new UserCodeException(
-                failed + " " + where + ": " + what + hint, Throwables.readable(cause), position, where);
+                failed + " " + where + ": " + what + hint,
+                Throwables.readable(cause),
+                OptionalLong.of(position),
+                where);
     }
 
     /** Returns the position of the record, or empty if the failure is not attributed to one. */
@@ -59,11 +61,5 @@ public final class UserCodeException extends TaskException {
     /** Returns a description of the record, or an empty string if the failure is not attributed to one. */
     public String where() {
         return where;
-    }
-
-    /** Returns true, because user code may fail for a transient reason. The number of attempts is limited anyway. */
-    @Override
-    public boolean retryable() {
-        return true;
     }
 }

@@ -61,15 +61,11 @@ public final class ParallelRequests {
         if (isOver.get()) {
             throw new CancellationException();
         }
-        boolean isDone = false;
         try {
-            R result = action.run(item);
-            isDone = true;
-            return result;
-        } finally {
-            if (!isDone) {
-                isOver.set(true);
-            }
+            return action.run(item);
+        } catch (Throwable e) {
+            isOver.set(true);
+            throw e;
         }
     }
 
