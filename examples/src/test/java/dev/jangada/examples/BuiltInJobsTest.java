@@ -10,7 +10,9 @@ import dev.jangada.api.internal.EngineAccess;
 import dev.jangada.api.text.ByteSink;
 import dev.jangada.api.text.Utf8;
 import dev.jangada.examples.web.Crawl;
+import dev.jangada.planner.JobGraph;
 import dev.jangada.planner.PhysicalStep;
+import dev.jangada.planner.graph.OutputOptions;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.List;
@@ -51,7 +53,8 @@ class BuiltInJobsTest {
             Arguments arguments = job.arguments().startsWith("--arg pattern")
                     ? Arguments.of(Map.of("pattern", "x"))
                     : Arguments.of(job.name().equals("tpch") ? Map.of("query", "1") : Map.of());
-            PhysicalStep plan = PhysicalStep.of(Class.forName(job.className()), arguments);
+            PhysicalStep plan = JobGraph.of(Class.forName(job.className()), arguments, OutputOptions.NONE)
+                    .firstStep();
 
             assertThat(job.description()).isNotEmpty();
             for (String known : EngineAccess.knownArguments(arguments)) {

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.jangada.api.Arguments;
 import dev.jangada.planner.JobGraph;
 import dev.jangada.planner.PlanPrinter;
+import dev.jangada.planner.graph.OutputOptions;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -24,7 +25,7 @@ class ExamplePlansTest {
         StringBuilder plans = new StringBuilder();
         for (BuiltInJobs.BuiltInJob job : BuiltInJobs.all().values()) {
             Arguments arguments = Arguments.of(REQUIRED_ARGUMENTS.getOrDefault(job.name(), Map.of()));
-            JobGraph graph = JobGraph.of(Class.forName(job.className()), arguments);
+            JobGraph graph = JobGraph.of(Class.forName(job.className()), arguments, OutputOptions.NONE);
             plans.append(plans.isEmpty() ? "" : "\n").append("== " + job.name() + "\n");
             plans.append(PlanPrinter.print(graph, PlanPrinter.BuildSide.SMALL));
         }

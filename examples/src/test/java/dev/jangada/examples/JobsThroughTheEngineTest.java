@@ -186,7 +186,8 @@ class JobsThroughTheEngineTest {
         EngineRun run = run(new MaxTemperature(), NONE, SAMPLES, "ncdc.txt");
 
         assertThat(run.sortedLines()).containsExactly("1949\t111", "1950\t22");
-        assertThat(run.counters().user(MaxTemperature.MALFORMED)).isZero();
+        assertThat(run.counters().user().getOrDefault(MaxTemperature.MALFORMED, 0L))
+                .isZero();
     }
 
     @Test
@@ -198,7 +199,8 @@ class JobsThroughTheEngineTest {
         EngineRun run = run(new MaxTemperature(), NONE, directory, "in.txt");
 
         assertThat(run.sortedLines()).containsExactly("1950\t-11");
-        assertThat(run.counters().user(MaxTemperature.MALFORMED)).isEqualTo(4);
+        assertThat(run.counters().user().getOrDefault(MaxTemperature.MALFORMED, 0L))
+                .isEqualTo(4);
     }
 
     @Test

@@ -124,7 +124,8 @@ final class CommandFuzzer {
         AttemptId plan = new TaskId(job, TaskKind.PLAN, 0).attempt(0);
         apply(new Command.AssignAttempt(plan.task(), worker, "fuzzed"));
         PlanSummary nothing = new PlanSummary(0, 0, true, true, Blob.EMPTY, 0, 0);
-        apply(new Command.CommitAttempt(plan, worker, new AttemptResult.Planned(nothing)));
+        apply(new Command.CommitAttempt(
+                plan, worker, new AttemptResult.Planned(nothing, Optional.empty(), CounterSet.EMPTY)));
         if (random.nextInt(4) > 0) {
             apply(new Command.AssignAttempt(new TaskId(job, TaskKind.PUBLISH, 0), worker, "fuzzed"));
         }
@@ -153,7 +154,8 @@ final class CommandFuzzer {
         apply(new Command.FenceWorker(old, "fuzzed"));
         apply(new Command.ForgetWorker(old));
         restore(core.state().hash());
-        apply(new Command.RegisterWorker(id, "again", new WorkerProfile("w:1", "machine", "/d", 1, "1")));
+        apply(new Command.RegisterWorker(
+                id, "again", new WorkerProfile("w:1", "machine", "/d", 1, "1", false), 0, List.of()));
         SimCheck.EPOCHS_ARE_NEW.require(ref(id).epoch() > old.epoch(), ref(id) + " follows " + old);
     }
 
@@ -172,7 +174,7 @@ final class CommandFuzzer {
 
     private void apply(Command command) {
         time += random.nextInt(10) == 0 ? -random.nextInt(5_000) : random.nextInt(200);
-        EntryPosition position = new EntryPosition(term, ++index, time);
+        EntryPosition position = new EntryPosition(term, ++index, time, LogFormat.latest());
         CommandRules.Before before = new CommandRules.Before(core.state(), command);
         Decision decision = core.apply(position, command);
         CommandRules.check(before, position, command, decision, core.state());
@@ -218,8 +220,9 @@ final class CommandFuzzer {
     }
 
     private Command register(int worker, int process) {
-        WorkerProfile profile = new WorkerProfile("w" + worker + ":1", "machine", "/d", 1, "1");
-        return new Command.RegisterWorker(new WorkerId("w" + worker), "process-" + worker + "-" + process, profile);
+        WorkerProfile profile = new WorkerProfile("w" + worker + ":1", "machine", "/d", 1, "1", false);
+        return new Command.RegisterWorker(
+                new WorkerId("w" + worker), "process-" + worker + "-" + process, profile, 0, List.of());
     }
 
     private Command submit(int job, boolean isStolen) {
@@ -418,7 +421,9 @@ final class CommandFuzzer {
                         id,
                         by,
                         new AttemptResult.Planned(
-                                new PlanSummary(3, 2, isDeterministic, true, Blob.EMPTY, 1, 1), next)));
+                                new PlanSummary(3, 2, isDeterministic, true, Blob.EMPTY, 1, 1),
+                                next,
+                                CounterSet.EMPTY)));
             }
             case MAP ->
                 apply(new Command.CommitAttempt(
@@ -435,7 +440,7 @@ final class CommandFuzzer {
                         id,
                         by,
                         goesOn
-                                ? new AttemptResult.Intermediate(counters, 1, read)
+                                ? new AttemptResult.Intermediate(counters, 1, read, ShuffleSize.NONE)
                                 : new AttemptResult.Reduced(counters, part, read)));
             }
             case PUBLISH, ABORT, CHECK -> apply(new Command.CommitAttempt(id, by, new AttemptResult.Done()));

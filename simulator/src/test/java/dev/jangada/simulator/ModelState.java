@@ -5,6 +5,7 @@ import dev.jangada.core.Blob;
 import dev.jangada.core.CounterSet;
 import dev.jangada.core.EntryPosition;
 import dev.jangada.core.JobId;
+import dev.jangada.core.LogFormat;
 import dev.jangada.core.StableHash;
 import dev.jangada.core.TaskId;
 import dev.jangada.core.TaskKind;
@@ -16,6 +17,7 @@ import dev.jangada.core.command.FetchErrorKind;
 import dev.jangada.core.command.JobSpec;
 import dev.jangada.core.command.PartMetadata;
 import dev.jangada.core.command.PlanSummary;
+import dev.jangada.core.command.ShuffleSize;
 import dev.jangada.core.command.WorkerProfile;
 import dev.jangada.core.decide.Coordinator;
 import dev.jangada.core.decide.Decision;
@@ -94,7 +96,7 @@ final class ModelState {
         private Core decide(Command command) {
             ClusterState state = ClusterState.of(image);
             CommandRules.Before before = new CommandRules.Before(state, command);
-            EntryPosition position = new EntryPosition(1L + image.terms().size(), 1, 1);
+            EntryPosition position = new EntryPosition(1L + image.terms().size(), 1, 1, LogFormat.latest());
             Decision decision = new Coordinator(state).apply(position, command);
             CommandRules.check(before, position, command, decision, state);
             return decision.events().isEmpty() ? this : new Core(state.image());
@@ -149,21 +151,26 @@ final class ModelState {
                                 List.of(new JobSpec.Input("/in", "in")),
                                 Optional.of(JobSpec.Output.files("/out")),
                                 new JobSpec.Options(2, 100))));
-        commands.forEach(command -> core.apply(new EntryPosition(1, 1, 1), command));
+        commands.forEach(command -> core.apply(new EntryPosition(1, 1, 1, LogFormat.latest()), command));
         AttemptId plan = new TaskId(JOB, TaskKind.PLAN, 0).attempt(0);
         WorkerRef first = new WorkerRef(new WorkerId("w0"), 1);
-        core.apply(new EntryPosition(1, 1, 1), new Command.AssignAttempt(plan.task(), first, "r"));
-        core.apply(new EntryPosition(1, 1, 1), new Command.AddSplits(plan, first, 0, List.of(Blob.EMPTY, Blob.EMPTY)));
+        core.apply(new EntryPosition(1, 1, 1, LogFormat.latest()), new Command.AssignAttempt(plan.task(), first, "r"));
+        core.apply(
+                new EntryPosition(1, 1, 1, LogFormat.latest()),
+                new Command.AddSplits(plan, first, 0, List.of(Blob.EMPTY, Blob.EMPTY)));
         PlanSummary summary = new PlanSummary(2, 1, isDeterministic, true, Blob.EMPTY, 1, 1);
         core.apply(
-                new EntryPosition(1, 1, 1), new Command.CommitAttempt(plan, first, new AttemptResult.Planned(summary)));
+                new EntryPosition(1, 1, 1, LogFormat.latest()),
+                new Command.CommitAttempt(
+                        plan, first, new AttemptResult.Planned(summary, Optional.empty(), CounterSet.EMPTY)));
         Environment environment = new Environment(crashes, terms, List.of(0, 0), new TreeSet<>(), new TreeSet<>());
         return new ModelState(new Core(core.state().image()), environment);
     }
 
     private static Command register(int worker, int process) {
-        WorkerProfile profile = new WorkerProfile("a" + worker, "machine", "/d", 1, "1");
-        return new Command.RegisterWorker(new WorkerId("w" + worker), "p" + worker + "-" + process, profile);
+        WorkerProfile profile = new WorkerProfile("a" + worker, "machine", "/d", 1, "1", false);
+        return new Command.RegisterWorker(
+                new WorkerId("w" + worker), "p" + worker + "-" + process, profile, 0, List.of());
     }
 
     /** Returns whether the job has ended. */
@@ -256,7 +263,7 @@ final class ModelState {
     private static AttemptResult result(Sent sent) {
         TaskId task = sent.attempt().task();
         return switch (task.kind()) {
-            case MAP -> new AttemptResult.Mapped(COUNTERS, 1, Optional.empty());
+            case MAP -> new AttemptResult.Mapped(COUNTERS, 1, Optional.empty(), ShuffleSize.NONE, 0);
             case REDUCE ->
                 new AttemptResult.Reduced(
                         COUNTERS,

@@ -2,6 +2,7 @@ package dev.jangada.simulator;
 
 import dev.jangada.core.Blob;
 import dev.jangada.core.EntryPosition;
+import dev.jangada.core.LogFormat;
 import dev.jangada.core.command.Command;
 import dev.jangada.core.command.HoldPolicy;
 import dev.jangada.core.command.JobOrigin;
@@ -53,7 +54,9 @@ final class QuotaProbe {
                 Blob.EMPTY,
                 new JobOrigin(person, new TreeMap<>()));
         index++;
-        return core.apply(new EntryPosition(1, index, 1_000), new Command.SubmitJob("token-" + index, spec))
+        return core.apply(
+                                new EntryPosition(1, index, 1_000, LogFormat.latest()),
+                                new Command.SubmitJob("token-" + index, spec))
                         .reply()
                 instanceof Reply.JobAccepted;
     }

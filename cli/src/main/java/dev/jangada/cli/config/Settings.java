@@ -1,7 +1,6 @@
 package dev.jangada.cli.config;
 
 import dev.jangada.api.internal.text.ByteSizes;
-import dev.jangada.client.address.HostPort;
 import java.io.IOException;
 import java.io.Reader;
 import java.nio.file.Files;
@@ -138,11 +137,6 @@ public final class Settings {
                     return bytes;
                 })
                 .orElse(min);
-    }
-
-    /** Returns a required {@code host:port} address. Records a problem and returns an empty string if it is invalid. */
-    public String address(String key) {
-        return parsed(key, HostPort::parse).map(HostPort::toString).orElse("");
     }
 
     /** Parses a required value. Records a problem and returns empty if the value is missing or invalid. */

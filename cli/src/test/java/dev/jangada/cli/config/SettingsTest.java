@@ -3,6 +3,7 @@ package dev.jangada.cli.config;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
+import dev.jangada.client.address.HostPort;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -36,7 +37,8 @@ class SettingsTest {
         assertThat(settings.text("id")).isEqualTo("flag");
         assertThat(settings.number("slots", 1)).isEqualTo(7);
         assertThat(settings.isOn("bootstrap")).isTrue();
-        assertThat(settings.address("api-address")).hasToString("127.0.0.1:7101");
+        assertThat(settings.parsed("api-address", HostPort::parse).orElseThrow())
+                .hasToString("127.0.0.1:7101");
         settings.check();
         assertThat(settings.print().lines().map(line -> line.replaceAll(" +", " ")))
                 .containsExactly(
@@ -52,7 +54,7 @@ class SettingsTest {
                 read(Map.of("slots", "many"), Map.of("JANGADA_API_ADDRESS", "here"), "slotz=3\nbootstrap=yes");
         settings.text("id");
         settings.number("slots", 1);
-        settings.address("api-address");
+        settings.parsed("api-address", HostPort::parse);
         settings.isOn("bootstrap");
         assertThatExceptionOfType(SettingsException.class)
                 .isThrownBy(settings::check)

@@ -9,9 +9,4 @@ package dev.jangada.core;
  *     only the time that elapses while the cluster runs. The core never lets it decrease
  * @param format the {@link LogFormat} that applies to the entry; the core never lets it decrease
  */
-public record EntryPosition(long term, long index, long timeMillis, int format) {
-    /** Creates a position in the latest log format. */
-    public EntryPosition(long term, long index, long timeMillis) {
-        this(term, index, timeMillis, LogFormat.latest());
-    }
-}
+public record EntryPosition(long term, long index, long timeMillis, int format) {}

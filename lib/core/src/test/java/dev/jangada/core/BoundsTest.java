@@ -23,13 +23,15 @@ class BoundsTest {
 
     private Reply apply(String words) {
         return coordinator
-                .apply(new EntryPosition(term, 1, 1_000), TranscriptCommands.parse(List.of(words.split(" "))))
+                .apply(
+                        new EntryPosition(term, 1, 1_000, LogFormat.latest()),
+                        TranscriptCommands.parse(List.of(words.split(" "))))
                 .reply();
     }
 
     private Job setup(String words) {
         TranscriptCommands.setup(List.of(words.split(" ")))
-                .forEach(command -> coordinator.apply(new EntryPosition(term, 1, 1_000), command));
+                .forEach(command -> coordinator.apply(new EntryPosition(term, 1, 1_000, LogFormat.latest()), command));
         return coordinator.state().job(new JobId("job-1")).orElseThrow();
     }
 
@@ -79,7 +81,7 @@ class BoundsTest {
         Job job = setup("maps=1 reduces=1");
         for (int i = 0; i < 2_000; i++) {
             term++;
-            coordinator.apply(new EntryPosition(term, 1, 1_000), new Command.BeginTerm("m1", 1));
+            coordinator.apply(new EntryPosition(term, 1, 1_000, LogFormat.latest()), new Command.BeginTerm("m1", 1));
         }
         assertThat(job.history()).hasSize(Limits.HISTORY_HEAD + Limits.HISTORY_TAIL);
         assertThat(job.history().get(0).term()).isEqualTo(1);
@@ -97,10 +99,10 @@ class BoundsTest {
     @Test
     void aTermRemembersItsFirstAssignmentOnly() {
         setup("maps=2 reduces=1");
-        coordinator.apply(new EntryPosition(7, 100, 5_000), new Command.BeginTerm("m2", 900));
+        coordinator.apply(new EntryPosition(7, 100, 5_000, LogFormat.latest()), new Command.BeginTerm("m2", 900));
         assertThat(lastTerm().firstAssignedMillis()).isZero();
-        coordinator.apply(new EntryPosition(7, 101, 5_040), assign(0));
-        coordinator.apply(new EntryPosition(7, 102, 5_090), assign(1));
+        coordinator.apply(new EntryPosition(7, 101, 5_040, LogFormat.latest()), assign(0));
+        coordinator.apply(new EntryPosition(7, 102, 5_090, LogFormat.latest()), assign(1));
         assertThat(lastTerm().firstAssignedMillis()).isEqualTo(5_040);
         checkImage();
     }
@@ -151,7 +153,7 @@ class BoundsTest {
         Failure failure = new Failure(Failure.Kind.USER_CODE, "m".repeat(3_000), "l".repeat(9_000) + "end");
         AttemptId attempt = new TaskId(job.id(), TaskKind.MAP, 0).attempt(0);
         coordinator.apply(
-                new EntryPosition(1, 1, 1),
+                new EntryPosition(1, 1, 1, LogFormat.latest()),
                 new Command.FailAttempt(attempt, new WorkerRef(new WorkerId("w1"), 1), failure));
         assertThat(job.failureCause().orElseThrow().logTail())
                 .hasSize(Limits.LOG_TAIL_LENGTH)

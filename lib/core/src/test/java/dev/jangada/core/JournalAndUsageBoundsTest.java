@@ -21,7 +21,9 @@ class JournalAndUsageBoundsTest {
 
     private Reply apply(String command) {
         return coordinator
-                .apply(new EntryPosition(1, ++index, millis), TranscriptCommands.parse(List.of(command.split(" "))))
+                .apply(
+                        new EntryPosition(1, ++index, millis, LogFormat.latest()),
+                        TranscriptCommands.parse(List.of(command.split(" "))))
                 .reply();
     }
 

@@ -248,7 +248,7 @@ final class RandomCommands {
             return new Command.RegisterWorker(
                     id, incarnation, profile, known.get().ref().epoch(), keptOutputs(known.get()));
         }
-        return new Command.RegisterWorker(id, incarnation, same ? known.get().profile() : profile);
+        return new Command.RegisterWorker(id, incarnation, same ? known.get().profile() : profile, 0, List.of());
     }
 
     private WorkerRef anyWorker() {
@@ -381,7 +381,7 @@ final class RandomCommands {
                         .filter(plan -> plan.reduces() == 0 && plan.publishes())
                         .isPresent();
         return switch (id.task().kind()) {
-            case PLAN -> new AttemptResult.Planned(plan(step), next(step));
+            case PLAN -> new AttemptResult.Planned(plan(step), next(step), CounterSet.EMPTY);
             case MAP ->
                 new AttemptResult.Mapped(
                         counters(),

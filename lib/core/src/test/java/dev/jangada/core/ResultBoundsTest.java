@@ -8,6 +8,7 @@ import dev.jangada.core.command.Failure;
 import dev.jangada.core.command.PartMetadata;
 import dev.jangada.core.command.PlanSummary;
 import dev.jangada.core.command.Reply;
+import dev.jangada.core.command.ShuffleSize;
 import dev.jangada.core.command.WorkerProfile;
 import dev.jangada.core.decide.Coordinator;
 import dev.jangada.core.state.ClusterState;
@@ -31,7 +32,9 @@ class ResultBoundsTest {
     private Coordinator coordinator = new Coordinator(new ClusterState());
 
     private Reply apply(Command command) {
-        return coordinator.apply(new EntryPosition(1, 1, 1_000), command).reply();
+        return coordinator
+                .apply(new EntryPosition(1, 1, 1_000, LogFormat.latest()), command)
+                .reply();
     }
 
     private Reply apply(String words) {
@@ -55,7 +58,7 @@ class ResultBoundsTest {
     }
 
     private Reply plan(PlanSummary plan) {
-        return commit(TaskKind.PLAN, 0, new AttemptResult.Planned(plan));
+        return commit(TaskKind.PLAN, 0, new AttemptResult.Planned(plan, Optional.empty(), CounterSet.EMPTY));
     }
 
     private Reply splits(int first, List<Blob> splits) {
@@ -145,7 +148,7 @@ class ResultBoundsTest {
     }
 
     private static AttemptResult mapped(CounterSet counters, long bytes) {
-        return new AttemptResult.Mapped(counters, bytes, Optional.empty());
+        return new AttemptResult.Mapped(counters, bytes, Optional.empty(), ShuffleSize.NONE, 0);
     }
 
     private static CounterSet counters(String prefix, int count) {
@@ -233,31 +236,32 @@ class ResultBoundsTest {
         assertRefused(commit(TaskKind.MAP, 0, mapped(CounterSet.EMPTY, 0)), "must write an output part");
         var part = Optional.of(new PartMetadata("part-r-00000", 0, 0, 0));
         assertRefused(
-                commit(TaskKind.MAP, 0, new AttemptResult.Mapped(CounterSet.EMPTY, 0, part)), "must be part-m-00000");
+                commit(TaskKind.MAP, 0, new AttemptResult.Mapped(CounterSet.EMPTY, 0, part, ShuffleSize.NONE, 0)),
+                "must be part-m-00000");
     }
 
     private Reply register(String worker, String incarnation, WorkerProfile profile) {
-        return apply(new Command.RegisterWorker(new WorkerId(worker), incarnation, profile));
+        return apply(new Command.RegisterWorker(new WorkerId(worker), incarnation, profile, 0, List.of()));
     }
 
     @Test
     void workerProfileIsBounded() {
         String text = "x".repeat(300);
         String path = "x".repeat(4_096);
-        WorkerProfile max = new WorkerProfile(text, text, path, Limits.SLOTS, text);
+        WorkerProfile max = new WorkerProfile(text, text, path, Limits.SLOTS, text, false);
         assertRefused(register("w1", "", max), "1 to 100 characters");
         assertRefused(register("w1", "i".repeat(101), max), "1 to 100 characters");
-        assertRefused(register("w1", "i", new WorkerProfile(text, text, path, Limits.SLOTS + 1, text)), "slots");
-        assertRefused(register("w1", "i", new WorkerProfile(text + "x", text, path, 1, text)), "too long");
-        assertRefused(register("w1", "i", new WorkerProfile(text, text + "x", path, 1, text)), "too long");
-        assertRefused(register("w1", "i", new WorkerProfile(text, text, path + "x", 1, text)), "too long");
-        assertRefused(register("w1", "i", new WorkerProfile(text, text, path, 1, text + "x")), "too long");
+        assertRefused(register("w1", "i", new WorkerProfile(text, text, path, Limits.SLOTS + 1, text, false)), "slots");
+        assertRefused(register("w1", "i", new WorkerProfile(text + "x", text, path, 1, text, false)), "too long");
+        assertRefused(register("w1", "i", new WorkerProfile(text, text + "x", path, 1, text, false)), "too long");
+        assertRefused(register("w1", "i", new WorkerProfile(text, text, path + "x", 1, text, false)), "too long");
+        assertRefused(register("w1", "i", new WorkerProfile(text, text, path, 1, text + "x", false)), "too long");
         assertThat(register("w1", "i".repeat(100), max)).isInstanceOf(Reply.WorkerAccepted.class);
     }
 
     @Test
     void workersAreBounded() {
-        WorkerProfile profile = new WorkerProfile("a:1", "m", "/d", 1, "v");
+        WorkerProfile profile = new WorkerProfile("a:1", "m", "/d", 1, "v", false);
         for (int i = 0; i < Limits.WORKERS; i++) {
             assertThat(register("w" + i, "i", profile)).isInstanceOf(Reply.WorkerAccepted.class);
         }

@@ -40,7 +40,7 @@ class SubmitBoundsTest {
 
     private static Reply submit(String token, JobSpec spec) {
         return new Coordinator(new ClusterState())
-                .apply(new EntryPosition(1, 1, 1_000), new Command.SubmitJob(token, spec))
+                .apply(new EntryPosition(1, 1, 1_000, LogFormat.latest()), new Command.SubmitJob(token, spec))
                 .reply();
     }
 

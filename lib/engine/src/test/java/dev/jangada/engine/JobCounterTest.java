@@ -94,7 +94,7 @@ class JobCounterTest {
                     .writeText();
         };
         try {
-            assertThat(both().counters(program).user("seen")).isEqualTo(2_000_000);
+            assertThat(both().counters(program).user().get("seen")).isEqualTo(2_000_000);
         } catch (JobContractException e) {
             assertThat(e).hasMessageContaining("from another thread");
         }
@@ -125,7 +125,7 @@ class JobCounterTest {
                     .writeText();
         };
         assertThat(both().local(program).counters()).containsEntry("seen", 4L);
-        assertThat(both().counters(program).user("seen")).isEqualTo(4);
+        assertThat(both().counters(program).user().get("seen")).isEqualTo(4);
     }
 
     @Test
@@ -134,7 +134,7 @@ class JobCounterTest {
             Counter merges = job.counter("merges");
             words(job).keyBy(word -> 0L).reduce((a, b) -> counted(merges, a)).writeText();
         };
-        assertThat(both().counters(program).user("merges")).isEqualTo(3);
+        assertThat(both().counters(program).user().get("merges")).isEqualTo(3);
     }
 
     @Test
@@ -146,7 +146,7 @@ class JobCounterTest {
                     .orderBy(by -> by.asc(word -> word))
                     .writeText();
         };
-        assertThat(both().counters(program).user("seen")).isEqualTo(4);
+        assertThat(both().counters(program).user().get("seen")).isEqualTo(4);
     }
 
     @Test

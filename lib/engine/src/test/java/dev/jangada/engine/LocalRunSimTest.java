@@ -52,7 +52,7 @@ class LocalRunSimTest {
         Random random = new Random(-seed);
         Map<String, String> inputs = new TreeMap<>();
         LocalRun local = LocalRun.of(program);
-        for (String name : plan.inputNames().names()) {
+        for (String name : plan.graph().inputNames().names()) {
             String lines = lines(random);
             inputs.put(name, lines);
             local.file(name + "=f" + name, lines);
@@ -65,8 +65,9 @@ class LocalRunSimTest {
                 job(program, one, inputs, "one").splitBytes(random.nextInt(100)).run();
         assertThat(one.output()).isEqualTo(text);
         expected.counters()
-                .forEach((name, count) ->
-                        assertThat(counters.user(name)).as(name).isEqualTo(count));
+                .forEach((name, count) -> assertThat(counters.user().getOrDefault(name, 0L))
+                        .as(name)
+                        .isEqualTo(count));
 
         InMemoryStorage three = storage(inputs);
         job(program, three, inputs, "three")
@@ -74,7 +75,7 @@ class LocalRunSimTest {
                 .streamed(seed)
                 .splitBytes(20)
                 .run();
-        if (plan.output().format() != TextWriteFormat.RAW) {
+        if (plan.graph().output().format() != TextWriteFormat.RAW) {
             assertThat(sorted(three.output())).isEqualTo(sorted(text));
         }
     }

@@ -113,16 +113,12 @@ public final class JobGraph {
     }
 
     /**
-     * Instantiates a definition class and builds its graph. During the call, the thread's context class loader is the
-     * loader of that class, so that {@code ServiceLoader} and other libraries find the contents of the job's jars.
+     * Instantiates a definition class and builds its graph, with the submitter's changes to its output. During the call, the
+     * thread's context class loader is the loader of that class, so that {@code ServiceLoader} and other libraries find the
+     * contents of the job's jars.
      *
      * @throws JobDefinitionException if the class cannot be instantiated or the definition is invalid
      */
-    public static JobGraph of(Class<?> definitionClass, Arguments arguments) {
-        return of(definitionClass, arguments, OutputOptions.NONE);
-    }
-
-    /** Builds the graph of a definition class, with the submitter's changes to its output. */
     public static JobGraph of(Class<?> definitionClass, Arguments arguments, OutputOptions output) {
         return DefinitionRunner.run(definitionClass, arguments, output);
     }

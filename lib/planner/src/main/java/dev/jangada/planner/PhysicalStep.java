@@ -2,16 +2,12 @@ package dev.jangada.planner;
 
 import dev.jangada.api.Arguments;
 import dev.jangada.api.JobDefinition;
-import dev.jangada.api.internal.ElementTypes;
-import dev.jangada.planner.graph.InputNames;
-import dev.jangada.planner.graph.OutputSpec;
 import dev.jangada.planner.physical.MapBranch;
 import dev.jangada.planner.physical.NextStep;
 import dev.jangada.planner.physical.ProbeSide;
 import dev.jangada.planner.physical.StepLabel;
 import dev.jangada.planner.physical.StepSink;
 import dev.jangada.planner.physical.StoredSide;
-import dev.jangada.planner.shuffle.Reduction;
 import dev.jangada.planner.shuffle.Shuffle;
 import dev.jangada.planner.shuffle.ShuffleSpec;
 import dev.jangada.planner.transform.Transform;
@@ -58,11 +54,6 @@ public record PhysicalStep(
     /** Returns the specification of the shuffle, or empty in a map-only step. */
     public Optional<ShuffleSpec> shuffleSpec() {
         return shuffle.map(Shuffle::spec);
-    }
-
-    /** Returns the reduction, or empty in a map-only step. */
-    public Optional<Reduction> reduction() {
-        return shuffle.map(Shuffle::reduction);
     }
 
     /** Returns the output parts that the tasks of a branch write, or empty if this is not the last step. */
@@ -113,24 +104,9 @@ public record PhysicalStep(
         return shuffle.map(grouping -> grouping.partitions(jobPartitions)).orElse(0);
     }
 
-    /** Returns the element types of the output, or empty if this step does not write a single output or discards it. */
-    public Optional<ElementTypes> outputTypes() {
-        return sink instanceof StepSink.Parts parts ? parts.types() : Optional.empty();
-    }
-
-    /** Returns how the job's output is written. */
-    public OutputSpec output() {
-        return sink instanceof StepSink.Parts parts ? parts.output() : graph.output();
-    }
-
     /** Returns whether a task produces the same output when it runs again. */
     public boolean deterministic() {
         return graph.deterministic();
-    }
-
-    /** Returns the names of the inputs that the job reads. */
-    public InputNames inputNames() {
-        return graph.inputNames();
     }
 
     /**
@@ -141,10 +117,5 @@ public record PhysicalStep(
      */
     public static PhysicalStep of(JobDefinition definition, Arguments arguments) {
         return JobGraph.of(definition, arguments).firstStep();
-    }
-
-    /** Instantiates a definition class, validates its graph, and compiles the first step. */
-    public static PhysicalStep of(Class<?> definitionClass, Arguments arguments) {
-        return JobGraph.of(definitionClass, arguments).firstStep();
     }
 }

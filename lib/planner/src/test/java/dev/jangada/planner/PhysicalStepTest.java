@@ -21,11 +21,14 @@ import dev.jangada.api.text.Utf8;
 import dev.jangada.api.type.Type;
 import dev.jangada.formats.TextFormat;
 import dev.jangada.planner.aggregate.Aggregation;
+import dev.jangada.planner.graph.OutputOptions;
 import dev.jangada.planner.graph.OutputSpec;
 import dev.jangada.planner.graph.SourceKind;
 import dev.jangada.planner.physical.MapBranch;
+import dev.jangada.planner.physical.StepSink;
 import dev.jangada.planner.shuffle.Partitioning;
 import dev.jangada.planner.shuffle.Reduction;
+import dev.jangada.planner.shuffle.Shuffle;
 import dev.jangada.planner.shuffle.ShuffleSpec;
 import java.util.List;
 import java.util.Map;
@@ -76,18 +79,20 @@ class PhysicalStepTest {
 
     @Test
     void wordCountIsFullyDescribed() {
-        PhysicalStep plan = PhysicalStep.of(WordCount.class, Arguments.none());
+        PhysicalStep plan = JobGraph.of(WordCount.class, Arguments.none(), OutputOptions.NONE)
+                .firstStep();
         MapBranch branch = plan.branches().get(0);
         assertThat(branch.source()).isEqualTo(new SourceKind.Files(TextFormat.LINES));
         assertThat(branch.transforms()).as("what would slow it down").isEmpty();
         assertThat(plan.reduceTransforms()).isEmpty();
         assertThat(plan.isMapOnly()).isFalse();
-        assertThat(plan.reduction()).containsInstanceOf(Reduction.Aggregate.class);
+        assertThat(plan.shuffle().map(Shuffle::reduction)).containsInstanceOf(Reduction.Aggregate.class);
         ShuffleSpec stage = plan.shuffleSpec().orElseThrow();
         assertThat((Object) stage.keyType()).isSameAs(TEXT);
         assertThat(((Aggregation) stage.valueType()).takesLongs()).isTrue();
         assertThat(stage.partitioning()).isEqualTo(new Partitioning.ByHash());
-        assertThat(plan.output()).isEqualTo(OutputSpec.TEXT);
+        assertThat(plan.parts(0).map(StepSink.Parts::output).orElseGet(plan.graph()::output))
+                .isEqualTo(OutputSpec.TEXT);
         assertThat(plan.deterministic()).isTrue();
     }
 
@@ -96,10 +101,11 @@ class PhysicalStepTest {
         PhysicalStep plan = PhysicalStep.of(
                 job -> job.nonDeterministic().generate(3).filter(n -> n > 1).discard(), Arguments.none());
         assertThat(plan.isMapOnly()).isTrue();
-        assertThat(plan.inputNames().readsUnnamed()).isFalse();
+        assertThat(plan.graph().inputNames().readsUnnamed()).isFalse();
         assertThat(plan.deterministic()).isFalse();
         assertThat(plan.branches().get(0).transforms()).hasSize(1);
-        assertThat(plan.output()).isEqualTo(OutputSpec.NONE);
+        assertThat(plan.parts(0).map(StepSink.Parts::output).orElseGet(plan.graph()::output))
+                .isEqualTo(OutputSpec.NONE);
     }
 
     @Test
@@ -261,7 +267,8 @@ class PhysicalStepTest {
                         .map((text, line) -> text.length())
                         .writeText(),
                 Arguments.none());
-        assertThat(plan.outputTypes().orElseThrow().valueType().name()).isEqualTo("INT");
+        assertThat(plan.parts(0).orElseThrow().types().orElseThrow().valueType().name())
+                .isEqualTo("INT");
     }
 
     @Test
@@ -317,13 +324,16 @@ class PhysicalStepTest {
     @Test
     void classesThatAreNotJobsAreRejected() {
         assertThatExceptionOfType(JobDefinitionException.class)
-                .isThrownBy(() -> PhysicalStep.of(String.class, Arguments.none()))
+                .isThrownBy(() -> JobGraph.of(String.class, Arguments.none(), OutputOptions.NONE)
+                        .firstStep())
                 .withMessageContaining("does not implement JobDefinition");
         assertThatExceptionOfType(JobDefinitionException.class)
-                .isThrownBy(() -> PhysicalStep.of(GraphBuilder.class, Arguments.none()))
+                .isThrownBy(() -> JobGraph.of(GraphBuilder.class, Arguments.none(), OutputOptions.NONE)
+                        .firstStep())
                 .withMessageContaining("does not implement JobDefinition");
         assertThatExceptionOfType(JobDefinitionException.class)
-                .isThrownBy(() -> PhysicalStep.of(NoDefaultConstructor.class, Arguments.none()))
+                .isThrownBy(() -> JobGraph.of(NoDefaultConstructor.class, Arguments.none(), OutputOptions.NONE)
+                        .firstStep())
                 .withMessageContaining("constructor without parameters");
     }
 

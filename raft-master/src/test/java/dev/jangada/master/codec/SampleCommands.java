@@ -73,14 +73,17 @@ public final class SampleCommands {
 
     /** Returns a sample worker profile. */
     public static WorkerProfile profile() {
-        return new WorkerProfile("127.0.0.1:9000", "machine", "/tmp/w1", 4, "0.1.0");
+        return new WorkerProfile("127.0.0.1:9000", "machine", "/tmp/w1", 4, "0.1.0", false);
     }
 
     static Stream<AttemptResult> results() {
         return Stream.of(
-                new AttemptResult.Planned(new PlanSummary(3, 2, true, true, Blob.copyOf(new byte[] {1, 2}), 4, 99)),
+                new AttemptResult.Planned(
+                        new PlanSummary(3, 2, true, true, Blob.copyOf(new byte[] {1, 2}), 4, 99),
+                        Optional.empty(),
+                        CounterSet.EMPTY),
                 new AttemptResult.Mapped(COUNTERS, 77, Optional.empty(), ShuffleSize.NONE, -5),
-                new AttemptResult.Mapped(CounterSet.EMPTY, 0, Optional.of(PART)),
+                new AttemptResult.Mapped(CounterSet.EMPTY, 0, Optional.of(PART), ShuffleSize.NONE, 0),
                 new AttemptResult.Reduced(COUNTERS, PART, 6),
                 new AttemptResult.Planned(
                         new PlanSummary(0, 2, true, true, Blob.EMPTY, 0, 99)
@@ -90,7 +93,7 @@ public final class SampleCommands {
                         Optional.of(new NextStep(
                                 Blob.copyOf(new byte[] {3}), List.of(StepId.first(JOB), new StepId(JOB, 2)))),
                         COUNTERS),
-                new AttemptResult.Intermediate(COUNTERS, 88, 6),
+                new AttemptResult.Intermediate(COUNTERS, 88, 6, ShuffleSize.NONE),
                 new AttemptResult.Checked(
                         Blob.copyOf(new byte[] {4}),
                         Blob.copyOf(new byte[] {5}),

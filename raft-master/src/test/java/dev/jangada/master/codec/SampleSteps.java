@@ -43,8 +43,8 @@ public final class SampleSteps {
         SampleSteps story = new SampleSteps();
         story.commands.add(new Command.BeginTerm("m1", 0));
         story.commands.add(new Command.BeginIncarnation("recorded"));
-        story.commands.add(new Command.RegisterWorker(W1.worker(), "a", SampleCommands.profile()));
-        story.commands.add(new Command.RegisterWorker(W2.worker(), "b", SampleCommands.profile()));
+        story.commands.add(new Command.RegisterWorker(W1.worker(), "a", SampleCommands.profile(), 0, List.of()));
+        story.commands.add(new Command.RegisterWorker(W2.worker(), "b", SampleCommands.profile(), 0, List.of()));
         JobId job = new JobId("job-1");
         story.submit(job);
         story.plan(StepId.first(job), 1, 2, next(2));
@@ -54,8 +54,18 @@ public final class SampleSteps {
                 0,
                 W1,
                 new AttemptResult.Mapped(counters(3), 7, Optional.empty(), ShuffleSize.NONE, -5));
-        story.commit(StepId.first(job), TaskKind.REDUCE, 0, W1, new AttemptResult.Intermediate(counters(2), 8, 1));
-        story.commit(StepId.first(job), TaskKind.REDUCE, 1, W2, new AttemptResult.Intermediate(counters(1), 9, 1));
+        story.commit(
+                StepId.first(job),
+                TaskKind.REDUCE,
+                0,
+                W1,
+                new AttemptResult.Intermediate(counters(2), 8, 1, ShuffleSize.NONE));
+        story.commit(
+                StepId.first(job),
+                TaskKind.REDUCE,
+                1,
+                W2,
+                new AttemptResult.Intermediate(counters(1), 9, 1, ShuffleSize.NONE));
         story.plan(StepId.parse("job-1-2"), 0, 1, next(3, StepId.first(job)));
         story.commands.add(new Command.FenceWorker(W2, "silent"));
         story.step(StepId.parse("job-1-3"), next(2));
@@ -67,7 +77,7 @@ public final class SampleSteps {
         story.withCheckpoint(new JobId("job-3"));
         story.commands.addAll(List.of(
                 new Command.SubmitJob("of ana", SampleCommands.spec("owned").with(SampleCommands.ORIGIN)),
-                new Command.RegisterWorker(W2.worker(), "b", SampleCommands.profile()),
+                new Command.RegisterWorker(W2.worker(), "b", SampleCommands.profile(), 0, List.of()),
                 new Command.DrainWorker(W2.worker()),
                 new Command.ResumeWorker(W2.worker()),
                 new Command.DrainWorker(W2.worker()),
@@ -119,7 +129,7 @@ public final class SampleSteps {
     /** Runs a step with one reduce task on the first worker. */
     private void step(StepId step, Optional<NextStep> next) {
         plan(step, 0, 1, next);
-        commit(step, TaskKind.REDUCE, 0, W1, new AttemptResult.Intermediate(counters(5), 8, 0));
+        commit(step, TaskKind.REDUCE, 0, W1, new AttemptResult.Intermediate(counters(5), 8, 0, ShuffleSize.NONE));
     }
 
     private void fail(StepId step) {
@@ -135,7 +145,7 @@ public final class SampleSteps {
         commands.add(new Command.AddSplits(plan, W1, 0, Collections.nCopies(maps, Blob.copyOf(new byte[] {1}))));
         PlanSummary summary = new PlanSummary(maps, reduces, true, true, Blob.EMPTY, 1, 1)
                 .withLabel(Optional.of(new StepLabel("count (Visits.java:18)", Optional.of(5), 0, 0)));
-        commands.add(new Command.CommitAttempt(plan, W1, new AttemptResult.Planned(summary, next)));
+        commands.add(new Command.CommitAttempt(plan, W1, new AttemptResult.Planned(summary, next, CounterSet.EMPTY)));
     }
 
     private void commit(StepId step, TaskKind kind, int index, WorkerRef by, AttemptResult result) {

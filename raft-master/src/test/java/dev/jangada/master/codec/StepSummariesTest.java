@@ -7,6 +7,7 @@ import dev.jangada.core.CounterSet;
 import dev.jangada.core.EntryPosition;
 import dev.jangada.core.JobId;
 import dev.jangada.core.Limits;
+import dev.jangada.core.LogFormat;
 import dev.jangada.core.StepId;
 import dev.jangada.core.TaskId;
 import dev.jangada.core.TaskKind;
@@ -19,6 +20,7 @@ import dev.jangada.core.command.NextStep;
 import dev.jangada.core.command.PlanOutline;
 import dev.jangada.core.command.PlanSummary;
 import dev.jangada.core.command.Reply;
+import dev.jangada.core.command.ShuffleSize;
 import dev.jangada.core.command.StepLabel;
 import dev.jangada.core.command.TaskUsage;
 import dev.jangada.core.decide.Coordinator;
@@ -51,13 +53,13 @@ class StepSummariesTest {
 
     private void apply(Command command) {
         assertThat(coordinator
-                        .apply(new EntryPosition(1, ++index, nowMillis), command)
+                        .apply(new EntryPosition(1, ++index, nowMillis, LogFormat.latest()), command)
                         .reply())
                 .isNotInstanceOf(Reply.Refused.class);
     }
 
     private Job submit() {
-        apply(new Command.RegisterWorker(WORKER.worker(), "a", SampleCommands.profile()));
+        apply(new Command.RegisterWorker(WORKER.worker(), "a", SampleCommands.profile(), 0, List.of()));
         JobSpec.Options options = SampleCommands.spec("loop").options();
         apply(new Command.SubmitJob(
                 "t" + index,
@@ -84,13 +86,14 @@ class StepSummariesTest {
         run(
                 new TaskId(step, TaskKind.PLAN, 0),
                 0,
-                new AttemptResult.Planned(plan, Optional.of(new NextStep(Blob.copyOf(new byte[1]), List.of()))));
+                new AttemptResult.Planned(
+                        plan, Optional.of(new NextStep(Blob.copyOf(new byte[1]), List.of())), CounterSet.EMPTY));
         for (int task = 0; task < reduces; task++) {
             CounterSet counters = new CounterSet(new TreeMap<>(Map.of("reduce.input.records", task + 1L, "moved", 1L)));
             run(
                     new TaskId(step, TaskKind.REDUCE, task),
                     (task + 1) * millis,
-                    new AttemptResult.Intermediate(counters, 8, 0));
+                    new AttemptResult.Intermediate(counters, 8, 0, ShuffleSize.NONE));
         }
     }
 

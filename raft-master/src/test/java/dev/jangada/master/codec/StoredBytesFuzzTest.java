@@ -6,6 +6,7 @@ import com.code_intelligence.jazzer.junit.FuzzTest;
 import com.google.protobuf.InvalidProtocolBufferException;
 import dev.jangada.core.AttemptId;
 import dev.jangada.core.Blob;
+import dev.jangada.core.CounterSet;
 import dev.jangada.core.JobId;
 import dev.jangada.core.LogFormat;
 import dev.jangada.core.TaskId;
@@ -26,6 +27,7 @@ import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 import org.junit.jupiter.params.provider.MethodSource;
 
@@ -51,11 +53,12 @@ class StoredBytesFuzzTest {
         AttemptId plan = new TaskId(JOB, TaskKind.PLAN, 0).attempt(0);
         PlanSummary planned = new PlanSummary(2, 1, true, true, Blob.EMPTY, 1, 1);
         return List.of(
-                new Command.RegisterWorker(SampleCommands.WORKER, "a", SampleCommands.profile()),
+                new Command.RegisterWorker(SampleCommands.WORKER, "a", SampleCommands.profile(), 0, List.of()),
                 new Command.SubmitJob("t", SampleCommands.spec("words")),
                 new Command.AssignAttempt(plan.task(), WORKER, "free"),
                 new Command.AddSplits(plan, WORKER, 0, List.of(Blob.EMPTY, Blob.EMPTY)),
-                new Command.CommitAttempt(plan, WORKER, new AttemptResult.Planned(planned)),
+                new Command.CommitAttempt(
+                        plan, WORKER, new AttemptResult.Planned(planned, Optional.empty(), CounterSet.EMPTY)),
                 new Command.AssignAttempt(new TaskId(JOB, TaskKind.MAP, 0), WORKER, "free"));
     }
 

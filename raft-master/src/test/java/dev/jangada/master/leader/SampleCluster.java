@@ -7,6 +7,7 @@ import dev.jangada.core.Blob;
 import dev.jangada.core.CounterSet;
 import dev.jangada.core.EntryPosition;
 import dev.jangada.core.JobId;
+import dev.jangada.core.LogFormat;
 import dev.jangada.core.TaskId;
 import dev.jangada.core.TaskKind;
 import dev.jangada.core.WorkerId;
@@ -69,7 +70,7 @@ public final class SampleCluster {
     public void apply(Command... commands) {
         for (Command command : commands) {
             assertThat(coordinator
-                            .apply(new EntryPosition(term, ++index, now), command)
+                            .apply(new EntryPosition(term, ++index, now, LogFormat.latest()), command)
                             .reply())
                     .isNotInstanceOf(Reply.Refused.class);
         }
@@ -81,7 +82,8 @@ public final class SampleCluster {
     }
 
     public void register(WorkerId worker) {
-        apply(new Command.RegisterWorker(worker, "process" + index, new WorkerProfile("h:1", "h", "/d", 1, "0")));
+        apply(new Command.RegisterWorker(
+                worker, "process" + index, new WorkerProfile("h:1", "h", "/d", 1, "0", false), 0, List.of()));
         soft.heard(worker, true, 0);
     }
 
@@ -102,7 +104,10 @@ public final class SampleCluster {
                 new Command.CommitAttempt(
                         plan.attempt(0),
                         W1,
-                        new AttemptResult.Planned(new PlanSummary(0, reduces, true, false, Blob.EMPTY, 1, 1))));
+                        new AttemptResult.Planned(
+                                new PlanSummary(0, reduces, true, false, Blob.EMPTY, 1, 1),
+                                Optional.empty(),
+                                CounterSet.EMPTY)));
         return state().job(id).orElseThrow();
     }
 

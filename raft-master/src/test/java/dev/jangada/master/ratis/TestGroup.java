@@ -192,7 +192,11 @@ public final class TestGroup implements AutoCloseable {
 
     static Command registration(String worker) {
         return new Command.RegisterWorker(
-                new WorkerId(worker), "incarnation", new WorkerProfile("127.0.0.1:1", "machine", "/tmp", 1, "1"));
+                new WorkerId(worker),
+                "incarnation",
+                new WorkerProfile("127.0.0.1:1", "machine", "/tmp", 1, "1", false),
+                0,
+                List.of());
     }
 
     /** Waits until every replica has applied the leader's entries and has the same state hash. */

@@ -224,11 +224,6 @@ public final class WorkerDirectory implements Closeable {
         }
     }
 
-    /** Returns the directory of a job in an epoch. */
-    public JobDirectory job(long epoch, String job) {
-        return JobDirectory.of(path, epoch, job);
-    }
-
     /** Returns the memory directory for finished map outputs. */
     public synchronized MapOutputMemory memory() {
         return memory;

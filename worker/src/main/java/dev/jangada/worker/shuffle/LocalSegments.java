@@ -29,22 +29,13 @@ public final class LocalSegments {
      */
     private final Map<WorkerToken, Path> sandbox;
 
-    /** Creates an instance for an unsandboxed process. */
-    public LocalSegments(String hostId, String clusterId) {
-        this(hostId, clusterId, Map.of());
-    }
-
     /**
      * Creates an instance for an executor of the worker {@code self}. Its {@code directory} may be a sandbox directory.
      */
     public LocalSegments(String hostId, String clusterId, WorkerToken self, Path directory) {
-        this(hostId, clusterId, SandboxDirectory.contains(directory) ? Map.of(self, directory) : Map.of());
-    }
-
-    private LocalSegments(String hostId, String clusterId, Map<WorkerToken, Path> sandbox) {
-        this.sandbox = sandbox;
         this.hostId = hostId;
         this.clusterId = clusterId;
+        this.sandbox = SandboxDirectory.contains(directory) ? Map.of(self, directory) : Map.of();
     }
 
     /**

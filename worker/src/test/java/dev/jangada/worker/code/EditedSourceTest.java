@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.jangada.api.Arguments;
 import dev.jangada.planner.JobGraph;
+import dev.jangada.planner.graph.OutputOptions;
 import dev.jangada.planner.loader.UserClassLoader;
 import dev.jangada.protocol.v1.JobCode;
 import java.io.IOException;
@@ -205,7 +206,7 @@ class EditedSourceTest {
     }
 
     private static JobGraph graph(ClassLoader loader) throws ClassNotFoundException {
-        return JobGraph.of(loader.loadClass("Edited"), Arguments.none());
+        return JobGraph.of(loader.loadClass("Edited"), Arguments.none(), OutputOptions.NONE);
     }
 
     /** Builds the job's jar and a library. A comment in the source tells whether the library or a resource changes. */

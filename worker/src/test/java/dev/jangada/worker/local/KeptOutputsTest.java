@@ -118,7 +118,7 @@ class KeptOutputsTest {
             Path malformed = write(
                     worker.path(), EPOCH, MAP.toBuilder().setJob("job-1-0").build());
             write(worker.path(), EPOCH, MAP);
-            Path scratch = worker.job(EPOCH, "job-1").makeWork(MAP);
+            Path scratch = JobDirectory.of(worker.path(), EPOCH, "job-1").makeWork(MAP);
             assertThat(worker.recoverOutputs()).isEqualTo(new KeptOutputs(EPOCH, List.of(MAP)));
             assertThat(List.of(older, malformed, scratch))
                     .allSatisfy(file -> assertThat(file).doesNotExist());

@@ -181,7 +181,7 @@ class ShuffleIT {
                 new SegmentFetcher.Access(
                         "c1",
                         known,
-                        new LocalSegments(hostId, "c1"),
+                        new LocalSegments(hostId, "c1", READER, root),
                         ShuffleClientTls.NONE,
                         known,
                         name -> Optional.empty(),

@@ -6,6 +6,7 @@ import dev.jangada.core.Blob;
 import dev.jangada.core.CounterSet;
 import dev.jangada.core.EntryPosition;
 import dev.jangada.core.JobId;
+import dev.jangada.core.LogFormat;
 import dev.jangada.core.TaskId;
 import dev.jangada.core.TaskKind;
 import dev.jangada.core.WorkerId;
@@ -17,6 +18,7 @@ import dev.jangada.core.command.JobSpec;
 import dev.jangada.core.command.PartMetadata;
 import dev.jangada.core.command.PlanSummary;
 import dev.jangada.core.command.Reply;
+import dev.jangada.core.command.ShuffleSize;
 import dev.jangada.core.command.WorkerProfile;
 import dev.jangada.core.decide.Coordinator;
 import dev.jangada.core.state.ClusterState;
@@ -48,7 +50,7 @@ class JobExplanationTest {
         for (Command command : commands) {
             index++;
             assertThat(coordinator
-                            .apply(new EntryPosition(term, index, now), command)
+                            .apply(new EntryPosition(term, index, now, LogFormat.latest()), command)
                             .reply())
                     .as(command.toString())
                     .isNotInstanceOf(Reply.Refused.class);
@@ -65,12 +67,14 @@ class JobExplanationTest {
 
     private static Command commitMap(int number, int attempt, WorkerRef worker) {
         return new Command.CommitAttempt(
-                map(number).attempt(attempt), worker, new AttemptResult.Mapped(CounterSet.EMPTY, 10, Optional.empty()));
+                map(number).attempt(attempt),
+                worker,
+                new AttemptResult.Mapped(CounterSet.EMPTY, 10, Optional.empty(), ShuffleSize.NONE, 0));
     }
 
     private static Command register(String worker) {
         return new Command.RegisterWorker(
-                new WorkerId(worker), worker + "-a", new WorkerProfile("h:1", "h", "/d", 2, "0"));
+                new WorkerId(worker), worker + "-a", new WorkerProfile("h:1", "h", "/d", 2, "0", false), 0, List.of());
     }
 
     /** Map tasks 0 and 1 are committed on different workers. Map task 2 runs on the first worker. */
@@ -93,7 +97,10 @@ class JobExplanationTest {
                 new Command.CommitAttempt(
                         plan.attempt(0),
                         FIRST,
-                        new AttemptResult.Planned(new PlanSummary(3, 1, true, true, Blob.EMPTY, 1, 30))));
+                        new AttemptResult.Planned(
+                                new PlanSummary(3, 1, true, true, Blob.EMPTY, 1, 30),
+                                Optional.empty(),
+                                CounterSet.EMPTY)));
         at(2_000, assign(map(0), FIRST), assign(map(1), SECOND), assign(map(2), FIRST));
         at(3_000, commitMap(0, 0, FIRST), commitMap(1, 0, SECOND));
     }
@@ -171,7 +178,10 @@ class JobExplanationTest {
                 new Command.CommitAttempt(
                         plan.attempt(0),
                         SECOND,
-                        new AttemptResult.Planned(new PlanSummary(30, 1, true, true, Blob.EMPTY, 1, 30))));
+                        new AttemptResult.Planned(
+                                new PlanSummary(30, 1, true, true, Blob.EMPTY, 1, 30),
+                                Optional.empty(),
+                                CounterSet.EMPTY)));
         for (int i = 0; i < 30; i++) {
             TaskId map = new TaskId(many, TaskKind.MAP, i);
             Failure failure = new Failure(Failure.Kind.ENVIRONMENT, "cannot write file " + i, "");
@@ -215,10 +225,14 @@ class JobExplanationTest {
                 new Command.CommitAttempt(
                         plan.attempt(0),
                         SECOND,
-                        new AttemptResult.Planned(new PlanSummary(250, 1, true, true, Blob.EMPTY, 1, 30))));
+                        new AttemptResult.Planned(
+                                new PlanSummary(250, 1, true, true, Blob.EMPTY, 1, 30),
+                                Optional.empty(),
+                                CounterSet.EMPTY)));
         for (int i = 0; i < 250; i++) {
             TaskId map = new TaskId(many, TaskKind.MAP, i);
-            AttemptResult result = new AttemptResult.Mapped(CounterSet.EMPTY, 10, Optional.empty());
+            AttemptResult result =
+                    new AttemptResult.Mapped(CounterSet.EMPTY, 10, Optional.empty(), ShuffleSize.NONE, 0);
             at(5_000, assign(map, FIRST), new Command.CommitAttempt(map.attempt(0), FIRST, result));
         }
         at(10_000, new Command.FenceWorker(FIRST, "silent"));

@@ -21,6 +21,7 @@ import dev.jangada.core.command.NextStep;
 import dev.jangada.core.command.PartMetadata;
 import dev.jangada.core.command.PlanSummary;
 import dev.jangada.core.command.Reply;
+import dev.jangada.core.command.ShuffleSize;
 import dev.jangada.core.command.StepLabel;
 import dev.jangada.core.command.UploadResult;
 import dev.jangada.core.command.WorkerProfile;
@@ -94,7 +95,8 @@ class StepsViewTest {
                                 new PlanSummary(1, 1, true, true, Blob.EMPTY, 1, 30)
                                         .withLabel(Optional.of(
                                                 new StepLabel("count (X.java:9)", Optional.empty(), 4, 50))),
-                                goesOn ? Optional.of(new NextStep(Blob.EMPTY, List.of())) : Optional.empty())));
+                                goesOn ? Optional.of(new NextStep(Blob.EMPTY, List.of())) : Optional.empty(),
+                                CounterSet.EMPTY)));
     }
 
     private static TaskId map(StepId step) {
@@ -119,13 +121,13 @@ class StepsViewTest {
                         Optional.of(JobSpec.Output.files("/out")),
                         JobSpec.Options.DEFAULT)));
         plan(FIRST, true);
-        run(map(FIRST), ONE, new AttemptResult.Mapped(words(3), 10, Optional.empty()));
-        run(reduce(FIRST), TWO, new AttemptResult.Intermediate(words(4), 10, 1));
+        run(map(FIRST), ONE, new AttemptResult.Mapped(words(3), 10, Optional.empty(), ShuffleSize.NONE, 0));
+        run(reduce(FIRST), TWO, new AttemptResult.Intermediate(words(4), 10, 1, ShuffleSize.NONE));
     }
 
     private static Command register(String worker) {
         return new Command.RegisterWorker(
-                new WorkerId(worker), worker + "-a", new WorkerProfile("h:1", "h", "/d", 2, "0"));
+                new WorkerId(worker), worker + "-a", new WorkerProfile("h:1", "h", "/d", 2, "0", false), 0, List.of());
     }
 
     private Job job() {
@@ -144,7 +146,7 @@ class StepsViewTest {
     @Test
     void theStepThatRunsIsShownWithTheSumsOfAll() {
         plan(SECOND, false);
-        run(map(SECOND), ONE, new AttemptResult.Mapped(words(5), 10, Optional.empty()));
+        run(map(SECOND), ONE, new AttemptResult.Mapped(words(5), 10, Optional.empty(), ShuffleSize.NONE, 0));
         JobInfo job = shown();
         assertThat(job.getState()).isEqualTo(JobPhase.RUNNING);
         assertThat(job.getSteps())
@@ -167,13 +169,14 @@ class StepsViewTest {
     @Test
     void outstandingUploadsAndLostReduceOutputsAreExplained() {
         WorkerRef spot = new WorkerRef(new WorkerId("spot"), 1);
-        after(new Command.RegisterWorker(spot.worker(), "a", new WorkerProfile("h:1", "h", "/d", 2, "0", true)));
+        after(new Command.RegisterWorker(
+                spot.worker(), "a", new WorkerProfile("h:1", "h", "/d", 2, "0", true), 0, List.of()));
         plan(SECOND, true);
-        run(map(SECOND), spot, new AttemptResult.Mapped(words(5), 10, Optional.empty()));
+        run(map(SECOND), spot, new AttemptResult.Mapped(words(5), 10, Optional.empty(), ShuffleSize.NONE, 0));
         assertThat(explained().getFindingsList())
                 .anyMatch(finding -> finding.startsWith("1 finished output must still be uploaded by spot."));
 
-        run(reduce(SECOND), spot, new AttemptResult.Intermediate(words(4), 10, 1));
+        run(reduce(SECOND), spot, new AttemptResult.Intermediate(words(4), 10, 1, ShuffleSize.NONE));
         after(new Command.FenceWorker(spot, "preempted"));
         assertThat(explained().getFindingsList())
                 .anyMatch(finding ->
@@ -183,7 +186,7 @@ class StepsViewTest {
     @Test
     void partsAreThoseOfTheLastStep() {
         plan(SECOND, false);
-        run(map(SECOND), ONE, new AttemptResult.Mapped(CounterSet.EMPTY, 10, Optional.empty()));
+        run(map(SECOND), ONE, new AttemptResult.Mapped(CounterSet.EMPTY, 10, Optional.empty(), ShuffleSize.NONE, 0));
         PartMetadata part = new PartMetadata("part-r-00000", 17, 170, 0);
         run(reduce(SECOND), ONE, new AttemptResult.Reduced(CounterSet.EMPTY, part, 1));
         run(new TaskId(JOB, TaskKind.PUBLISH, 0), ONE, new AttemptResult.Done());
@@ -200,11 +203,11 @@ class StepsViewTest {
                 new Command.AssignAttempt(map(SECOND), ONE, "test"),
                 new Command.FailAttempt(
                         map(SECOND).attempt(0), ONE, new Failure(Failure.Kind.USER_CODE, "no number", "last words")));
-        run(map(SECOND), ONE, new AttemptResult.Mapped(CounterSet.EMPTY, 10, Optional.empty()));
-        run(reduce(SECOND), ONE, new AttemptResult.Intermediate(CounterSet.EMPTY, 10, 1));
+        run(map(SECOND), ONE, new AttemptResult.Mapped(CounterSet.EMPTY, 10, Optional.empty(), ShuffleSize.NONE, 0));
+        run(reduce(SECOND), ONE, new AttemptResult.Intermediate(CounterSet.EMPTY, 10, 1, ShuffleSize.NONE));
         plan(AGAIN, true);
-        run(map(AGAIN), ONE, new AttemptResult.Mapped(CounterSet.EMPTY, 10, Optional.empty()));
-        run(reduce(AGAIN), ONE, new AttemptResult.Intermediate(CounterSet.EMPTY, 10, 1));
+        run(map(AGAIN), ONE, new AttemptResult.Mapped(CounterSet.EMPTY, 10, Optional.empty(), ShuffleSize.NONE, 0));
+        run(reduce(AGAIN), ONE, new AttemptResult.Intermediate(CounterSet.EMPTY, 10, 1, ShuffleSize.NONE));
         assertThat(coordinator.state().step(SECOND)).isEmpty();
         assertThat(shown().getAttemptsFailed()).isEqualTo(1);
         assertThat(explained().getFindingsList())
@@ -219,13 +222,13 @@ class StepsViewTest {
     void goingBackToACheckpointSaysToWhichIteration() {
         plan(SECOND, true);
         index += 30; // Advances the time by 30 seconds.
-        run(map(SECOND), ONE, new AttemptResult.Mapped(words(5), 10, Optional.empty()));
-        run(reduce(SECOND), TWO, new AttemptResult.Intermediate(CounterSet.EMPTY, 10, 1));
+        run(map(SECOND), ONE, new AttemptResult.Mapped(words(5), 10, Optional.empty(), ShuffleSize.NONE, 0));
+        run(reduce(SECOND), TWO, new AttemptResult.Intermediate(CounterSet.EMPTY, 10, 1, ShuffleSize.NONE));
         assertThat(explained().getFindingsList()).anyMatch(finding -> finding.contains("waits for the storage"));
         after(new Command.ReportUpload(reduce(SECOND).attempt(0), TWO, UploadResult.STORED, ""));
         plan(AGAIN, true);
-        run(map(AGAIN), ONE, new AttemptResult.Mapped(CounterSet.EMPTY, 10, Optional.empty()));
-        run(reduce(AGAIN), TWO, new AttemptResult.Intermediate(CounterSet.EMPTY, 10, 1));
+        run(map(AGAIN), ONE, new AttemptResult.Mapped(CounterSet.EMPTY, 10, Optional.empty(), ShuffleSize.NONE, 0));
+        run(reduce(AGAIN), TWO, new AttemptResult.Intermediate(CounterSet.EMPTY, 10, 1, ShuffleSize.NONE));
 
         after(new Command.FenceWorker(TWO, "silent"));
 
@@ -263,8 +266,8 @@ class StepsViewTest {
         failover();
         for (StepId step : List.of(SECOND, AGAIN)) {
             plan(step, true);
-            run(map(step), ONE, new AttemptResult.Mapped(CounterSet.EMPTY, 10, Optional.empty()));
-            run(reduce(step), ONE, new AttemptResult.Intermediate(CounterSet.EMPTY, 10, 1));
+            run(map(step), ONE, new AttemptResult.Mapped(CounterSet.EMPTY, 10, Optional.empty(), ShuffleSize.NONE, 0));
+            run(reduce(step), ONE, new AttemptResult.Intermediate(CounterSet.EMPTY, 10, 1, ShuffleSize.NONE));
         }
 
         assertThat(coordinator.state().step(SECOND)).isEmpty();

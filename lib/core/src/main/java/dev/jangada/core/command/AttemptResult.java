@@ -22,17 +22,7 @@ public sealed interface AttemptResult {
      *
      * @param next the step that follows this one; empty if this is the last step
      */
-    record Planned(PlanSummary plan, Optional<NextStep> next, CounterSet counters) implements AttemptResult {
-        /** Creates a result without counters. */
-        public Planned(PlanSummary plan, Optional<NextStep> next) {
-            this(plan, next, CounterSet.EMPTY);
-        }
-
-        /** Creates the result of a job's last step, without counters. */
-        public Planned(PlanSummary plan) {
-            this(plan, Optional.empty());
-        }
-    }
+    record Planned(PlanSummary plan, Optional<NextStep> next, CounterSet counters) implements AttemptResult {}
 
     /**
      * The result of a MAP task: either a run file on the worker or a part of the job's output. A map of a runtime job
@@ -43,12 +33,7 @@ public sealed interface AttemptResult {
      */
     record Mapped(
             CounterSet counters, long outputBytes, Optional<PartMetadata> part, ShuffleSize shuffled, int checksum)
-            implements AttemptResult {
-        /** Creates a result without a measured size and a checksum. */
-        public Mapped(CounterSet counters, long outputBytes, Optional<PartMetadata> part) {
-            this(counters, outputBytes, part, ShuffleSize.NONE, 0);
-        }
-    }
+            implements AttemptResult {}
 
     /**
      * The result of a REDUCE task in a job's last step.
@@ -65,12 +50,7 @@ public sealed interface AttemptResult {
      * @param consumedVersion the version of the map outputs that the attempt read
      */
     record Intermediate(CounterSet counters, long outputBytes, long consumedVersion, ShuffleSize shuffled)
-            implements AttemptResult {
-        /** Creates a result without a measured size. */
-        public Intermediate(CounterSet counters, long outputBytes, long consumedVersion) {
-            this(counters, outputBytes, consumedVersion, ShuffleSize.NONE);
-        }
-    }
+            implements AttemptResult {}
 
     /**
      * The result of an ABORT task. After it, no attempt can publish the output.

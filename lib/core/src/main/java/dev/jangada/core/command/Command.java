@@ -47,11 +47,6 @@ public sealed interface Command {
         public RegisterWorker {
             keptOutputs = List.copyOf(keptOutputs);
         }
-
-        /** Creates the command of a process that has no outputs of earlier processes. */
-        public RegisterWorker(WorkerId worker, String incarnation, WorkerProfile profile) {
-            this(worker, incarnation, profile, 0, List.of());
-        }
     }
 
     /** Stops assigning tasks to a worker. Sent by an operator. The worker is retired once no job needs it. */

@@ -18,9 +18,4 @@ public record WorkerProfile(
             throw new IllegalArgumentException("a worker must have at least 1 slot, but has " + slots);
         }
     }
-
-    /** Creates the profile of a worker that is not preemptible. */
-    public WorkerProfile(String address, String hostId, String directory, int slots, String version) {
-        this(address, hostId, directory, slots, version, false);
-    }
 }

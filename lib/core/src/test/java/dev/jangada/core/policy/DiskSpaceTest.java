@@ -11,6 +11,7 @@ import dev.jangada.core.WorkerRef;
 import dev.jangada.core.command.AttemptResult;
 import dev.jangada.core.command.Command;
 import dev.jangada.core.command.Failure;
+import dev.jangada.core.command.ShuffleSize;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -27,7 +28,9 @@ class DiskSpaceTest {
     private void commit(JobId job, int map, WorkerRef worker, long bytes) {
         AttemptId attempt = world.run(new TaskId(job, TaskKind.MAP, map), worker);
         world.apply(new Command.CommitAttempt(
-                attempt, worker, new AttemptResult.Mapped(CounterSet.EMPTY, bytes, Optional.empty())));
+                attempt,
+                worker,
+                new AttemptResult.Mapped(CounterSet.EMPTY, bytes, Optional.empty(), ShuffleSize.NONE, 0)));
     }
 
     private Placement.FreeCapacity capacity(WorkerRef worker) {

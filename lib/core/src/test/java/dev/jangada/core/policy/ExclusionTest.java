@@ -150,7 +150,9 @@ class ExclusionTest {
         world.apply(new Command.RegisterWorker(
                 w1.worker(),
                 "w1",
-                world.state().worker(w1.worker()).orElseThrow().profile()));
+                world.state().worker(w1.worker()).orElseThrow().profile(),
+                0,
+                List.of()));
         assertThat(exclusion().from(job, w1.worker())).isEmpty();
     }
 

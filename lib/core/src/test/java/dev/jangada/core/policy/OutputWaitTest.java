@@ -12,6 +12,7 @@ import dev.jangada.core.WorkerRef;
 import dev.jangada.core.command.AttemptResult;
 import dev.jangada.core.command.AttemptStatistics;
 import dev.jangada.core.command.Command;
+import dev.jangada.core.command.ShuffleSize;
 import dev.jangada.core.command.TaskUsage;
 import java.util.List;
 import java.util.Optional;
@@ -31,7 +32,7 @@ class OutputWaitTest {
         world.apply(new Command.CommitAttempt(
                 attempt,
                 worker,
-                new AttemptResult.Mapped(CounterSet.EMPTY, 1, Optional.empty()),
+                new AttemptResult.Mapped(CounterSet.EMPTY, 1, Optional.empty(), ShuffleSize.NONE, 0),
                 new AttemptStatistics(runMillis, "", 0, TaskUsage.NONE)));
     }
 

@@ -13,6 +13,7 @@ import dev.jangada.core.command.AttemptResult;
 import dev.jangada.core.command.Command;
 import dev.jangada.core.command.NextStep;
 import dev.jangada.core.command.PlanSummary;
+import dev.jangada.core.command.ShuffleSize;
 import dev.jangada.core.command.UploadResult;
 import dev.jangada.core.command.WorkerProfile;
 import dev.jangada.core.state.Attempt;
@@ -78,7 +79,7 @@ class PreemptionSimTest {
 
     private Worker start(String id) {
         cluster.apply(new Command.RegisterWorker(
-                new WorkerId(id), id, new WorkerProfile(id + ":1", id, "/tmp", 1, "test", true)));
+                new WorkerId(id), id, new WorkerProfile(id + ":1", id, "/tmp", 1, "test", true), 0, List.of()));
         return cluster.state().worker(new WorkerId(id)).orElseThrow();
     }
 
@@ -103,8 +104,8 @@ class PreemptionSimTest {
         for (Attempt attempt : worker.liveById()) {
             if (now >= taskEnds.getOrDefault(attempt.id(), 0)) {
                 AttemptResult result = attempt.task().kind() == TaskKind.MAP
-                        ? new AttemptResult.Mapped(CounterSet.EMPTY, 1, Optional.empty())
-                        : new AttemptResult.Intermediate(CounterSet.EMPTY, 1, 0);
+                        ? new AttemptResult.Mapped(CounterSet.EMPTY, 1, Optional.empty(), ShuffleSize.NONE, 0)
+                        : new AttemptResult.Intermediate(CounterSet.EMPTY, 1, 0, ShuffleSize.NONE);
                 cluster.apply(new Command.CommitAttempt(attempt.id(), worker.ref(), result));
             }
         }
@@ -138,6 +139,9 @@ class PreemptionSimTest {
         cluster.apply(new Command.AddSplits(plan, worker, 0, Collections.nCopies(TASKS_PER_STAGE, Blob.EMPTY)));
         PlanSummary summary = new PlanSummary(TASKS_PER_STAGE, TASKS_PER_STAGE, true, true, Blob.EMPTY, 1, 1);
         cluster.apply(new Command.CommitAttempt(
-                plan, worker, new AttemptResult.Planned(summary, Optional.of(new NextStep(Blob.EMPTY, List.of())))));
+                plan,
+                worker,
+                new AttemptResult.Planned(
+                        summary, Optional.of(new NextStep(Blob.EMPTY, List.of())), CounterSet.EMPTY)));
     }
 }

@@ -13,6 +13,7 @@ import dev.jangada.core.WorkerRef;
 import dev.jangada.core.command.AttemptResult;
 import dev.jangada.core.command.AttemptStatistics;
 import dev.jangada.core.command.Command;
+import dev.jangada.core.command.ShuffleSize;
 import dev.jangada.core.lifecycle.TaskState;
 import dev.jangada.core.policy.link.LinkSpeeds;
 import dev.jangada.core.state.Job;
@@ -56,7 +57,7 @@ class SlowLinkTest {
             world.apply(new Command.CommitAttempt(
                     map,
                     holders.get(i),
-                    new AttemptResult.Mapped(CounterSet.EMPTY, outputBytes, Optional.empty()),
+                    new AttemptResult.Mapped(CounterSet.EMPTY, outputBytes, Optional.empty(), ShuffleSize.NONE, 0),
                     new AttemptStatistics(runMillis, "", 0)));
         }
         world.run(new TaskId(job, TaskKind.REDUCE, 0), w1);
@@ -143,7 +144,7 @@ class SlowLinkTest {
         world.apply(new Command.CommitAttempt(
                 world.run(new TaskId(job, TaskKind.MAP, 0), w2),
                 w2,
-                new AttemptResult.Mapped(CounterSet.EMPTY, 100_000_000, Optional.empty())));
+                new AttemptResult.Mapped(CounterSet.EMPTY, 100_000_000, Optional.empty(), ShuffleSize.NONE, 0)));
         Job running = world.state().job(job).orElseThrow();
         StepId second = running.currentStep().id();
         world.planWithNextStep(second, w1, 1);

@@ -6,6 +6,7 @@ import dev.jangada.core.Blob;
 import dev.jangada.core.CounterSet;
 import dev.jangada.core.EntryPosition;
 import dev.jangada.core.JobId;
+import dev.jangada.core.LogFormat;
 import dev.jangada.core.StepId;
 import dev.jangada.core.TaskId;
 import dev.jangada.core.TaskKind;
@@ -19,6 +20,7 @@ import dev.jangada.core.command.JobSpec;
 import dev.jangada.core.command.NextStep;
 import dev.jangada.core.command.PlanSummary;
 import dev.jangada.core.command.Reply;
+import dev.jangada.core.command.ShuffleSize;
 import dev.jangada.core.command.WorkerProfile;
 import dev.jangada.core.decide.Coordinator;
 import dev.jangada.core.state.ClusterState;
@@ -45,7 +47,7 @@ final class TestCluster {
 
     void apply(Command command) {
         Reply reply = coordinator
-                .apply(new EntryPosition(1, ++index, millis), command)
+                .apply(new EntryPosition(1, ++index, millis, LogFormat.latest()), command)
                 .reply();
         if (reply instanceof Reply.Refused) {
             throw new AssertionError(command + ": " + reply);
@@ -53,8 +55,8 @@ final class TestCluster {
     }
 
     WorkerRef worker(String id) {
-        WorkerProfile profile = new WorkerProfile(id + ":1", "machine", "/tmp", 2, "test");
-        apply(new Command.RegisterWorker(new WorkerId(id), id, profile));
+        WorkerProfile profile = new WorkerProfile(id + ":1", "machine", "/tmp", 2, "test", false);
+        apply(new Command.RegisterWorker(new WorkerId(id), id, profile, 0, List.of()));
         return state().worker(new WorkerId(id)).orElseThrow().ref();
     }
 
@@ -94,7 +96,8 @@ final class TestCluster {
         assign(plan.task(), worker);
         apply(new Command.AddSplits(plan, worker, 0, splits));
         PlanSummary summary = new PlanSummary(splits.size(), reduces, true, false, Blob.EMPTY, 1, 1);
-        apply(new Command.CommitAttempt(plan, worker, new AttemptResult.Planned(summary)));
+        apply(new Command.CommitAttempt(
+                plan, worker, new AttemptResult.Planned(summary, Optional.empty(), CounterSet.EMPTY)));
         return job;
     }
 
@@ -108,7 +111,8 @@ final class TestCluster {
         apply(new Command.AddSplits(plan, worker, 0, splits));
         PlanSummary summary = new PlanSummary(splits.size(), 0, true, true, Blob.EMPTY, 1, 1);
         NextStep next = new NextStep(Blob.EMPTY, List.of());
-        apply(new Command.CommitAttempt(plan, worker, new AttemptResult.Planned(summary, Optional.of(next))));
+        apply(new Command.CommitAttempt(
+                plan, worker, new AttemptResult.Planned(summary, Optional.of(next), CounterSet.EMPTY)));
     }
 
     void assign(TaskId task, WorkerRef worker) {
@@ -125,7 +129,7 @@ final class TestCluster {
 
     void commitMap(AttemptId attempt, WorkerRef worker) {
         apply(new Command.CommitAttempt(
-                attempt, worker, new AttemptResult.Mapped(CounterSet.EMPTY, 1, Optional.empty())));
+                attempt, worker, new AttemptResult.Mapped(CounterSet.EMPTY, 1, Optional.empty(), ShuffleSize.NONE, 0)));
     }
 
     void fail(AttemptId attempt, WorkerRef worker) {

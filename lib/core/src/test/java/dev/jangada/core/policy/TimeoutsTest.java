@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.jangada.core.AttemptId;
 import dev.jangada.core.Blob;
+import dev.jangada.core.CounterSet;
 import dev.jangada.core.JobId;
 import dev.jangada.core.TaskId;
 import dev.jangada.core.TaskKind;
@@ -95,7 +96,8 @@ class TimeoutsTest {
         JobId job = world.submit(new JobSpec.Options(4, 100, true, 0, 10_000, 0, 0, HoldPolicy.DEFAULT));
         AttemptId plan = world.run(new TaskId(job, TaskKind.PLAN, 0), w1);
         PlanSummary nothing = new PlanSummary(0, 0, true, true, Blob.EMPTY, 0, 0);
-        world.apply(new Command.CommitAttempt(plan, w1, new AttemptResult.Planned(nothing)));
+        world.apply(new Command.CommitAttempt(
+                plan, w1, new AttemptResult.Planned(nothing, Optional.empty(), CounterSet.EMPTY)));
         AttemptId publish = world.run(new TaskId(job, TaskKind.PUBLISH, 0), w1);
         quietFor(publish, 599_999);
         assertThat(silent()).isEmpty();

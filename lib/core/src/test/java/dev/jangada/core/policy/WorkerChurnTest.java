@@ -17,6 +17,7 @@ import dev.jangada.core.command.Command;
 import dev.jangada.core.command.JobSpec;
 import dev.jangada.core.command.NextStep;
 import dev.jangada.core.command.PlanSummary;
+import dev.jangada.core.command.ShuffleSize;
 import dev.jangada.core.command.UploadResult;
 import dev.jangada.core.lifecycle.JobState;
 import dev.jangada.core.state.Invariants;
@@ -94,13 +95,14 @@ class WorkerChurnTest {
             PlanSummary summary = new PlanSummary(isLast ? 0 : 1, 0, true, true, Blob.EMPTY, 1, 1);
             Optional<NextStep> next =
                     isLast ? Optional.empty() : Optional.of(new NextStep(Blob.copyOf(new byte[done]), List.of()));
-            world.apply(new Command.CommitAttempt(plan, worker, new AttemptResult.Planned(summary, next)));
+            world.apply(new Command.CommitAttempt(
+                    plan, worker, new AttemptResult.Planned(summary, next, CounterSet.EMPTY)));
         }
         if (!isLast) {
             AttemptId map = world.run(new TaskId(id, TaskKind.MAP, 0), worker);
             world.at(now);
             world.apply(new Command.CommitAttempt(
-                    map, worker, new AttemptResult.Mapped(CounterSet.EMPTY, 1, Optional.empty())));
+                    map, worker, new AttemptResult.Mapped(CounterSet.EMPTY, 1, Optional.empty(), ShuffleSize.NONE, 0)));
         }
     }
 
@@ -142,8 +144,8 @@ class WorkerChurnTest {
         assertThat(world.state().worker(new WorkerId("w29001"))).isPresent();
         assertThat(world.state().worker(early.worker())).isEmpty();
         assertThat(world.worker("early").epoch()).isGreaterThan(early.epoch());
-        Command late =
-                new Command.CommitAttempt(map, early, new AttemptResult.Mapped(CounterSet.EMPTY, 1, Optional.empty()));
+        Command late = new Command.CommitAttempt(
+                map, early, new AttemptResult.Mapped(CounterSet.EMPTY, 1, Optional.empty(), ShuffleSize.NONE, 0));
         assertThatThrownBy(() -> world.apply(late)).hasMessageContaining("STALE_EPOCH");
     }
 

@@ -34,11 +34,6 @@ public record RunFile(Path path, long bytes, long records, List<Extent> extents)
         extents = List.copyOf(extents);
     }
 
-    /** Returns the number of partitions. */
-    public int partitions() {
-        return extents.size();
-    }
-
     /** Returns the location of a partition. */
     public Extent extent(int partition) {
         return extents.get(partition);

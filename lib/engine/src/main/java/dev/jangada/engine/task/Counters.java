@@ -32,11 +32,6 @@ public record Counters(SortedMap<String, Long> builtIn, SortedMap<String, Long> 
         return builtIn.getOrDefault(counter.label(), 0L);
     }
 
-    /** Returns the value of a user counter, or 0 if it does not exist. */
-    public long user(String name) {
-        return user.getOrDefault(name, 0L);
-    }
-
     /** Returns the sum of both sets of counters. */
     public Counters plus(Counters other) {
         return new Counters(add(builtIn, other.builtIn), add(user, other.user));

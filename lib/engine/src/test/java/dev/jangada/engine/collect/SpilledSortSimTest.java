@@ -105,7 +105,7 @@ class SpilledSortSimTest {
 
         pairs.sort(Comparator.comparing(Pair::key, Arrays::compareUnsigned));
         int at = 0;
-        for (int partition = 0; partition < run.partitions(); partition++) {
+        for (int partition = 0; partition < run.extents().size(); partition++) {
             try (SegmentReader reader = SegmentReader.ofPartition(run, partition)) {
                 while (reader.advance()) {
                     Pair expected = pairs.get(at++);

@@ -109,7 +109,7 @@ class DecoderFuzzTest {
         try {
             Files.write(path, bytes);
             RunFile run = RunFile.open(path);
-            for (int partition = 0; partition < run.partitions(); partition++) {
+            for (int partition = 0; partition < run.extents().size(); partition++) {
                 try (SegmentReader reader = SegmentReader.ofPartition(run, partition)) {
                     drain(reader);
                 }

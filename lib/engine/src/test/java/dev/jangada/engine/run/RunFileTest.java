@@ -84,7 +84,7 @@ class RunFileTest {
         RunFile written = write(path, partitions);
         RunFile run = RunFile.open(path);
         assertThat(run).isEqualTo(written);
-        assertThat(run.partitions()).isEqualTo(4);
+        assertThat(run.extents().size()).isEqualTo(4);
         assertThat(run.bytes()).isEqualTo(Files.size(path));
         assertThat(run.extent(1)).isEqualTo(new Extent(run.extent(1).offset(), 0, 0));
         assertThat(run.records()).isEqualTo(20_006);

@@ -8,7 +8,7 @@ import dev.jangada.api.JobDefinition;
 import dev.jangada.api.Text;
 import dev.jangada.api.error.JobDefinitionException;
 import dev.jangada.api.text.Utf8;
-import dev.jangada.planner.PhysicalStep;
+import dev.jangada.planner.JobGraph;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -24,7 +24,7 @@ class InputNamesTest {
             job -> job.read(Text.utf8(), "users").union(job.read(Text.utf8())).writeText();
 
     private static InputNames names(JobDefinition job) {
-        return PhysicalStep.of(job, Arguments.none()).inputNames();
+        return JobGraph.of(job, Arguments.none()).inputNames();
     }
 
     private static void assertRefused(JobDefinition job, String why, String... inputs) {

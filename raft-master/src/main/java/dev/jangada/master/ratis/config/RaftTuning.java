@@ -119,23 +119,4 @@ public record RaftTuning(
                 reconnects,
                 freeSpaceMinBytes);
     }
-
-    /** Returns a copy with other reconnect timeouts. */
-    RaftTuning withReconnects(ReconnectPolicy.Times times) {
-        return new RaftTuning(
-                electionTimeoutMin,
-                electionTimeoutMax,
-                firstElectionMin,
-                firstElectionMax,
-                stepDownAfter,
-                closeAfterPause,
-                segmentBytes,
-                preallocatedBytes,
-                snapshotEntries,
-                retainedSnapshots,
-                retainedEntries,
-                snapshotAtStop,
-                times,
-                freeSpaceMinBytes);
-    }
 }

@@ -7,6 +7,7 @@ import dev.jangada.core.Blob;
 import dev.jangada.core.CounterSet;
 import dev.jangada.core.EntryPosition;
 import dev.jangada.core.JobId;
+import dev.jangada.core.LogFormat;
 import dev.jangada.core.TaskId;
 import dev.jangada.core.TaskKind;
 import dev.jangada.core.WorkerId;
@@ -16,6 +17,7 @@ import dev.jangada.core.command.Command;
 import dev.jangada.core.command.JobSpec;
 import dev.jangada.core.command.PlanSummary;
 import dev.jangada.core.command.Reply;
+import dev.jangada.core.command.ShuffleSize;
 import dev.jangada.core.command.WorkerProfile;
 import dev.jangada.core.decide.Coordinator;
 import dev.jangada.core.state.ClusterState;
@@ -46,8 +48,8 @@ class MapOutputListsTest {
     /** Sets up a job whose map tasks are all committed. Worker {@code i % HOLDERS} ran task {@code i}. */
     MapOutputListsTest() {
         for (int i = 0; i < HOLDERS; i++) {
-            WorkerProfile profile = new WorkerProfile("host-" + i + ":1", "host-" + i, "/tmp", 2, "test");
-            apply(new Command.RegisterWorker(worker(i).worker(), "process-" + i, profile));
+            WorkerProfile profile = new WorkerProfile("host-" + i + ":1", "host-" + i, "/tmp", 2, "test", false);
+            apply(new Command.RegisterWorker(worker(i).worker(), "process-" + i, profile, 0, List.of()));
         }
         apply(new Command.SubmitJob(
                 "token",
@@ -62,7 +64,8 @@ class MapOutputListsTest {
         AttemptId plan = assign(TaskKind.PLAN, 0, worker(0), 0);
         apply(new Command.AddSplits(plan, worker(0), 0, Collections.nCopies(MAPS, Blob.EMPTY)));
         PlanSummary summary = new PlanSummary(MAPS, 1, true, false, Blob.EMPTY, 1, 1);
-        apply(new Command.CommitAttempt(plan, worker(0), new AttemptResult.Planned(summary)));
+        apply(new Command.CommitAttempt(
+                plan, worker(0), new AttemptResult.Planned(summary, Optional.empty(), CounterSet.EMPTY)));
         for (int map = 0; map < MAPS; map++) {
             commitMap(map, worker(map % HOLDERS), 0);
         }
@@ -73,8 +76,9 @@ class MapOutputListsTest {
     }
 
     private void apply(Command command) {
-        Reply reply =
-                coordinator.apply(new EntryPosition(1, ++index, 1_000), command).reply();
+        Reply reply = coordinator
+                .apply(new EntryPosition(1, ++index, 1_000, LogFormat.latest()), command)
+                .reply();
         assertThat(reply).as("%s", command).isNotInstanceOf(Reply.Refused.class);
     }
 
@@ -86,7 +90,8 @@ class MapOutputListsTest {
 
     private void commitMap(int map, WorkerRef by, int number) {
         AttemptId attempt = assign(TaskKind.MAP, map, by, number);
-        apply(new Command.CommitAttempt(attempt, by, new AttemptResult.Mapped(CounterSet.EMPTY, 1, Optional.empty())));
+        apply(new Command.CommitAttempt(
+                attempt, by, new AttemptResult.Mapped(CounterSet.EMPTY, 1, Optional.empty(), ShuffleSize.NONE, 0)));
     }
 
     private Step state() {

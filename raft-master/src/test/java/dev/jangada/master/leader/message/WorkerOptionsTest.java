@@ -6,6 +6,7 @@ import com.google.protobuf.ByteString;
 import com.google.protobuf.Descriptors;
 import com.google.protobuf.UnknownFieldSet;
 import dev.jangada.core.EntryPosition;
+import dev.jangada.core.LogFormat;
 import dev.jangada.core.command.Command;
 import dev.jangada.core.command.Refusal;
 import dev.jangada.core.command.Reply;
@@ -43,7 +44,9 @@ class WorkerOptionsTest {
         byte[] logged = Codecs.COMMAND
                 .encode(new Command.SubmitJob(token, Codecs.SPEC.decode(request.build())))
                 .toByteArray();
-        return core.apply(new EntryPosition(1, ++index, 1_000), Codecs.COMMAND.decode(LoggedCommand.parseFrom(logged)))
+        return core.apply(
+                        new EntryPosition(1, ++index, 1_000, LogFormat.latest()),
+                        Codecs.COMMAND.decode(LoggedCommand.parseFrom(logged)))
                 .reply();
     }
 

@@ -18,9 +18,22 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Tests connections between masters that stay open but deliver nothing, as when a host vanishes. */
 class StaleConnectionIT {
-    private static final RaftTuning HASTY = RaftTuning.cluster()
-            .withReconnects(new ReconnectPolicy.Times(
-                    Duration.ofSeconds(1), Duration.ofMillis(1_500), Duration.ofMillis(1_500)));
+    private static final RaftTuning USUAL = RaftTuning.cluster();
+    private static final RaftTuning HASTY = new RaftTuning(
+            USUAL.electionTimeoutMin(),
+            USUAL.electionTimeoutMax(),
+            USUAL.firstElectionMin(),
+            USUAL.firstElectionMax(),
+            USUAL.stepDownAfter(),
+            USUAL.closeAfterPause(),
+            USUAL.segmentBytes(),
+            USUAL.preallocatedBytes(),
+            USUAL.snapshotEntries(),
+            USUAL.retainedSnapshots(),
+            USUAL.retainedEntries(),
+            USUAL.snapshotAtStop(),
+            new ReconnectPolicy.Times(Duration.ofSeconds(1), Duration.ofMillis(1_500), Duration.ofMillis(1_500)),
+            USUAL.freeSpaceMinBytes());
 
     /** The Ratis hook that runs after a follower has appended entries and before it responds. */
     private static final String APPENDED = "RaftServerImpl.appendEntries.logComplete";
