@@ -35,9 +35,4 @@ public final class InvalidJobException extends JangadaException {
     public Fault fault() {
         return fault;
     }
-
-    @Override
-    public boolean retryable() {
-        return false;
-    }
 }

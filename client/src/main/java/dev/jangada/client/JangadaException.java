@@ -21,7 +21,9 @@ public abstract class JangadaException extends RuntimeException {
     /**
      * Tells whether a retry can help.
      *
-     * @return true if the same call may succeed later without any change by the caller
+     * @return true if the same call may succeed later without any change by the caller; false by default
      */
-    public abstract boolean retryable();
+    public boolean retryable() {
+        return false;
+    }
 }

@@ -26,9 +26,4 @@ public final class JobCancelledException extends JangadaException {
     public JobStatus status() {
         return status;
     }
-
-    @Override
-    public boolean retryable() {
-        return false;
-    }
 }

@@ -47,11 +47,6 @@ public final class JobFailedException extends JangadaException {
         return status;
     }
 
-    @Override
-    public boolean retryable() {
-        return false;
-    }
-
     /** Stands for an exception of a job whose class cannot be used here. It prints as the original would. */
     public static final class ReportedException extends RuntimeException {
         /** The binary name of the original's class. */

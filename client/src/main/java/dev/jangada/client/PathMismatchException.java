@@ -16,9 +16,4 @@ public final class PathMismatchException extends JangadaException {
     public PathMismatchException(String message, @Nullable Throwable cause) {
         super(message, cause);
     }
-
-    @Override
-    public boolean retryable() {
-        return false;
-    }
 }

@@ -153,7 +153,8 @@ final class FaultCostChecker {
             if (event instanceof Event.WorkerReturned returned) {
                 boolean hasUnused = givenUp.values().removeIf(returned.worker()::equals);
                 SimCheck.RETURNED_OUTPUTS_ARE_USED.require(
-                        !hasUnused || isDamaged(returned.worker()),
+                        !hasUnused
+                                || damaged.contains(returned.worker().worker().value()),
                         returned.worker() + " has returned with outputs that are computed again nevertheless");
             }
         }
@@ -162,10 +163,6 @@ final class FaultCostChecker {
     /** Returns whether no worker is damaged or suspected. */
     boolean areAllBack() {
         return damaged.isEmpty() && !sim.checker().shadow().suspectsAny();
-    }
-
-    private boolean isDamaged(WorkerRef worker) {
-        return damaged.contains(worker.worker().value());
     }
 
     private boolean mayLose(String worker) {

@@ -168,12 +168,7 @@ public final class Simulation {
         if (events.now() < schedule.healAt() && schedule.mode() == Schedule.Mode.LIVENESS) {
             return false;
         }
-        for (SimClient client : clients) {
-            if (!client.isDone()) {
-                return false;
-            }
-        }
-        return true;
+        return clients.stream().allMatch(SimClient::isDone);
     }
 
     private boolean isAnyWorkerSearching() {
@@ -186,11 +181,9 @@ public final class Simulation {
     }
 
     private int endedJobs() {
-        int ended = 0;
-        for (ShadowState.ShadowJob account : checker.shadow().jobsById().values()) {
-            ended += account.state().isEnded() ? 1 : 0;
-        }
-        return ended;
+        return (int) checker.shadow().jobsById().values().stream()
+                .filter(job -> job.state().isEnded())
+                .count();
     }
 
     /** Returns whether every replica is checked after every entry. */

@@ -21,11 +21,6 @@ final class BytesType extends ScalarType<byte[]> {
     }
 
     @Override
-    public void render(byte[] bytes, int offset, int length, ByteSink out) {
-        out.write(bytes, offset, length);
-    }
-
-    @Override
     byte[] parse(Utf8 column) {
         return column.toByteArray();
     }

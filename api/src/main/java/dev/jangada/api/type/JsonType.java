@@ -22,11 +22,6 @@ final class JsonType extends ScalarType<JsonValue> {
     }
 
     @Override
-    public void render(byte[] bytes, int offset, int length, ByteSink out) {
-        out.write(bytes, offset, length);
-    }
-
-    @Override
     JsonValue parse(Utf8 column) {
         return JsonValue.parse((String) Schema.Primitive.STRING.parseValue(column));
     }

@@ -1,5 +1,6 @@
 package dev.jangada.api.type;
 
+import dev.jangada.api.text.ByteSink;
 import dev.jangada.api.text.Utf8;
 
 /**
@@ -29,6 +30,12 @@ abstract class ScalarType<T> implements Type<T> {
     @Override
     public ScalarType<T> asKey() {
         return this;
+    }
+
+    /** Copies the encoding. A type whose encoding is not its text must override this. */
+    @Override
+    public void render(byte[] bytes, int offset, int length, ByteSink out) {
+        out.write(bytes, offset, length);
     }
 
     /** Returns the schema. The name of a primitive type is the name of its constant. */

@@ -23,11 +23,6 @@ final class StringType extends ScalarType<String> {
         return (bytes, offset, length) -> new String(bytes, offset, length, StandardCharsets.UTF_8);
     }
 
-    @Override
-    public void render(byte[] bytes, int offset, int length, ByteSink out) {
-        out.write(bytes, offset, length);
-    }
-
     /** Rejects invalid UTF-8, because different columns would otherwise become the same string. */
     @Override
     String parse(Utf8 column) {

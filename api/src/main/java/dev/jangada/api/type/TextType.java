@@ -20,11 +20,6 @@ final class TextType extends ScalarType<Utf8> {
     }
 
     @Override
-    public void render(byte[] bytes, int offset, int length, ByteSink out) {
-        out.write(bytes, offset, length);
-    }
-
-    @Override
     Utf8 parse(Utf8 column) {
         return column.copy();
     }

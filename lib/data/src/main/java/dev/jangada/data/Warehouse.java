@@ -23,20 +23,12 @@ import java.util.TreeMap;
  * Warehouse warehouse = Warehouse.at("s3://bucket/jangada");
  * Optional<Long> degrees = warehouse.data("hottest", Long.class, Long.class).get(1950L);
  * }</pre>
+ *
+ * @param location the location, as an absolute path or a URI
  */
-public final class Warehouse {
+public record Warehouse(String location, Storage storage, Clock clock) {
     /** The environment variable that names the warehouse. */
     public static final String VARIABLE = "JANGADA_WAREHOUSE";
-
-    private final String location;
-    private final Storage storage;
-    private final Clock clock;
-
-    Warehouse(String location, Storage storage, Clock clock) {
-        this.location = location;
-        this.storage = storage;
-        this.clock = clock;
-    }
 
     /**
      * Returns the warehouse at a location. The directory is created by the first write.
@@ -103,18 +95,9 @@ public final class Warehouse {
         return all;
     }
 
-    /** Returns the location, as an absolute path or a URI. */
-    public String location() {
-        return location;
-    }
-
     /** Returns the same warehouse accessed through another storage, such as one that forwards requests to a cluster. */
     public Warehouse withStorage(Storage other) {
         return new Warehouse(location, other, clock);
-    }
-
-    Storage storage() {
-        return storage;
     }
 
     Instant now() {

@@ -147,7 +147,7 @@ public final class ReduceRunner {
         try (PartOutput output = PartOutput.forReduce(parts, environment.output(), task)) {
             output.createNamedOutputs(plan.graph(), task.partition());
             reduce(reduction, sorted, output);
-            end();
+            environment.progress().progress(1);
             return new ReduceResult(
                     output.commit(tally), Optional.empty(), tally.snapshot(), hotKey, ShuffleMeasure.NONE);
         }
@@ -162,7 +162,7 @@ public final class ReduceRunner {
             reduceInto(output.stage(context, latch), reduction, sorted, latch);
             latch.end();
             RunFile run = output.finish();
-            end();
+            environment.progress().progress(1);
             return new ReduceResult(Optional.empty(), Optional.of(run), tally.snapshot(), hotKey, output.measure(run));
         }
     }
@@ -170,10 +170,6 @@ public final class ReduceRunner {
     private void countInput(GroupCursor groups, long count) {
         tally.add(Counter.REDUCE_INPUT_RECORDS, groups.records());
         tally.add(Counter.REDUCE_INPUT_GROUPS, count);
-    }
-
-    private void end() throws TaskException {
-        environment.progress().progress(1);
     }
 
     private void reduce(Reduction reduction, RecordCursor sorted, PartOutput output) throws IOException, TaskException {

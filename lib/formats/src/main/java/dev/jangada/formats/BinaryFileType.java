@@ -32,11 +32,8 @@ record BinaryFileType(String description, String advice, int offset, String sign
 
     /** Returns the type of the file that starts with {@code bytes[from..to)}, if it is in the list. */
     static Optional<BinaryFileType> detect(byte[] bytes, int from, int to) {
-        for (BinaryFileType type : ALL) {
-            if (Signature.matches(bytes, from + type.offset, to, type.signature)) {
-                return Optional.of(type);
-            }
-        }
-        return Optional.empty();
+        return ALL.stream()
+                .filter(type -> Signature.matches(bytes, from + type.offset, to, type.signature))
+                .findFirst();
     }
 }

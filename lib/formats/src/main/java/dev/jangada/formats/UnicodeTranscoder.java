@@ -13,7 +13,7 @@ import java.nio.charset.CharsetEncoder;
 import java.nio.charset.StandardCharsets;
 
 /** Converts a stream of UTF-16 or UTF-32 to UTF-8, and rejects malformed input. Not thread-safe. */
-final class UnicodeTranscoder extends InputStream {
+final class UnicodeTranscoder extends BulkInputStream {
 
     private static final int BUFFER_CHARS = 8 << 10;
 
@@ -38,11 +38,6 @@ final class UnicodeTranscoder extends InputStream {
         this.fileName = fileName;
         this.charset = charset;
         this.text = new InputStreamReader(in, charset.newDecoder());
-    }
-
-    @Override
-    public int read() throws IOException {
-        return fill() ? pending.get() & 0xff : -1;
     }
 
     @Override

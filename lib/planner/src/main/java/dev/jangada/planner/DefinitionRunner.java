@@ -33,22 +33,17 @@ final class DefinitionRunner {
         ClassLoader before = thread.getContextClassLoader();
         thread.setContextClassLoader(definitionClass.getClassLoader());
         try {
-            return runInstance(definitionClass, arguments, output);
+            return run(instantiate(definitionClass), arguments, output);
         } finally {
             thread.setContextClassLoader(before);
         }
     }
 
-    private static JobGraph runInstance(Class<?> definitionClass, Arguments arguments, OutputOptions output) {
+    private static JobDefinition instantiate(Class<?> definitionClass) {
         String name = definitionClass.getName();
         if (!JobDefinition.class.isAssignableFrom(definitionClass)) {
             throw new JobDefinitionException("class " + name + " is not a job: it does not implement JobDefinition");
         }
-        return run(instantiate(definitionClass), arguments, output);
-    }
-
-    private static JobDefinition instantiate(Class<?> definitionClass) {
-        String name = definitionClass.getName();
         try {
             var constructor = definitionClass.getDeclaredConstructor();
             constructor.setAccessible(true);

@@ -419,7 +419,7 @@ final class RecordDataSet<T> implements DataSet<T> {
         } else if (name.isPresent()) {
             job.addSink(SinkNode.named(use(), name.get(), types(), output.named()));
         } else {
-            write(output);
+            job.addSink(SinkNode.of(use(), Optional.of(types()), output));
         }
     }
 
@@ -438,10 +438,6 @@ final class RecordDataSet<T> implements DataSet<T> {
         }
         return survey.output(
                 all.transform(Type.BYTES, survey::operator).broadcastReduce(new byte[0], survey::merge)::get);
-    }
-
-    private void write(OutputSpec output) {
-        job.addSink(SinkNode.of(use(), Optional.of(types()), output));
     }
 
     @Override

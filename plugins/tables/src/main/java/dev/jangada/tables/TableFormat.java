@@ -95,8 +95,7 @@ public abstract sealed class TableFormat<R, F extends TableFormat<R, F>> impleme
      * @return the changed format
      */
     public final F rejects(String output) {
-        return with(new TableSource(
-                source.format(), source.shape(), source.options(), Optional.of(output), source.files()));
+        return with(source.with(source.shape(), Optional.of(output)));
     }
 
     /**

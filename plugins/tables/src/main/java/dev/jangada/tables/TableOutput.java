@@ -41,8 +41,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class TableOutput implements WriteFormat<Object> {
 
-    static final TableOutput JSON_LINES =
-            new TableOutput(Kind.JSON_LINES, ',', Optional.empty(), List.of(), Map.of(), null);
+    static final TableOutput JSON_LINES = of(Kind.JSON_LINES, ',');
 
     private final Kind kind;
     private final char separator;

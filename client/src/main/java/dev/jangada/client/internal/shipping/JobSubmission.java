@@ -174,7 +174,7 @@ public record JobSubmission(JobRequest request, Map<String, byte[]> artifacts, O
                         ? JarJobPlanner.planHere(jar, job, planner, artifacts)
                         : JarJobPlanner.plan(jar, job, planner, artifacts);
             }
-            return planner.apply(definingClass(job));
+            return planner.apply(job.type().orElseGet(() -> BuiltInJobs.load(job.definition())));
         } catch (JobDefinitionException e) {
             // Built-in definitions are correct, so the fault is in the arguments.
             Fault fault = job.builtInName().isPresent() ? Fault.REQUEST : Fault.DEFINITION;
@@ -182,10 +182,6 @@ public record JobSubmission(JobRequest request, Map<String, byte[]> artifacts, O
                     LinkageAdvice.forFailure(e).map(remedy -> "; " + remedy).orElse("");
             throw new InvalidJobException(fault, job.name() + ": " + e.getMessage() + advice, e);
         }
-    }
-
-    private static Class<?> definingClass(JobSettings job) {
-        return job.type().orElseGet(() -> BuiltInJobs.load(job.definition()));
     }
 
     private static Map<String, byte[]> artifacts(JobSettings job, boolean embedded) {

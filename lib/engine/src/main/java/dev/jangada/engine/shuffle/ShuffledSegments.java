@@ -80,32 +80,17 @@ public final class ShuffledSegments implements Closeable {
         FetchedSegment slice(long from, long count);
     }
 
-    private static final class InMemory implements FetchedSegment {
-        private final int mapIndex;
-        private final byte[] content;
-        private final int offset;
-        private final int length;
-
-        InMemory(int mapIndex, byte[] content, int offset, int length) {
-            this.mapIndex = mapIndex;
-            this.content = content;
-            this.offset = offset;
-            this.length = length;
-        }
-
-        @Override
-        public long length() {
-            return length;
-        }
+    @SuppressWarnings("ArrayRecordComponent") // Segments share a buffer and are never compared.
+    private record InMemory(int mapIndex, byte[] content, int offset, long length) implements FetchedSegment {
 
         @Override
         public SegmentReader open() {
-            return SegmentReader.inMemory(content, offset, length, mapIndex);
+            return SegmentReader.inMemory(content, offset, (int) length, mapIndex);
         }
 
         @Override
         public FetchedSegment slice(long from, long count) {
-            return new InMemory(mapIndex, content, offset + (int) from, (int) count);
+            return new InMemory(mapIndex, content, offset + (int) from, count);
         }
     }
 

@@ -65,10 +65,6 @@ final class NamedOutputs implements Closeable {
         OutputBuffer(String name) {
             this.name = name;
         }
-
-        int allocated() {
-            return allocated;
-        }
     }
 
     NamedOutputs(PartFiles files, StepSink.Parts sink) {
@@ -157,7 +153,8 @@ final class NamedOutputs implements Closeable {
 
     private void writeLargest() throws IOException {
         List<OutputBuffer> largest = new ArrayList<>(outputs.values());
-        largest.sort(Comparator.comparingInt(OutputBuffer::allocated).reversed());
+        largest.sort(Comparator.comparingInt((OutputBuffer output) -> output.allocated)
+                .reversed());
         for (OutputBuffer output : largest) {
             if (allocated <= MAX_TOTAL_BYTES / 2) {
                 return;

@@ -6,19 +6,13 @@ import dev.jangada.engine.task.FailureLatch;
 import dev.jangada.engine.task.JobContractException;
 import dev.jangada.engine.task.RecordLocation;
 
-/** The {@link TaskContext} of map-side functions. It provides counters and the location of the current record. */
-public final class LocatedTaskContext implements TaskContext {
-
-    private final RecordLocation location;
-    private final CounterTally tally;
-    private final FailureLatch latch;
-
-    /** Creates a context that reports the reader's current location and adds to the tally. */
-    public LocatedTaskContext(RecordLocation location, CounterTally tally, FailureLatch latch) {
-        this.latch = latch;
-        this.location = location;
-        this.tally = tally;
-    }
+/**
+ * The {@link TaskContext} of map-side functions. It provides counters and the location of the current record.
+ *
+ * <p>It reports the reader's current location and adds to the tally.
+ */
+public record LocatedTaskContext(RecordLocation location, CounterTally tally, FailureLatch latch)
+        implements TaskContext {
 
     @Override
     public boolean hasLocation() {

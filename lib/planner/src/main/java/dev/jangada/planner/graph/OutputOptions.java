@@ -42,12 +42,6 @@ public record OutputOptions(Optional<Codec> codec, OptionalLong resultLimit) {
         Node elements = new Node.Transformed(sink.input(), new Transform.Map(element -> element));
         nodes.add(elements, Optional.empty(), LazyType.of(format.elementType()), sink.callSite());
         return new SinkNode(
-                elements,
-                Optional.empty(),
-                Optional.empty(),
-                Optional.empty(),
-                Optional.of(nodes.types(elements)),
-                OutputSpec.directory(format),
-                sink.callSite());
+                elements, Optional.of(nodes.types(elements)), OutputSpec.directory(format), sink.callSite());
     }
 }

@@ -25,6 +25,11 @@ public record SinkNode(
         OutputSpec output,
         CallSite callSite) {
 
+    /** Creates the sink of a job with a single output, for a given call. */
+    public SinkNode(Node input, Optional<ElementTypes> types, OutputSpec output, CallSite callSite) {
+        this(input, Optional.empty(), Optional.empty(), Optional.empty(), types, output, callSite);
+    }
+
     /** Returns the same sink for another node with the same element types. */
     public SinkNode of(Node other) {
         return new SinkNode(other, naming, name, table, types, output, callSite);
@@ -42,32 +47,22 @@ public record SinkNode(
 
     /** Creates the sink of a job with a single output. */
     public static SinkNode of(Node input, Optional<ElementTypes> types, OutputSpec output) {
-        return new SinkNode(
-                input, Optional.empty(), Optional.empty(), Optional.empty(), types, output, CallSite.current());
+        return new SinkNode(input, types, output, CallSite.current());
     }
 
     /** Creates a sink that chooses a named output for each element. */
     public static SinkNode of(Node input, Transform naming, ElementTypes types, OutputSpec output) {
-        return new SinkNode(
-                input,
-                Optional.of(naming),
-                Optional.empty(),
-                Optional.empty(),
-                Optional.of(types),
-                output,
-                CallSite.current());
+        return of(input, naming, Optional.empty(), types, output);
     }
 
     /** Creates a sink that writes to one named output. */
     public static SinkNode named(Node input, String name, ElementTypes types, OutputSpec output) {
-        Transform naming = NamedOutputRecord.by(element -> name);
+        return of(input, NamedOutputRecord.by(element -> name), Optional.of(name), types, output);
+    }
+
+    private static SinkNode of(
+            Node input, Transform naming, Optional<String> name, ElementTypes types, OutputSpec output) {
         return new SinkNode(
-                input,
-                Optional.of(naming),
-                Optional.of(name),
-                Optional.empty(),
-                Optional.of(types),
-                output,
-                CallSite.current());
+                input, Optional.of(naming), name, Optional.empty(), Optional.of(types), output, CallSite.current());
     }
 }

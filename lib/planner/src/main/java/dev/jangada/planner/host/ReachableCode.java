@@ -86,10 +86,6 @@ final class ReachableCode {
             }
             return type.name.replace('/', '.') + "." + method.node().name;
         }
-
-        private Site in(Phase other) {
-            return new Site(method, instruction, other);
-        }
     }
 
     private record VirtualCall(String owner, String name, String descriptor, Phase phase) {}
@@ -244,7 +240,8 @@ final class ReachableCode {
                 .forEach(type -> {
                     for (List<Site> part : initializerParts(type)) {
                         boolean isExempt = user == Phase.EXEMPT || onlyComputesValue(part);
-                        part.forEach(site -> add(isExempt ? site.in(Phase.EXEMPT) : site));
+                        part.forEach(site ->
+                                add(isExempt ? new Site(site.method(), site.instruction(), Phase.EXEMPT) : site));
                     }
                 });
     }

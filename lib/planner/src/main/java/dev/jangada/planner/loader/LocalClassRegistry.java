@@ -36,12 +36,10 @@ public final class LocalClassRegistry {
     /** Returns the class for a result of {@link #nameOf}, or empty if the name must be looked up on the class path. */
     public static Optional<Class<?>> find(String name) {
         synchronized (NAMES) {
-            for (Map.Entry<Class<?>, String> known : NAMES.entrySet()) {
-                if (known.getValue().equals(name)) {
-                    return Optional.of(known.getKey());
-                }
-            }
-            return Optional.empty();
+            return NAMES.entrySet().stream()
+                    .filter(known -> known.getValue().equals(name))
+                    .<Class<?>>map(Map.Entry::getKey)
+                    .findFirst();
         }
     }
 }

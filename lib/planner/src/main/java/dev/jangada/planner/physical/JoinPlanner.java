@@ -23,7 +23,8 @@ import java.util.Optional;
  * <p>The choices depend only on the input and on the results of earlier steps. A job that rolls back makes them again in
  * the same way.
  */
-public final class JoinPlanner {
+public record JoinPlanner(
+        NodeTable nodes, PhysicalPlan plan, StepResults results, JoinPlanner.InputSizes inputs, JoinLimits limits) {
     /** The limit on the side from which a Bloom filter is built. Every executor reads that side once. */
     static final long MAX_FILTER_SOURCE_BYTES = 256L << 20;
 
@@ -42,27 +43,11 @@ public final class JoinPlanner {
     /** Each group of this many slots reads the source of a Bloom filter, so the filtered side must be larger. */
     private static final int SLOTS_PER_FILTER = 16;
 
-    private final NodeTable nodes;
-    private final PhysicalPlan plan;
-    private final StepResults results;
-    private final InputSizes inputs;
-    private final long maxBroadcastBytes;
-    private final long filterRatio;
-
     /** Measures what map tasks would read. */
     @FunctionalInterface
     public interface InputSizes {
         /** Returns the approximate size of the source of a branch in bytes, or {@link #UNKNOWN_BYTES}. */
         long bytes(MapBranch branch);
-    }
-
-    public JoinPlanner(NodeTable nodes, PhysicalPlan plan, StepResults results, InputSizes inputs, JoinLimits limits) {
-        this.nodes = nodes;
-        this.plan = plan;
-        this.results = results;
-        this.inputs = inputs;
-        this.maxBroadcastBytes = limits.broadcastBytes();
-        this.filterRatio = limits.filterRatio();
     }
 
     /** Returns the cursor with a strategy for each join of which one side has become complete. */
@@ -85,13 +70,13 @@ public final class JoinPlanner {
         long stored = results.storedBytes(state.sorted(join, side));
         Obstacle obstacle = obstacle(state, join, side, stored);
         if (obstacle == Obstacle.NONE) {
-            long bytes = results.tableBytes(state.sorted(join, side), maxBroadcastBytes);
-            if (bytes + state.broadcastBytes(other.of(join).pairs()) <= maxBroadcastBytes) {
+            long bytes = results.tableBytes(state.sorted(join, side), limits.broadcastBytes());
+            if (bytes + state.broadcastBytes(other.of(join).pairs()) <= limits.broadcastBytes()) {
                 return new JoinChoice(Strategy.BROADCAST, side, bytes, obstacle, 0);
             }
-            obstacle = bytes > maxBroadcastBytes ? Obstacle.SIZE : Obstacle.TASK_FULL;
+            obstacle = bytes > limits.broadcastBytes() ? Obstacle.SIZE : Obstacle.TASK_FULL;
         }
-        long ratio = filterRatio * Math.max(1, state.cursor().slots() / SLOTS_PER_FILTER);
+        long ratio = limits.filterRatio() * Math.max(1, state.cursor().slots() / SLOTS_PER_FILTER);
         boolean filters = stored <= MAX_FILTER_SOURCE_BYTES
                 && !state.isComplete(join, other)
                 && isWorthFiltering(state, join, other, stored * ratio);
@@ -102,20 +87,20 @@ public final class JoinPlanner {
         boolean hashes = plan.mayBroadcast(join, side)
                 && state.sorted(join, other).steps().isEmpty()
                 && !plan.isLoopInvariant(join, other)
-                && (partitions == 0 || stored / partitions < 2 * maxBroadcastBytes);
+                && (partitions == 0 || stored / partitions < 2 * limits.broadcastBytes());
         return new JoinChoice(
                 filters ? Strategy.FILTERED_SHUFFLE : Strategy.SHUFFLE,
                 side,
                 stored,
                 obstacle,
-                hashes ? maxBroadcastBytes : 0);
+                hashes ? limits.broadcastBytes() : 0);
     }
 
     /** Returns what prevents broadcasting a side, as far as that is known without reading it. */
     private Obstacle obstacle(JoinState state, Node.Grouping join, JoinSide side, long storedBytes) {
         if (!plan.mayBroadcast(join, side)) {
             return plan.mayBroadcast(join, JoinSide.RIGHT) ? Obstacle.KIND : Obstacle.SORTED_RESULT;
-        } else if (storedBytes > 2 * maxBroadcastBytes) { // Escaping at most doubles the size of a stored pair.
+        } else if (storedBytes > 2 * limits.broadcastBytes()) { // Escaping at most doubles the size of a stored pair.
             return Obstacle.SIZE;
         } else if (!state.sorted(join, side.other()).steps().isEmpty()) {
             return Obstacle.OTHER_SIDE_SORTED;
@@ -129,7 +114,7 @@ public final class JoinPlanner {
     private boolean isWorthFiltering(JoinState state, Node.Grouping join, JoinSide side, long cost) {
         return Join.valueJoin(join).orElseThrow().kind().ignoresUnmatched(side)
                 && !plan.isLoopInvariant(join, side)
-                && estimate(state, side.of(join).pairs()) > Math.max(maxBroadcastBytes, cost);
+                && estimate(state, side.of(join).pairs()) > Math.max(limits.broadcastBytes(), cost);
     }
 
     /** Returns whether the entry at a cursor needs no step. Call {@link #choose(PlanCursor)} first. */
@@ -169,7 +154,7 @@ public final class JoinPlanner {
         boolean isAggregated = feeders.stream()
                 .map(feeder -> (Node.Grouping) feeder.node())
                 .allMatch(grouping -> new Shuffle(grouping.spec(), grouping.reduction()).combinesOnMapSide());
-        return (side == JoinSide.RIGHT && bytes <= maxBroadcastBytes)
+        return (side == JoinSide.RIGHT && bytes <= limits.broadcastBytes())
                 || (!isAggregated && bytes < estimate(state, other));
     }
 
@@ -181,12 +166,14 @@ public final class JoinPlanner {
         }
         long rightBytes = estimate(state, JoinSide.RIGHT.of(join).pairs());
         // A wrong guess about filters must not prevent a broadcast that is certain.
-        int divisor = rightBytes > maxBroadcastBytes ? FILTER_DIVISOR : 1;
+        int divisor = rightBytes > limits.broadcastBytes() ? FILTER_DIVISOR : 1;
         boolean isLeftFarSmaller = left
                 && 2 * estimate(state, JoinSide.LEFT.of(join).pairs(), divisor)
                         < estimate(state, JoinSide.RIGHT.of(join).pairs(), divisor);
         return Optional.of(
-                isLeftFarSmaller && rightBytes > maxBroadcastBytes / TINY_DIVISOR ? JoinSide.LEFT : JoinSide.RIGHT);
+                isLeftFarSmaller && rightBytes > limits.broadcastBytes() / TINY_DIVISOR
+                        ? JoinSide.LEFT
+                        : JoinSide.RIGHT);
     }
 
     /** Returns the size of the input from which the given pairs still have to be computed. */

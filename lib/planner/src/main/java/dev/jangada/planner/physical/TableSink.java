@@ -53,14 +53,7 @@ public final class TableSink {
             pairs = GroupingOptions.DEFAULT.group(pairs, keyType, types.valueType(), new Reduction.Identity());
             nodes.add(pairs, Optional.of(LazyType.of(keyType)), LazyType.of(types.valueType()), sink.callSite());
         }
-        return new SinkNode(
-                pairs,
-                Optional.empty(),
-                Optional.empty(),
-                Optional.empty(),
-                Optional.of(types),
-                OutputSpec.DATA_SET,
-                sink.callSite());
+        return new SinkNode(pairs, Optional.of(types), OutputSpec.DATA_SET, sink.callSite());
     }
 
     /** Returns whether the reduce tasks of an existing grouping can write the pairs directly. */

@@ -14,7 +14,7 @@ import java.util.stream.IntStream;
  * The options of a streaming job. They travel in the job's arguments, under the names of the command-line options.
  * Methods throw {@link JobDefinitionException} for an invalid value. Use it only while the job is being defined.
  */
-public final class StreamingOptions {
+public record StreamingOptions(Arguments arguments) {
     /** The start of each argument's name. The values of a repeated option are numbered, as in {@code streaming.env.0}. */
     public static final String PREFIX = "streaming.";
 
@@ -28,12 +28,6 @@ public final class StreamingOptions {
             "mapreduce\\.job\\.reduces|mapred\\.reduce\\.tasks", "--reduce-tasks",
             "stream\\.non\\.zero\\.exit\\.is\\.failure", "--ok-exit",
             "mapreduce\\.output\\.fileoutputformat\\.compress.*|mapred\\.output\\.compress.*", "--compress");
-
-    private final Arguments arguments;
-
-    StreamingOptions(Arguments arguments) {
-        this.arguments = arguments;
-    }
 
     Optional<String> text(String option) {
         return Optional.of(PREFIX + option)

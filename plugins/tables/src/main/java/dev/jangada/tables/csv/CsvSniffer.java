@@ -26,7 +26,7 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 /** Guesses the dialect of a file for {@code jangada schema}. Jobs never guess. Owned by one thread. */
-public final class CsvSniffer {
+public record CsvSniffer(InputRange head, Set<Choice> given, List<String> notes) {
 
     private static final int HEAD_BYTES = 16 << 20;
     private static final int MAX_LINES = 5_000;
@@ -37,10 +37,6 @@ public final class CsvSniffer {
 
     /** A number, a date or a time. Names of columns rarely look like this. */
     private static final Pattern VALUE = Pattern.compile(" *[-+$]?\\.?[0-9][-+0-9.,:/% TZeE]*");
-
-    private final InputRange head;
-    private final Set<Choice> given;
-    private final List<String> notes;
 
     /** The options that a user can decide. */
     public enum Choice {
@@ -56,12 +52,6 @@ public final class CsvSniffer {
 
     /** The records in one dialect, their most common number of fields, and how well the dialect fits. */
     private record Trial(CsvDialect dialect, List<Line> lines, int width, double score) {}
-
-    private CsvSniffer(InputRange head, Set<Choice> given, List<String> notes) {
-        this.head = head;
-        this.given = given;
-        this.notes = notes;
-    }
 
     /** Completes the options that are not {@code given}, and describes each guess in {@code notes}. */
     public static CsvDialect sniff(InputRange file, CsvDialect options, Set<Choice> given, List<String> notes)
