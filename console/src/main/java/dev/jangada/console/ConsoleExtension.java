@@ -9,6 +9,7 @@ import dev.jangada.console.monitor.MasterMetrics;
 import dev.jangada.console.monitor.MetricHistory;
 import dev.jangada.console.monitor.MetricRecorder;
 import dev.jangada.console.query.QueryCalls;
+import dev.jangada.master.Master;
 import dev.jangada.master.MasterConfiguration;
 import dev.jangada.master.MasterExtension;
 import dev.jangada.master.MasterParts;
@@ -24,15 +25,12 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
 import java.util.function.Consumer;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Adds the query calls, the cluster monitor, metrics and traces to a master. If the master has an HTTP address, it also
  * serves the web console there. Pass {@code ConsoleExtension::new} to {@code Master.start}.
  */
 public final class ConsoleExtension implements MasterExtension {
-    private static final Logger LOG = LoggerFactory.getLogger(ConsoleExtension.class);
 
     private final MasterParts master;
     private final MetricHistory history = new MetricHistory();
@@ -116,14 +114,6 @@ public final class ConsoleExtension implements MasterExtension {
 
     @Override
     public void close() {
-        while (!parts.isEmpty()) {
-            try {
-                parts.pop().close();
-            } catch (InterruptedException e) {
-                Thread.currentThread().interrupt();
-            } catch (Exception e) {
-                LOG.warn("a component of the console did not stop cleanly", e);
-            }
-        }
+        Master.closeAll(parts);
     }
 }

@@ -285,7 +285,8 @@ public final class Master implements AutoCloseable {
         }
     }
 
-    private static void closeAll(Deque<AutoCloseable> parts) {
+    /** Closes and removes the components of a master or of an extension, the last started first. Failures are logged. */
+    public static void closeAll(Deque<AutoCloseable> parts) {
         while (!parts.isEmpty()) {
             try {
                 parts.pop().close();

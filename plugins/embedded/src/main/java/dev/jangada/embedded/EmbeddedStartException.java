@@ -8,9 +8,4 @@ public final class EmbeddedStartException extends JangadaException {
     EmbeddedStartException(String message, @Nullable Throwable cause) {
         super(message, cause);
     }
-
-    @Override
-    public boolean retryable() {
-        return false;
-    }
 }
