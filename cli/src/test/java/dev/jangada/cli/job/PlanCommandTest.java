@@ -56,7 +56,7 @@ class PlanCommandTest {
                         "STEP OPERATOR READS SHUFFLE MAPS REDUCES",
                         "1 mapGroups (PageRank.java) input Link by STRING, about 22 bytes 1 3",
                         "2 mapValues (PageRank.java) step 1 3 0",
-                        "3 sum (PageRank.java) step 2, step 1 DOUBLE by STRING, combined 3 3",
+                        "3 sum (PageRank.java) step 2, step 1 [sum] by STRING, combined 3 3",
                         "4 writeText (PageRank.java) step 3 3 0",
                         "",
                         "join (PageRank.java): merge join; both sides are already partitioned and sorted by key.",
@@ -79,7 +79,7 @@ class PlanCommandTest {
         assertThat(plan("visits-by-country", "visits=" + visits, "users=" + users, "--reduce-tasks", "8"))
                 .endsWith(
                         "1 right side of join (VisitsByCountry.java) users 1 0",
-                        "2 countByValue (VisitsByCountry.java) visits, step 1 (broadcast) LONG by Place, combined 1 8",
+                        "2 countByValue (VisitsByCountry.java) visits, step 1 (broadcast) [count] by Place, combined 1 8",
                         "",
                         "join (VisitsByCountry.java): broadcast join; the right side is computed from 7 bytes.",
                         "A running job measures each side after its filters, and may choose differently.");
