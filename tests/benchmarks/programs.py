@@ -56,7 +56,7 @@ class Program:
     sql: str
     #: The SQL for a system that needs its own. None leaves the system out.
     dialects: dict[str, str | None] = field(default_factory=dict)
-    #: Larger sizes leave the program out.
+    #: Larger sizes leave the program out, so that a whole run takes about half an hour on two cores.
     max_rows: int = 10**12
     #: Whether the output is text instead of Parquet.
     writes_text: bool = False
@@ -75,13 +75,15 @@ PROGRAMS = [
             "SELECT shop, day, sum(price) AS price, avg(score) AS score FROM sales GROUP BY shop, day", max_rows=10**7),
     Program("stations", "Minimum, average and maximum for 400 keys, from rows of two columns", ["readings.csv"],
             "SELECT station, min(degrees) AS low, avg(degrees) AS mean, max(degrees) AS high FROM readings GROUP BY station"),
-    Program("distinct", "Distinct pairs of text and number; one row in ten is new", ["sales.csv"], "SELECT DISTINCT member, quantity FROM sales"),
+    Program("distinct", "Distinct pairs of text and number; one row in ten is new", ["sales.csv"], "SELECT DISTINCT member, quantity FROM sales",
+            max_rows=10**7),
     Program("json", "Count, latest date and average for 100 keys", ["sales.json"],
             "SELECT shop, count(*) AS n, max(day) AS day, avg(score) AS score FROM sales GROUP BY shop"),
     Program("many-groups", "Sum and average, with a text key for every 100 rows", ["sales.parquet"],
             "SELECT member, sum(quantity) AS quantity, avg(score) AS score FROM sales GROUP BY member"),
     Program("unique-groups", "Count and sum of a fifth of the rows; nearly every row is a group", ["sales.parquet"],
-            "SELECT customer, product, count(*) AS n, sum(score) AS score FROM sales WHERE quantity <= 2 GROUP BY customer, product"),
+            "SELECT customer, product, count(*) AS n, sum(score) AS score FROM sales WHERE quantity <= 2 GROUP BY customer, product",
+            max_rows=10**7),
     Program("own-aggregate", "A user-defined standard deviation for 10,000 keys", ["sales.parquet"],
             "SELECT product, sqrt(avg(score * score) - avg(score) * avg(score)) AS deviation FROM sales GROUP BY product", max_rows=10**7),
     Program("top", "The top 10 rows", ["sales.parquet"], "SELECT id, member, url, score FROM sales ORDER BY score DESC, id LIMIT 10"),
@@ -89,7 +91,8 @@ PROGRAMS = [
             "SELECT member, score FROM (SELECT member, score, row_number() OVER (PARTITION BY member ORDER BY score DESC) AS place"
             " FROM sales) ranked WHERE place <= 2", max_rows=10**7),
     Program("selective", "Nine columns of one row in 800", ["sales.parquet"],
-            "SELECT id, shop, member, product, quantity, price, score, day, url FROM sales WHERE shop = 'shop7' AND url LIKE '%/5%'"),
+            "SELECT id, shop, member, product, quantity, price, score, day, url FROM sales WHERE shop = 'shop7' AND url LIKE '%/5%'",
+            max_rows=10**7),
     Program("small-join", "A fifth of the rows joined with 10,000 rows; eight columns written", ["sales.parquet", "products.parquet"],
             "SELECT id, shop, member, name, quantity, score, day, url FROM sales JOIN products USING (product) WHERE quantity <= 2",
             max_rows=10**7),
