@@ -8,9 +8,8 @@ def columns(line: str) -> list:
 
 
 def define(job: JobBuilder) -> None:
-    visits = job.read_text("visits").map(columns)
     users = job.read_text("users").map(columns)
-    matches = visits.join(users, lambda visit: visit[0], lambda user: user[0])
+    matches = job.read_text("visits").map(columns).join(users, lambda visit: visit[0], lambda user: user[0])
     matches.map(lambda visit, user: (user[1], visit[1])).count_by_value().write_text()
 
 
