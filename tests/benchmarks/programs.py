@@ -8,7 +8,7 @@ from dataclasses import dataclass, field
 
 
 def _draw(salt, count):
-    return f"(hash(hash(i) + {salt}) % ({count}))"
+    return f"(hash(hash(i) + {salt}) % ({count})::UBIGINT)"  # Without the cast, the remainder has 128 bits and is 70 times slower.
 
 
 _SALES = f"""
