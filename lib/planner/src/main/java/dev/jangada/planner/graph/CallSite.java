@@ -12,12 +12,14 @@ import org.jspecify.annotations.Nullable;
  * @param method the API method, such as {@code keyBy}
  * @param line the source location, such as {@code Visits.java:17}, or an empty string if it is unknown
  * @param instruction the call in the bytecode, if it is known
+ * @param code what the definition has stated with {@link #withCode}, or an empty string
  */
-public record CallSite(String method, String line, Optional<Instruction> instruction) {
+public record CallSite(String method, String line, Optional<Instruction> instruction, String code) {
     private static final String OURS = "dev.jangada.planner.";
 
     private static final String EXEC = "dev.jangada.exec.Exec";
     private static final ThreadLocal<@Nullable CallSite> FOREIGN = new ThreadLocal<>();
+    private static final ThreadLocal<String> CODE = ThreadLocal.withInitial(() -> "");
 
     /**
      * A position in the bytecode of a class.
@@ -36,7 +38,7 @@ public record CallSite(String method, String line, Optional<Instruction> instruc
     public static CallSite current() {
         CallSite foreign = FOREIGN.get();
         if (foreign != null) {
-            return foreign;
+            return new CallSite(foreign.method, foreign.line, Optional.empty(), CODE.get());
         }
         return StackWalker.getInstance(StackWalker.Option.RETAIN_CLASS_REFERENCE)
                 .walk(frames -> of(frames.iterator()));
@@ -53,11 +55,25 @@ public record CallSite(String method, String line, Optional<Instruction> instruc
     /** Attributes the API calls that {@code calls} makes to a place outside Java code, such as a line of a script. */
     public static <T> T as(String method, String line, Supplier<T> calls) {
         CallSite enclosing = FOREIGN.get();
-        FOREIGN.set(new CallSite(method, line, Optional.empty()));
+        FOREIGN.set(new CallSite(method, line, Optional.empty(), ""));
         try {
             return calls.get();
         } finally {
             FOREIGN.set(enclosing);
+        }
+    }
+
+    /**
+     * States the code of the operators that {@code calls} adds, in place of their bytecode. A resume repeats the work of an
+     * operator whose text has changed, so it must describe all that the operator does. The innermost call counts.
+     */
+    public static <T> T withCode(String code, Supplier<T> calls) {
+        String enclosing = CODE.get();
+        CODE.set(code);
+        try {
+            return calls.get();
+        } finally {
+            CODE.set(enclosing);
         }
     }
 
@@ -67,14 +83,12 @@ public record CallSite(String method, String line, Optional<Instruction> instruc
             StackFrame frame = frames.next();
             if (!isOurs(frame)) {
                 String file = frame.getFileName();
-                return new CallSite(
-                        method,
-                        file == null ? "" : file + ":" + frame.getLineNumber(),
-                        Optional.of(Instruction.of(frame)));
+                String line = file == null ? "" : file + ":" + frame.getLineNumber();
+                return new CallSite(method, line, Optional.of(Instruction.of(frame)), CODE.get());
             }
             method = frame.getMethodName();
         }
-        return new CallSite(method, "", Optional.empty());
+        return new CallSite(method, "", Optional.empty(), CODE.get());
     }
 
     private static boolean isOurs(StackFrame frame) {

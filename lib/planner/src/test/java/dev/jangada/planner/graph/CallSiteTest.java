@@ -1,0 +1,29 @@
+package dev.jangada.planner.graph;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+
+class CallSiteTest {
+    @Test
+    void statedCodeNestsWithAPlaceInEitherOrder() {
+        CallSite expected = new CallSite("map", "job.py:3", Optional.empty(), "ab");
+
+        assertThat(CallSite.withCode("ab", () -> CallSite.as("map", "job.py:3", CallSite::current)))
+                .isEqualTo(expected);
+        assertThat(CallSite.as("map", "job.py:3", () -> CallSite.withCode("ab", CallSite::current)))
+                .isEqualTo(expected);
+    }
+
+    @Test
+    void innermostCodeCountsUntilItsCallsEnd() {
+        String codes = CallSite.withCode(
+                "outer",
+                () -> CallSite.withCode("inner", CallSite::current).code() + " "
+                        + CallSite.current().code());
+
+        assertThat(codes).isEqualTo("inner outer");
+        assertThat(CallSite.current().code()).isEmpty();
+    }
+}
