@@ -169,6 +169,21 @@ public interface DataSet<T> {
     <R> DataSet<R> transform(Type<R> type, Supplier<? extends Operator<? super T, R>> factory);
 
     /**
+     * Declares what each task needs that runs the operator which produced this data set. A task waits until a worker
+     * has the resources free. {@code LocalRun} ignores them.
+     *
+     * <pre>{@code
+     * job.readText().pipe("python3", "embed.py").withResources(Resources.NONE.with("gpu", 1).memory(8L << 30));
+     * }</pre>
+     *
+     * @param resources the needs, which replace those of an earlier call
+     * @return this data set
+     * @throws JobDefinitionException if this data set is a source, or comes directly from a union, a sort or a loop
+     */
+    @Experimental
+    DataSet<T> withResources(Resources resources);
+
+    /**
      * Passes the records through an external program. This is short for {@code pipe(Command.of(words))}.
      *
      * <pre>{@code

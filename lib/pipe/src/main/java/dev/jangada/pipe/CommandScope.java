@@ -3,6 +3,7 @@ package dev.jangada.pipe;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
@@ -58,6 +59,11 @@ public abstract class CommandScope implements AutoCloseable {
     /** Returns the directory with the job's shipped files, or empty if it has none. */
     public Optional<Path> shippedFiles() throws IOException {
         return Optional.empty();
+    }
+
+    /** Returns the environment variables that tell commands the attempt's GPUs, threads and memory. */
+    public Map<String, String> variables() {
+        return Map.of();
     }
 
     /** Names the machine in messages. */

@@ -10,6 +10,7 @@ import dev.jangada.api.Iteration;
 import dev.jangada.api.Joined;
 import dev.jangada.api.KeyedDataSet;
 import dev.jangada.api.Order;
+import dev.jangada.api.Resources;
 import dev.jangada.api.error.JobDefinitionException;
 import dev.jangada.api.format.ReadFormat;
 import dev.jangada.api.format.WriteFormat;
@@ -158,6 +159,15 @@ final class RecordDataSet<T> implements DataSet<T> {
     @Override
     public <R> DataSet<R> transform(Type<R> result, Supplier<? extends Operator<? super T, R>> factory) {
         return then(new Transform.UserDefined(erase(factory), CallSite.current().toString()), LazyType.of(result));
+    }
+
+    @Override
+    public DataSet<T> withResources(Resources resources) {
+        if (sort != null || !(node.get() instanceof Node.Transformed)) {
+            throw new JobDefinitionException("withResources must directly follow an operator such as map or transform");
+        }
+        job.nodes().resources().put(job.nodes().number(node.get()), resources);
+        return this;
     }
 
     @Override

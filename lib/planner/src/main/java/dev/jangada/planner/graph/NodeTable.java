@@ -1,5 +1,6 @@
 package dev.jangada.planner.graph;
 
+import dev.jangada.api.Resources;
 import dev.jangada.api.error.JobDefinitionException;
 import dev.jangada.api.function.MapFunction;
 import dev.jangada.api.internal.ElementTypes;
@@ -10,7 +11,9 @@ import dev.jangada.planner.transform.Transform;
 import java.util.ArrayList;
 import java.util.IdentityHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 
 /** Numbers the nodes of a graph in definition order, and records the types, call site and consumers of each. */
 public final class NodeTable {
@@ -24,6 +27,7 @@ public final class NodeTable {
     private final List<Node> inOrder = new ArrayList<>();
 
     private final IdentityHashMap<Node, String> sortKeys = new IdentityHashMap<>();
+    private final Map<Integer, Resources> resources = new TreeMap<>();
     private Optional<CallSite.Instruction> definition = Optional.empty();
 
     private record Entry(
@@ -106,6 +110,11 @@ public final class NodeTable {
                     "the data set belongs to another job: create all data sets in the same call of define");
         }
         return entry;
+    }
+
+    /** Returns the mutable table of the resources that operators need, by node number. */
+    public Map<Integer, Resources> resources() {
+        return resources;
     }
 
     /** Returns all nodes in definition order. */
