@@ -150,4 +150,5 @@ nav:
           - internals/formats/output-s3.md
           - internals/formats/data-set.md
           - internals/formats/scripts.md
+          - internals/formats/session.md
       - decisions/README.md

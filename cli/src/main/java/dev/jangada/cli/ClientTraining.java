@@ -30,7 +30,7 @@ final class ClientTraining {
     ClientTraining() {
         Terminal own = Terminal.ofProcess();
         // Use an empty environment, because the user's variables may name a real cluster.
-        this.terminal = new Terminal(own.out(), own.err(), Map.of(), false, own.width(), true);
+        this.terminal = new Terminal(own.out(), own.err(), Map.of(), false, own.width(), true, null);
     }
 
     /** Runs the training. The arguments are an input file, an output directory and the {@code --masters} option. */

@@ -24,6 +24,7 @@ import dev.jangada.cli.render.Format;
 import dev.jangada.cli.server.ConsoleCommand;
 import dev.jangada.cli.server.MasterCommand;
 import dev.jangada.cli.server.WorkerCommand;
+import dev.jangada.cli.session.SessionCommand;
 import dev.jangada.cli.terminal.ExitCode;
 import dev.jangada.cli.terminal.ResultStream;
 import dev.jangada.cli.terminal.Terminal;
@@ -99,6 +100,7 @@ public final class JangadaCommand {
         commands.put("master", terminal -> new MasterCommand(terminal).commandLine());
         commands.put("worker", terminal -> new WorkerCommand(terminal).commandLine());
         commands.put("console", terminal -> new ConsoleCommand(terminal).commandLine());
+        commands.put("session", terminal -> new SessionCommand(terminal, JangadaCommand::execute));
         commands.put("support", SupportCommand::new);
         commands.put("completion", CompletionCommand::new);
         return commands;

@@ -47,6 +47,7 @@ final class ReferencePages {
     ReferencePages(CommandLine root) {
         commands = root.getSubcommands().values().stream()
                 .map(CommandLine::getCommandSpec)
+                .filter(command -> !command.usageMessage().hidden())
                 .toList();
     }
 

@@ -23,7 +23,8 @@ public final class TestTerminal {
                 environment,
                 interactive,
                 80,
-                false);
+                false,
+                null);
     }
 
     public TestTerminal() {

@@ -18,6 +18,7 @@ import dev.jangada.protocol.v1.JobInfo;
 import java.io.PrintStream;
 import java.time.Duration;
 import java.time.temporal.ChronoUnit;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
@@ -47,7 +48,7 @@ final class JobWaiter {
         this.terminal = terminal;
         this.client = client;
         this.job = job;
-        this.commandSuffix = commandSuffix;
+        this.commandSuffix = terminal.isInEmbeddedSession() ? Optional.empty() : commandSuffix;
         this.successReport = end -> JobReport.success(end, terminal.out());
     }
 
@@ -88,6 +89,7 @@ final class JobWaiter {
 
     /** Waits for the job, reports the result and returns the exit code. */
     int await(Optional<Duration> limit, OutputOption form, boolean verbose) {
+        Optional.ofNullable(terminal.request()).ifPresent(request -> request.reply(Map.of("job", job)));
         ProgressView progress = ProgressView.of(terminal);
         if (commandSuffix.isPresent()) {
             CompletableFuture.delayedExecutor(START_NOTICE_SECONDS, TimeUnit.SECONDS)

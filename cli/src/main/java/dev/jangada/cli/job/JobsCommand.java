@@ -241,7 +241,7 @@ public final class JobsCommand {
                 throw CommandException.usage(
                         "--detach requires a cluster: a job with --state-dir runs in this process");
             }
-            try (ResumableRun run = ResumableRun.reopen(terminal, state)) {
+            try (EmbeddedRun run = EmbeddedRun.reopen(terminal, options, state)) {
                 JobWaiter waiter = run.resume(job, parsed, changes.isDryRun(), output);
                 return changes.isDryRun()
                         ? ExitCode.SUCCEEDED
@@ -312,7 +312,7 @@ public final class JobsCommand {
                 info = client.cancel(job, reason, force);
             }
         } else {
-            try (ResumableRun run = ResumableRun.reopen(terminal, state)) {
+            try (EmbeddedRun run = EmbeddedRun.reopen(terminal, options, state)) {
                 info = run.cancel(job, reason, force);
             }
         }

@@ -14,24 +14,17 @@ import dev.jangada.cli.terminal.ExitCode;
 import dev.jangada.cli.terminal.InterruptHook;
 import dev.jangada.cli.terminal.Terminal;
 import dev.jangada.client.InvalidJobException;
-import dev.jangada.client.JangadaException;
 import dev.jangada.client.Job;
 import dev.jangada.client.NoLeaderException;
 import dev.jangada.client.address.MasterAddresses;
 import dev.jangada.client.internal.JobOption;
-import dev.jangada.client.internal.rpc.ClientTimeouts;
-import dev.jangada.client.internal.rpc.JobWatch;
 import dev.jangada.client.internal.rpc.MasterClient;
 import dev.jangada.client.internal.shipping.JobSubmission;
 import dev.jangada.client.internal.shipping.ReturnedOutput;
 import dev.jangada.client.internal.shipping.SharedPathCheck;
 import dev.jangada.data.Warehouse;
-import dev.jangada.embedded.EmbeddedCluster;
-import dev.jangada.embedded.EmbeddedStartException;
 import dev.jangada.planner.loader.ClassLoaderHandoff;
 import dev.jangada.protocol.JobRequests;
-import dev.jangada.protocol.v1.JobInfo;
-import dev.jangada.protocol.v1.JobPhase;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -39,9 +32,9 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.OptionalInt;
 import java.util.UUID;
 import java.util.concurrent.Callable;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -66,8 +59,6 @@ import picocli.CommandLine.Option;
                     + " On a cluster, the job may keep running after 5, 7 and 130."
         })
 public class RunCommand implements Callable<Integer> {
-    private static final Duration CANCEL_WAIT = Duration.ofSeconds(5);
-
     private static final int SHOWN_RECORDS = 20;
 
     private final Terminal terminal;
@@ -250,22 +241,25 @@ public class RunCommand implements Callable<Integer> {
         if (collected != null && shown == null) {
             return collect(job, collected, masters, storage);
         }
-        if (stateDirectory != null) {
-            if (masters.isPresent()) {
-                throw CommandException.usage(
-                        "--state-dir is for a run in this process: on a cluster, the masters keep the state");
-            }
-            return runResumably(JobSubmission.of(ResumableRun.withDefaults(job), true, storage), stateDirectory);
+        if (stateDirectory != null && masters.isPresent()) {
+            throw CommandException.usage(
+                    "--state-dir is for a run in this process: on a cluster, the masters keep the state");
         }
-        if (masters.isEmpty() && (holdAfter != null || (holdFor != null && !holdFor.isZero()))) {
+        boolean canResume = stateDirectory != null || terminal.isInEmbeddedSession();
+        if (masters.isEmpty() && !canResume && (holdAfter != null || (holdFor != null && !holdFor.isZero()))) {
             throw CommandException.usage("a job that runs in this process can be held only with --state-dir DIR");
         }
         JobSubmission submission;
         try {
-            submission =
-                    shown == null ? JobSubmission.of(job, masters.isEmpty(), storage) : shown.submission(job, storage);
+            submission = shown == null
+                    ? JobSubmission.of(canResume ? EmbeddedRun.withDefaults(job) : job, masters.isEmpty(), storage)
+                    : shown.submission(job, storage);
         } catch (InvalidJobException e) {
-            if (!JobSubmission.lacksOutputPath(e) || detach || form.json() || hasOutputOption()) {
+            if (!JobSubmission.lacksOutputPath(e)
+                    || detach
+                    || stateDirectory != null
+                    || form.json()
+                    || hasOutputOption()) {
                 throw e;
             }
             try (ReturnedOutput returned = ReturnedOutput.create(masters, tokens.token(), storage, SHOWN_RECORDS)) {
@@ -347,17 +341,27 @@ public class RunCommand implements Callable<Integer> {
     }
 
     private int runEmbedded(JobSubmission submission) throws Exception {
-        HeapCollector.start(terminal);
-        EmbeddedCluster embedded = startEmbedded();
-        try (AutoCloseable end = terminal.ofOwnProcess() ? embedded::abandon : embedded;
-                MasterClient client = cluster.client(terminal, embedded.masters(), ClientTimeouts.DEFAULT)) {
-            String id = submit(client, submission);
-            announce(id);
-            embedded.onExit(exit -> handleExit(embedded, id, exit));
-            JobWaiter waiter = showingResult(new JobWaiter(terminal, client, id, Optional.empty()), client, submission)
-                    .requireConvergence(requireConvergence);
-            return await(waiter, client, id, () -> embedded.onExit(exit -> OptionalInt.empty()));
+        if (stateDirectory != null && !submission.request().hasOutput()) {
+            throw CommandException.usage(
+                    "--state-dir needs a job with an output, because finished work is stored next to it");
+        } else if (terminal.isInEmbeddedSession()) {
+            MasterClient client = cluster.client(terminal);
+            return submitAndWait(client, submission, id -> new JobWaiter(terminal, client, id, Optional.empty()));
         }
+        String location = servesConsole ? warehouse.findWithoutCluster(terminal).location() : "";
+        try (EmbeddedRun run = new EmbeddedRun(terminal, cluster, stateDirectory, location)) {
+            return submitAndWait(run.client(), submission, run::attach);
+        } finally {
+            ClassLoaderHandoff.clear(); // No worker will use the copies of the job's jars.
+        }
+    }
+
+    private int submitAndWait(MasterClient client, JobSubmission submission, Function<String, JobWaiter> attach)
+            throws Exception {
+        String id = client.submit(UUID.randomUUID().toString(), submission.request(), submission.artifacts());
+        JobWaiter waiter = attach.apply(id).requireConvergence(requireConvergence);
+        announce(id);
+        return await(showingResult(waiter, client, submission), client, id, () -> {});
     }
 
     /**
@@ -366,7 +370,10 @@ public class RunCommand implements Callable<Integer> {
      * @param beforeIdle called before waiting for the user, so that Ctrl-C no longer concerns the job
      */
     private int await(JobWaiter waiter, MasterClient client, String id, Runnable beforeIdle) throws Exception {
-        try (RunConsole console = servesConsole ? new RunConsole(terminal, client.masters(), id) : null) {
+        try (RunConsole console = servesConsole ? new RunConsole(terminal, client.masters()) : null) {
+            if (console != null) {
+                terminal.printMessage("the console is at " + console.url() + "/jobs/" + id);
+            }
             int code = waiter.await(Optional.ofNullable(timeout), form, cluster.verbose());
             if (report != null && code != ExitCode.INTERRUPTED) {
                 new JobInspection(terminal, client, id).writeReport(report, "");
@@ -379,35 +386,6 @@ public class RunCommand implements Callable<Integer> {
         }
     }
 
-    private int runResumably(JobSubmission submission, Path directory) throws Exception {
-        if (!submission.request().hasOutput()) {
-            throw CommandException.usage(
-                    "--state-dir needs a job with an output, because finished work is stored next to it");
-        }
-        try (ResumableRun run = new ResumableRun(terminal, directory)) {
-            String id = submit(run.client(), submission);
-            JobWaiter waiter = run.attach(id).requireConvergence(requireConvergence);
-            announce(id);
-            return await(waiter, run.client(), id, () -> {});
-        } finally {
-            ClassLoaderHandoff.clear();
-        }
-    }
-
-    private EmbeddedCluster startEmbedded() {
-        try {
-            return EmbeddedCluster.startWithWarehouse(
-                    servesConsole ? warehouse.findWithoutCluster(terminal).location() : "");
-        } catch (EmbeddedStartException e) {
-            ClassLoaderHandoff.clear(); // No worker will use the copies of the job's jars.
-            throw e;
-        }
-    }
-
-    private static String submit(MasterClient client, JobSubmission submission) {
-        return client.submit(UUID.randomUUID().toString(), submission.request(), submission.artifacts());
-    }
-
     private void announce(String id) {
         if (!form.json() && shown == null) {
             terminal.out().println(id);
@@ -415,46 +393,9 @@ public class RunCommand implements Callable<Integer> {
         }
     }
 
-    /**
-     * Handles a JVM exit during an embedded job: reports the cause and cancels the job, so that it deletes its staging
-     * files. If user code called {@code System.exit}, its exit code is replaced by {@link ExitCode#FAILED}.
-     */
-    private OptionalInt handleExit(EmbeddedCluster embedded, String id, Optional<EmbeddedCluster.UserExit> exit) {
-        InterruptHook.markEnding();
-        terminal.err().println();
-        exit.ifPresent(call -> terminal.printMessage(
-                id + " failed: " + call.message() + ". This job published nothing" + where() + "."));
-        String end = cancel(embedded, id, exit.isPresent() ? "user code ended the JVM" : "interrupted");
-        if (exit.isEmpty()) {
-            terminal.printMessage(end);
-        }
-        terminal.err().flush();
-        return exit.isPresent() && terminal.ofOwnProcess() ? OptionalInt.of(ExitCode.FAILED) : OptionalInt.empty();
-    }
-
-    private String where() {
-        return outputOptions.values(JobOption.OUTPUT).stream()
-                .map(path -> " at " + path)
-                .findFirst()
-                .orElse("");
-    }
-
     private boolean hasOutputOption() {
         return Stream.of(JobOption.values())
                 .anyMatch(option -> !outputOptions.values(option).isEmpty());
-    }
-
-    /** Cancels the job with a new client, because the waiting thread closes its client when the job ends. */
-    private static String cancel(EmbeddedCluster embedded, String id, String reason) {
-        try (MasterClient client = new MasterClient(embedded.masters(), CANCEL_WAIT)) {
-            client.cancel(id, reason);
-            JobInfo end = client.watch(id, new JobWatch.Options(Optional.of(CANCEL_WAIT), info -> {}, message -> {}));
-            return end.getState() == JobPhase.SUCCEEDED
-                    ? id + " had succeeded already"
-                    : id + " is cancelled; nothing was published";
-        } catch (JangadaException e) {
-            return id + " ends with this process: " + e.getMessage();
-        }
     }
 
     private Job job() {

@@ -15,15 +15,16 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.util.List;
 
-/** Serves the console on a loopback port while {@code jangada run --console} waits for its job. */
-final class RunConsole implements AutoCloseable {
+/** Serves the console on a loopback port, for {@code jangada run --console} or a session. */
+public final class RunConsole implements AutoCloseable {
     private final Terminal terminal;
     private final ConsoleServer server;
+    private final String token;
 
-    /** Starts the server, and prints a link to the job's page that logs the user in. */
-    RunConsole(Terminal terminal, MasterAddresses masters, String job) throws Exception {
+    /** Starts the server. */
+    public RunConsole(Terminal terminal, MasterAddresses masters) throws Exception {
         this.terminal = terminal;
-        String token = masters.security().credentials().map(LoginToken::of).orElseGet(ResultPaths::newSecret);
+        this.token = masters.security().credentials().map(LoginToken::of).orElseGet(ResultPaths::newSecret);
         this.server = ConsoleServer.start(
                 new InetSocketAddress(InetAddress.getByAddress(new byte[] {127, 0, 0, 1}), 0),
                 new ApiClient(
@@ -33,8 +34,11 @@ final class RunConsole implements AutoCloseable {
                         : HttpAuthenticator.ofToken(token),
                 List::of,
                 MonitoringEndpoints.NONE);
-        terminal.printMessage(
-                "the console is at http://127.0.0.1:" + server.port() + "/#login=" + token + "/jobs/" + job);
+    }
+
+    /** Returns a link that logs the user in. The path of a page may be appended. */
+    public String url() {
+        return "http://127.0.0.1:" + server.port() + "/#login=" + token;
     }
 
     /** Keeps the console open until the user presses Enter. Returns at once unless the command runs in a terminal. */

@@ -2,6 +2,7 @@ package dev.jangada.cli.options;
 
 import dev.jangada.cli.terminal.CommandException;
 import dev.jangada.cli.terminal.ExitCode;
+import dev.jangada.cli.terminal.SessionRequest;
 import dev.jangada.cli.terminal.Terminal;
 import dev.jangada.client.Jangada;
 import dev.jangada.client.address.MasterAddresses;
@@ -46,6 +47,12 @@ public final class ClusterOptions {
      * @throws CommandException if the value is malformed
      */
     public Optional<MasterAddresses> masters(Terminal terminal) {
+        SessionRequest request = terminal.request();
+        if (request != null) {
+            return request.isEmbedded()
+                    ? Optional.empty()
+                    : Optional.of(request.client().masters());
+        }
         String named = masters;
         String from = "--masters";
         if (named == null) {
@@ -73,7 +80,10 @@ public final class ClusterOptions {
 
     /** Returns a new client for the masters. The caller must close it. */
     public MasterClient client(Terminal terminal) {
-        return client(terminal, required(terminal), ClientTimeouts.DEFAULT);
+        SessionRequest request = terminal.request();
+        return request == null
+                ? client(terminal, required(terminal), ClientTimeouts.DEFAULT)
+                : request.client().share(timeout().map(ClientTimeouts::of), terminal::printMessage);
     }
 
     /** Returns a new client that has the user's timeout, or else {@code defaults}. The caller must close it. */

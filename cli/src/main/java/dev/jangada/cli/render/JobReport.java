@@ -3,8 +3,6 @@ package dev.jangada.cli.render;
 import dev.jangada.api.internal.text.PrintableText;
 import dev.jangada.cli.terminal.Terminal;
 import dev.jangada.client.JobStatus;
-import dev.jangada.client.Stage;
-import dev.jangada.client.StageProgress;
 import dev.jangada.planner.graph.CounterNames;
 import java.io.PrintStream;
 import java.time.temporal.ChronoUnit;
@@ -137,12 +135,9 @@ public final class JobReport {
             JobStatus.Steps steps = job.steps().get();
             return steps.areInOneTask() ? "all steps in one task" : Format.count(steps.number(), "step");
         }
-        List<String> parts = new ArrayList<>();
-        for (StageProgress stage : job.stages()) {
-            if (stage.tasks() > 0 && (stage.stage() == Stage.MAP || stage.stage() == Stage.REDUCE)) {
-                parts.add(Format.count(stage.tasks(), stage.stage().name().toLowerCase(Locale.ROOT) + " task"));
-            }
-        }
+        List<String> parts = ProgressText.working(job)
+                .map(stage -> Format.count(stage.tasks(), stage.stage().name().toLowerCase(Locale.ROOT) + " task"))
+                .toList();
         return parts.isEmpty() ? Format.count(job.tasks(), "task") : String.join(", ", parts);
     }
 

@@ -8,7 +8,9 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** Formats the progress of a job. */
 final class ProgressText {
@@ -28,6 +30,29 @@ final class ProgressText {
     /** Returns a progress line without a bar, for logs. */
     static String line(JobStatus job) {
         return job.id() + " " + brief(job) + "  " + details(job) + remaining(job);
+    }
+
+    /** Returns the step and its task counts, as a session reports them. */
+    static Map<String, Object> members(JobStatus job) {
+        String step = job.steps()
+                .filter(steps -> !steps.areInOneTask())
+                .map(at -> at.number()
+                        + (at.total().isPresent() ? " of " + at.total().getAsInt() : "") + ": " + at.call())
+                .orElse("1 of 1: " + job.name());
+        int done = working(job).mapToInt(StageProgress::committed).sum();
+        return Map.of(
+                "step",
+                step,
+                "done",
+                done,
+                "total",
+                working(job).mapToInt(StageProgress::tasks).sum());
+    }
+
+    /** Returns the map and reduce stages that have tasks. */
+    static Stream<StageProgress> working(JobStatus job) {
+        return job.stages().stream()
+                .filter(stage -> stage.tasks() > 0 && (stage.stage() == Stage.MAP || stage.stage() == Stage.REDUCE));
     }
 
     private static String remaining(JobStatus job) {
@@ -81,12 +106,9 @@ final class ProgressText {
     static String details(JobStatus job) {
         List<String> parts = new ArrayList<>();
         if (job.state() == JobState.RUNNING) {
-            for (StageProgress stage : job.stages()) {
-                if (stage.tasks() > 0 && (stage.stage() == Stage.MAP || stage.stage() == Stage.REDUCE)) {
-                    parts.add(stage.stage().name().toLowerCase(Locale.ROOT) + " " + stage.committed() + "/"
-                            + stage.tasks());
-                }
-            }
+            working(job)
+                    .forEach(stage -> parts.add(stage.stage().name().toLowerCase(Locale.ROOT) + " " + stage.committed()
+                            + "/" + stage.tasks()));
         }
         if (parts.isEmpty()) {
             parts.add(job.state().name().toLowerCase(Locale.ROOT));

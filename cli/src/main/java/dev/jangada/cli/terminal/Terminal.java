@@ -12,6 +12,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The output streams and environment of a command. Tests supply their own instance to capture the output.
@@ -22,6 +23,7 @@ import java.util.Map;
  * @param interactive whether {@code err} is a terminal
  * @param width the width of the terminal in columns
  * @param ofOwnProcess whether the process exits when the command ends
+ * @param request the request of a session that the command answers, if any
  */
 public record Terminal(
         PrintStream out,
@@ -29,7 +31,8 @@ public record Terminal(
         Map<String, String> environment,
         boolean interactive,
         int width,
-        boolean ofOwnProcess) {
+        boolean ofOwnProcess,
+        @Nullable SessionRequest request) {
     private static final int DEFAULT_WIDTH = 80;
     private static final int MIN_WIDTH = 10;
 
@@ -52,7 +55,13 @@ public record Terminal(
                 System.getenv(),
                 errIsTerminal(),
                 widthFrom(System.getenv("COLUMNS")),
-                true);
+                true,
+                null);
+    }
+
+    /** Returns whether the command runs in a session whose cluster is in this process. */
+    public boolean isInEmbeddedSession() {
+        return request != null && request.isEmbedded();
     }
 
     /** Prints a message to stderr, prefixed with the program name. */
@@ -81,7 +90,7 @@ public record Terminal(
         }
     }
 
-    private static int widthFrom(@org.jspecify.annotations.Nullable String columns) {
+    private static int widthFrom(@Nullable String columns) {
         try {
             return columns == null ? DEFAULT_WIDTH : Math.max(MIN_WIDTH, Integer.parseInt(columns));
         } catch (NumberFormatException e) {

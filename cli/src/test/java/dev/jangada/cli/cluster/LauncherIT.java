@@ -198,6 +198,9 @@ class LauncherIT {
         assertThat(start("", "master", "--id", "m1")).contains(firstOnly, "-XX:+DisableAttachMechanism");
         assertThat(start("", "run", "wordcount", "in")).doesNotContain(firstOnly);
         assertThat(start("", "stream", "in")).doesNotContain(firstOnly);
+        assertThat(start("", "session")).isEqualTo(start("", "run").replace(" run\n", " session\n"));
+        assertThat(start("m1:7101", "session")).contains(firstOnly);
+        assertThat(start("", "session", "--masters", "m1:7101")).contains(firstOnly);
         assertThat(start("m1:7101", "worker")).doesNotContain(firstOnly);
     }
 }

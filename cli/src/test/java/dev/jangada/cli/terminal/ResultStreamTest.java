@@ -21,7 +21,8 @@ class ResultStreamTest {
                 Map.of(),
                 false,
                 80,
-                true);
+                true,
+                null);
         console.out().println("job-1");
         return results.endWith(ExitCode.SUCCEEDED, console);
     }

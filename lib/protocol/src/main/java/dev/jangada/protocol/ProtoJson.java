@@ -26,17 +26,13 @@ public final class ProtoJson {
 
     private ProtoJson() {}
 
-    /** Returns the message as a JSON object, indented if {@code pretty}. */
-    public static String print(Message message, boolean pretty) {
-        return text(message, pretty);
-    }
-
     /** Returns indented JSON with a final newline for a map, list, string or boolean. Keys are sorted. */
     public static String pretty(Object value) {
-        return text(value, true) + "\n";
+        return print(value, true) + "\n";
     }
 
-    private static String text(Object value, boolean pretty) {
+    /** Returns a message, or any value that {@link #pretty} takes, as JSON. It is indented if {@code pretty}. */
+    public static String print(Object value, boolean pretty) {
         StringWriter text = new StringWriter();
         try (JsonGenerator json = JSON.createGenerator(text)) {
             if (pretty) {

@@ -74,6 +74,7 @@ public final class MasterClient implements AutoCloseable {
     private final MasterAddresses masters;
     private final ClientTimeouts timeouts;
     private final Consumer<String> notices;
+    private final boolean ownsChannels;
 
     /**
      * Creates a client without connecting.
@@ -82,16 +83,27 @@ public final class MasterClient implements AutoCloseable {
      * @param notices receives messages for the user while a call is slow
      */
     public MasterClient(MasterAddresses masters, ClientTimeouts timeouts, Consumer<String> notices) {
+        this(masters, timeouts, notices, null);
+    }
+
+    private MasterClient(
+            MasterAddresses masters, ClientTimeouts timeouts, Consumer<String> notices, @Nullable MasterClient owner) {
         this.masters = masters;
-        this.channels = new MasterChannels(masters.security());
+        this.ownsChannels = owner == null;
+        this.channels = owner == null ? new MasterChannels(masters.security()) : owner.channels;
         this.timeouts = timeouts;
         this.notices = notices;
-        this.view = new ClusterView(masters, UUID.randomUUID().toString());
+        this.view = owner == null ? new ClusterView(masters, UUID.randomUUID().toString()) : owner.view;
     }
 
     /** Creates a client that has one timeout for all cases, and reports no delays. */
     public MasterClient(MasterAddresses masters, Duration timeout) {
         this(masters, ClientTimeouts.of(timeout), notice -> {});
+    }
+
+    /** Returns a client that uses the connections of this one, and leaves them open when it is closed. */
+    public MasterClient share(Optional<ClientTimeouts> otherTimeouts, Consumer<String> otherNotices) {
+        return new MasterClient(masters, otherTimeouts.orElse(timeouts), otherNotices, this);
     }
 
     /** Returns the addresses that this client was created with. */
@@ -434,7 +446,9 @@ public final class MasterClient implements AutoCloseable {
     /** Closes all connections. Calls in progress fail. */
     @Override
     public void close() {
-        channels.close();
+        if (ownsChannels) {
+            channels.close();
+        }
     }
 
     /**

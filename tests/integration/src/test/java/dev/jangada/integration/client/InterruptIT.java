@@ -90,10 +90,10 @@ class InterruptIT {
                 .isTrue();
         assertThat(err())
                 .contains(
-                        "job-1 failed: user code of job-1/map/0/0 called System.exit",
+                        "user code of job-1/map/0/0 called System.exit",
                         "ExitingJob",
                         "throw an exception instead",
-                        "This job published nothing at " + output)
+                        "job-1 is cancelled; nothing was published")
                 .doesNotContain("\tat ");
         assertThat(process.exitValue()).isEqualTo(ExitCode.FAILED);
         assertNothingIsLeft();
