@@ -303,6 +303,24 @@ public interface DataSet<T> {
     DataSet<T> distinct();
 
     /**
+     * Spreads the records evenly over a number of tasks, like {@code repartition} in Spark. The following operators run in
+     * exactly these tasks, up to the next shuffle, whatever the size of the data and {@code --reduce-tasks} are. This needs a
+     * shuffle, and does not keep the order of the records.
+     *
+     * <pre>{@code
+     * DataSet<byte[]> pages = urls.repartition(64).map(url -> download(url));
+     * }</pre>
+     *
+     * <p>Each earlier task sends its records to the new tasks in turn. If it may emit them in another order when it runs again,
+     * the job must call {@link JobBuilder#nonDeterministic()}.
+     *
+     * @param tasks the number of tasks, from 1 to 100,000
+     * @return the same records
+     * @throws JobDefinitionException if {@code tasks} is out of range, or the records have no {@link Type}
+     */
+    DataSet<T> repartition(int tasks);
+
+    /**
      * Sorts all records by one or more keys. The output parts, read in sequence, are sorted as a whole. Records with equal
      * keys are sorted by their own encoding, so the result does not depend on the order of the input.
      *
@@ -538,6 +556,9 @@ public interface DataSet<T> {
      * visits.filter(visit -> visit.millis() > 1000).writeText("slow");
      * visits.filter(visit -> visit.millis() <= 1000).writeText("fast");
      * }</pre>
+     *
+     * <p>Only the output {@code _rejects} may exist beside an unnamed output. Readers of {@code OUTPUT} skip it, and it is
+     * dropped if the result is returned to the client.
      *
      * @param output the name of the output
      * @throws JobDefinitionException if the records have no text form, the name is in use or is not a valid directory

@@ -195,4 +195,22 @@ public interface JobBuilder {
      * @return this builder
      */
     JobBuilder inMemory();
+
+    /**
+     * Declares that the cost of the job is in its functions and not in the size of its data, for example because they call a
+     * model or a service. A small input or shuffle is then divided among all slots, down to about 512 bytes for each task,
+     * unless the submitter has set the split size or the number of reduce tasks.
+     *
+     * <pre>{@code
+     * job.expensiveFunctions().readText().map(url -> download(url).length).writeText();
+     * }</pre>
+     *
+     * <p>Without faults, each record then passes through each function exactly once. A sort stores its input before it takes a
+     * sample, no task gets a speculative attempt, and the checks that call a function again are off. A combiner and a
+     * partitioner may still be called several times.
+     *
+     * @return this builder
+     */
+    @Experimental
+    JobBuilder expensiveFunctions();
 }

@@ -16,7 +16,7 @@ import java.io.InputStream;
  * ends at {@link Long#MAX_VALUE}, unless the format is split into {@link Splitting#LINES}.
  *
  * <p>The framework implements this interface. If a read fails, or the file changes while the job runs, the task fails
- * even if the format catches the exception. A range is not thread-safe, and is valid until its reader is closed.
+ * even if the format catches the exception, unless it can {@link #ignore} it. A range is not thread-safe, and is valid until its reader is closed.
  */
 @Experimental
 public interface InputRange {
@@ -97,4 +97,13 @@ public interface InputRange {
      * @throws IOException if the storage fails
      */
     default void willRead(long from, long to) throws IOException {}
+
+    /**
+     * Declares that the format has dealt with a corrupt or truncated compressed stream, so that it does not fail the task. The
+     * format must not read further from that stream. Any other failure of a read, and a change of the file, still fails the
+     * task. If a bzip2 file is split, several of its ranges may meet the same damage.
+     *
+     * @param damage the exception that {@link #openStream} or its stream has thrown, or one that is caused by it
+     */
+    default void ignore(FormatException damage) {}
 }

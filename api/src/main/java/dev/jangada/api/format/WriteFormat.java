@@ -109,6 +109,17 @@ public interface WriteFormat<T> {
         void write(T record) throws IOException;
 
         /**
+         * Returns the number of rows that a record stands for. The manifest and the counter of output records add up these
+         * numbers, and a part without rows counts as a part without records. It is called after {@link #write}.
+         *
+         * @param record the record that was just written
+         * @return the number of rows, at least 0; by default, 1
+         */
+        default long rows(T record) {
+            return 1;
+        }
+
+        /**
          * Completes the file: writes buffered records and any footer, and releases resources. It is called exactly once.
          * After a failure it is called too, and the file is then discarded. The default does nothing.
          *

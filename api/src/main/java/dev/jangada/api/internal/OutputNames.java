@@ -4,12 +4,14 @@ import dev.jangada.api.internal.text.PrintableText;
 import java.nio.CharBuffer;
 import java.nio.charset.CharacterCodingException;
 import java.nio.charset.StandardCharsets;
+import java.util.Arrays;
 import java.util.Optional;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 
 /** Validates the names of a job's named outputs. A name may come from the data, and it becomes a directory name. */
 public final class OutputNames {
+    /** The only output that may exist beside an unnamed one. Readers of that output skip it because of its underscore. */
+    public static final String REJECTS = "_rejects";
 
     /** The maximum length of a file name on common file systems. */
     private static final int MAX_NAME_BYTES = 255;
@@ -27,12 +29,15 @@ public final class OutputNames {
     /** The maximum number of levels of an output's path: its name, and the directories that its format chooses. */
     private static final int MAX_LEVELS = 16;
 
-    /** Like {@link #problem}, for a relative path whose names are separated by slashes. */
+    /** Like {@link #problem}, for a relative path whose names are separated by slashes. It may start in {@link #REJECTS}. */
     public static Optional<String> pathProblem(String path) {
         String[] names = path.split("/", -1);
+        int first = names[0].equals(REJECTS) ? 1 : 0;
         return names.length > MAX_LEVELS
                 ? Optional.of("it has more than " + MAX_LEVELS + " levels")
-                : Stream.of(names).flatMap(name -> problem(name).stream()).findFirst();
+                : Arrays.stream(names, first, names.length)
+                        .flatMap(name -> problem(name).stream())
+                        .findFirst();
     }
 
     /** Returns the reason why a name is invalid, as a clause, or empty if the name is valid. */

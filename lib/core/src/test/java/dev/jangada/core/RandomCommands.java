@@ -429,7 +429,7 @@ final class RandomCommands {
         List<StepId> merged = step.spec().reads();
         return plan.reduces() == 1 && plan.maps() == 0 && step.id().isFirst()
                 ? plan.adapting(Optional.empty(), true)
-                : plan.adapting(Optional.of(new ReduceSizing(3, merged, random.nextInt(3))), false);
+                : plan.adapting(Optional.of(new ReduceSizing(3, merged, random.nextInt(3), 0)), false);
     }
 
     private ShuffleSize size() {

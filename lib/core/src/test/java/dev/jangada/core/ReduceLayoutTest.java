@@ -22,7 +22,17 @@ class ReduceLayoutTest {
     void tasksFollowTheSize(long mebibytes, int tasks) {
         ShuffleSize size = new ShuffleSize(mebibytes * MIB, new TreeMap<>());
 
-        assertThat(ReduceLayout.of(160, new ReduceSizing(16, List.of(), 0), size)
+        assertThat(ReduceLayout.of(160, new ReduceSizing(16, List.of(), 0, 0), size)
+                        .tasks())
+                .isEqualTo(tasks);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"0, 1", "512, 1", "513, 2", "55000, 8", "67108864, 16"})
+    void expensiveFunctionsGetTheirTasksUnlessTheShuffleIsTiny(long bytes, int tasks) {
+        ShuffleSize size = new ShuffleSize(bytes, new TreeMap<>());
+
+        assertThat(ReduceLayout.of(16, new ReduceSizing(16, List.of(), 0, 6), size)
                         .tasks())
                 .isEqualTo(tasks);
     }
@@ -32,7 +42,7 @@ class ReduceLayoutTest {
     void hotPartitionIsSplitIntoAverageTasks(long mebibytes, int probeOutputs, int pieces) {
         ShuffleSize size = new ShuffleSize(160 * MIB, new TreeMap<>(Map.of(3, mebibytes * MIB)));
 
-        assertThat(ReduceLayout.of(16, new ReduceSizing(16, List.of(), probeOutputs), size)
+        assertThat(ReduceLayout.of(16, new ReduceSizing(16, List.of(), probeOutputs, 0), size)
                         .splitTasks())
                 .isEqualTo(pieces);
     }
@@ -41,7 +51,7 @@ class ReduceLayoutTest {
     void splittingAddsAtMostOneWave() {
         ShuffleSize size = new ShuffleSize(MIB * MIB, new TreeMap<>(Map.of(3, MIB * MIB / 2, 9, MIB * MIB / 3)));
 
-        assertThat(ReduceLayout.of(1600, new ReduceSizing(16, List.of(), 1600), size)
+        assertThat(ReduceLayout.of(1600, new ReduceSizing(16, List.of(), 1600, 0), size)
                         .tasks())
                 .isBetween(1610, 1616);
     }

@@ -261,7 +261,7 @@ final class TranscriptCommands {
         int parallelism = number(words, "parallelism", -1);
         return parallelism < 0
                 ? Optional.empty()
-                : Optional.of(new ReduceSizing(parallelism, merged, number(words, "probe", 0)));
+                : Optional.of(new ReduceSizing(parallelism, merged, number(words, "probe", 0), 0));
     }
 
     /** With {@code all-in=N}, all measured bytes are in that partition. */

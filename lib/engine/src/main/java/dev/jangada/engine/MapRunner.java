@@ -32,6 +32,7 @@ import dev.jangada.planner.graph.SourceKind;
 import dev.jangada.planner.join.InputTracker;
 import dev.jangada.planner.physical.MapBranch;
 import dev.jangada.planner.physical.StepSink;
+import dev.jangada.planner.shuffle.Partitioning;
 import dev.jangada.planner.shuffle.Shuffle;
 import dev.jangada.planner.transform.EmitStage;
 import dev.jangada.planner.transform.StageClasses;
@@ -131,7 +132,9 @@ public final class MapRunner {
             PairEmitter emitter = PairEmitter.of(
                     PairCollectors.encoding(shuffle), collector, context, environment.cancellation(), latch);
             PairFlatMapFunction<Object, Object, Object> function =
-                    branch.function().orElseThrow();
+                    shuffle.spec().partitioning() instanceof Partitioning.RoundRobin turns
+                            ? turns.keys(task.index())
+                            : branch.function().orElseThrow();
             process(reader, StageClasses.create(EmitStage.class, function, emitter));
             tally.add(Counter.MAP_OUTPUT_RECORDS, emitter.records());
             tally.add(Counter.MAP_OUTPUT_BYTES, emitter.bytes());

@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.jangada.api.Arguments;
 import dev.jangada.api.JobDefinition;
+import dev.jangada.api.internal.OutputNames;
 import dev.jangada.engine.task.TaskException;
 import dev.jangada.planner.JobGraph;
 import dev.jangada.planner.physical.JoinLimits;
@@ -17,6 +18,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
+import java.util.Set;
 import java.util.TreeMap;
 
 /** The ways to run a program. All of them must give the same result. */
@@ -73,8 +75,11 @@ public enum ProgramRunner {
         LocalRun run = LocalRun.of(program);
         inputs.forEach((name, text) -> run.file(name + "=" + name, text));
         LocalResult result = run.run();
-        return Result.of(
-                result.outputs().isEmpty() ? Map.of("", result.output()) : result.outputs(), result.counters());
+        Map<String, List<String>> outputs = new TreeMap<>(result.outputs());
+        if (Set.of(OutputNames.REJECTS).containsAll(outputs.keySet())) {
+            outputs.put("", result.output());
+        }
+        return Result.of(outputs, result.counters());
     }
 
     private Result runEngine(JobDefinition program, Map<String, String> inputs, Path work)

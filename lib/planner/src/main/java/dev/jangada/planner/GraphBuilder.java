@@ -35,6 +35,8 @@ import dev.jangada.planner.graph.OutputSpec;
 import dev.jangada.planner.graph.SaveTarget;
 import dev.jangada.planner.graph.SinkNode;
 import dev.jangada.planner.graph.SourceKind;
+import dev.jangada.planner.shuffle.Partitioning;
+import dev.jangada.planner.shuffle.SortOrder;
 import dev.jangada.planner.transform.LazyType;
 import dev.jangada.planner.transform.Literals;
 import dev.jangada.planner.transform.NamedOutputRecord;
@@ -81,6 +83,7 @@ final class GraphBuilder implements JobBuilder {
     private boolean reads;
     private boolean deterministic = true;
     private boolean inMemory;
+    private boolean expensiveFunctions;
     private Optional<SaveTarget> saveTarget = Optional.empty();
     private final List<SinkNode> sinks = new ArrayList<>();
     private final Set<String> outputNames = new LinkedHashSet<>();
@@ -103,9 +106,22 @@ final class GraphBuilder implements JobBuilder {
                             + " map return a new data set, so use the result or remove the call");
         }
         LostOrder.check(nodes, sinks);
-        JobGraph graph = new JobGraph(
-                nodes, options.applyTo(sinks, nodes), values, new JobTraits(deterministic, inMemory, saveTarget));
+        if (expensiveFunctions) {
+            nodes.all().forEach(this::materializeSampledInput);
+        }
+        JobTraits traits = new JobTraits(deterministic, inMemory, expensiveFunctions, saveTarget);
+        JobGraph graph = new JobGraph(nodes, options.applyTo(sinks, nodes), values, traits);
         return saveTarget.isPresent() ? graph.intoDataSet() : graph;
+    }
+
+    /** Stores the input of a total-order sort, so that sampling its keys calls no function of the job. */
+    private void materializeSampledInput(Node node) {
+        if (node instanceof Node.Grouping sort && sort.spec().partitioning() instanceof Partitioning.ByRange) {
+            Node pairs = sort.inputs().get(0);
+            // A decoded key of orderBy cannot be encoded again, so the tagged records are stored instead.
+            boolean isOrderBy = (Object) sort.spec().keyType() instanceof SortOrder.KeyType;
+            nodes.materialized().add(isOrderBy ? pairs.inputs().get(0) : pairs);
+        }
     }
 
     @Override
@@ -219,6 +235,12 @@ final class GraphBuilder implements JobBuilder {
         return this;
     }
 
+    @Override
+    public JobBuilder expensiveFunctions() {
+        expensiveFunctions = true;
+        return this;
+    }
+
     private <T> DataSet<T> read(SourceKind kind, LazyType type, String... inputs) {
         for (String name : inputs) {
             if (!INPUT_NAME.matcher(name).matches()) {
@@ -253,8 +275,8 @@ final class GraphBuilder implements JobBuilder {
         return loop != BroadcastValue.NO_LOOP;
     }
 
-    boolean isDeterministic() {
-        return deterministic;
+    boolean allowsExtraCalls() {
+        return deterministic && !expensiveFunctions;
     }
 
     Captures captures() {
@@ -315,16 +337,14 @@ final class GraphBuilder implements JobBuilder {
             throw new JobDefinitionException("a job that saves a data set cannot have another output, because the"
                     + " two cannot be published atomically: split the job in two");
         }
-        boolean isUnnamed =
-                sink.naming().isEmpty() || (isInLoop() && sink.output().destination() != Destination.NAMED_OUTPUTS);
-        if (!sinks.isEmpty() && (isUnnamed || sinks.get(0).naming().isEmpty())) {
+        if (sinks.stream().anyMatch(other -> sink.excludes(other) || other.excludes(sink))) {
             throw new JobDefinitionException("a job has either one output or several named outputs: call one write"
                     + " method or discard() once, or name each output, as in writeText(name) or write(format, name)"
                     + (outputNames.isEmpty()
                             ? ""
                             : "; the named outputs so far, including those of rejects(...), are " + outputNames));
         }
-        if (isInLoop() && isUnnamed) {
+        if (isInLoop() && sink.naming().isEmpty()) {
             throw new JobDefinitionException(
                     sink.output().destination() == Destination.NONE
                             ? "discard() cannot be called in the body of a loop:"
@@ -350,9 +370,10 @@ final class GraphBuilder implements JobBuilder {
 
     /** Reserves an output name and returns it. */
     String namedOutput(String name) {
-        OutputNames.errorMessage(name).ifPresent(reason -> {
-            throw new JobDefinitionException(reason);
-        });
+        Optional<String> error = OutputNames.errorMessage(name);
+        if (error.isPresent() && !name.equals(OutputNames.REJECTS)) {
+            throw new JobDefinitionException(error.get());
+        }
         if (!outputNames.add(name)) {
             throw new JobDefinitionException("two data sets are written to the output '" + name
                     + "': give them different names, or write their union");

@@ -41,6 +41,7 @@ import dev.jangada.planner.physical.StepLabel;
 import dev.jangada.planner.physical.StepOperators;
 import dev.jangada.planner.physical.StepSink;
 import dev.jangada.planner.physical.TableSink;
+import dev.jangada.planner.shuffle.Partitioning;
 import dev.jangada.planner.shuffle.Shuffle;
 import dev.jangada.planner.transform.Throwables;
 import dev.jangada.planner.transform.Transform;
@@ -186,9 +187,9 @@ public final class JobGraph {
         return traits.deterministic();
     }
 
-    /** Adds a {@link StateCheck} to the new operator of a transform, unless the job is declared to be nondeterministic. */
+    /** Adds a {@link StateCheck} to the new operator of a transform, if the job allows extra calls. */
     public Operator<Object, Object> checked(Operator<Object, Object> operator, Transform transform) {
-        return deterministic() ? StateCheck.around(operator, transform, nodes) : operator;
+        return traits.allowsExtraCalls() ? StateCheck.around(operator, transform, nodes) : operator;
     }
 
     /** Returns the options that the definition sets for the whole job. */
@@ -252,10 +253,12 @@ public final class JobGraph {
         return nodes.all().stream().anyMatch(Node.Loop.class::isInstance);
     }
 
-    /** Returns whether the job has a generated source. */
-    public boolean generates() {
+    /** Returns whether the definition sets a number of tasks, with {@code generate} or {@code repartition}. */
+    public boolean setsTasks() {
         return nodes.all().stream()
-                .anyMatch(node -> node instanceof Node.Read read && read.source() instanceof SourceKind.Generated);
+                .anyMatch(node -> (node instanceof Node.Read read && read.source() instanceof SourceKind.Generated)
+                        || (node instanceof Node.Grouping grouping
+                                && grouping.spec().partitioning() instanceof Partitioning.RoundRobin));
     }
 
     /** Returns the names of the inputs that the job reads. */

@@ -348,11 +348,11 @@ final class PairDataSet<K, V> implements KeyedDataSet<K, V> {
     @Override
     public <R> KeyedDataSet<K, R> aggregate(AggregateFunction<? super V, ?, R> function) {
         LazyType result = LazyType.declared(Signatures.declaredResult(function, "finish"), function);
-        return aggregated("aggregate", Aggregation.of(erase(function), valueType, job::isDeterministic), result);
+        return aggregated("aggregate", Aggregation.of(erase(function), valueType, job::allowsExtraCalls), result);
     }
 
     private List<AggregateColumn> columns(UnaryOperator<Aggregates<V>> aggregates) {
-        List<AggregateColumn> columns = AggregateList.of(aggregates, job::isDeterministic);
+        List<AggregateColumn> columns = AggregateList.of(aggregates, job::allowsExtraCalls);
         columns.stream()
                 .filter(column ->
                         column.kind() == AggregateColumn.Kind.MIN || column.kind() == AggregateColumn.Kind.MAX)
@@ -471,7 +471,7 @@ final class PairDataSet<K, V> implements KeyedDataSet<K, V> {
         // Sorted values are not combined, so they are merged one by one, and the function need not be associative.
         boolean combines = !options.isOrdered();
         CheckedMerge checked =
-                new CheckedMerge(erase(merge), valueType.type(), () -> combines && job.isDeterministic());
+                new CheckedMerge(erase(merge), valueType.type(), () -> combines && job.allowsExtraCalls());
         options.requireNoCombiner("reduce");
         return combines
                 ? aggregated("reduce", Aggregation.of(checked, valueType.type()), valueType)
@@ -487,7 +487,7 @@ final class PairDataSet<K, V> implements KeyedDataSet<K, V> {
                 checkedBy(Replay.of(erase(function), key, value)),
                 valueType.type(),
                 new Reduction.ByFunction(
-                        key, value, StateCheck.around(erase(function), key, value, job::isDeterministic), false),
+                        key, value, StateCheck.around(erase(function), key, value, job::allowsExtraCalls), false),
                 key,
                 value);
     }
@@ -538,13 +538,13 @@ final class PairDataSet<K, V> implements KeyedDataSet<K, V> {
         if (options.combiner().isEmpty()) {
             return options;
         }
-        CombinerCheck check = new CombinerCheck(options.combiner().get(), reduction, job::isDeterministic);
+        CombinerCheck check = new CombinerCheck(options.combiner().get(), reduction, job::allowsExtraCalls);
         return new GroupingOptions(options.partitioning(), options.isOrdered(), Optional.of(check));
     }
 
     /** Adds the check for remembered records to the function of a group or a join. */
     BiMapFunction<Object, Object, Object> checked(BiMapFunction<Object, Object, Object> function) {
-        return StateCheck.around(function, job::isDeterministic);
+        return StateCheck.around(function, job::allowsExtraCalls);
     }
 
     LazyType valueType() {

@@ -38,6 +38,9 @@ import dev.jangada.planner.graph.OutputSpec;
 import dev.jangada.planner.graph.SinkNode;
 import dev.jangada.planner.graph.SourceKind;
 import dev.jangada.planner.join.ValueJoin;
+import dev.jangada.planner.shuffle.Partitioning;
+import dev.jangada.planner.shuffle.Reduction;
+import dev.jangada.planner.shuffle.ShuffleSpec;
 import dev.jangada.planner.shuffle.SortOrder;
 import dev.jangada.planner.transform.Erasure;
 import dev.jangada.planner.transform.LazyType;
@@ -207,7 +210,7 @@ final class RecordDataSet<T> implements DataSet<T> {
             Type<K> keyType, Type<V> valueType, PairFlatMapFunction<? super T, K, V> function) {
         LazyType keys = LazyType.of(keyType);
         LazyType values = LazyType.of(valueType);
-        return pairs(StateCheck.aroundPairs(erase(function), keys, values, job::isDeterministic), keys, values);
+        return pairs(StateCheck.aroundPairs(erase(function), keys, values, job::allowsExtraCalls), keys, values);
     }
 
     @Override
@@ -237,6 +240,17 @@ final class RecordDataSet<T> implements DataSet<T> {
                                 .first()
                                 .values()
                         : countByValue().keys());
+    }
+
+    @Override
+    public DataSet<T> repartition(int tasks) {
+        Partitioning.RoundRobin turns = new Partitioning.RoundRobin(tasks);
+        LazyType keys = LazyType.of(Type.LONG);
+        Node pairs = new Node.Grouping(
+                List.of(new Node.GroupingInput(use(), turns.keys(0))), // Each map task replaces this function.
+                new ShuffleSpec(keys.type(), type.type(), turns, Optional.empty()),
+                new Reduction.Identity());
+        return unchanged(new PairDataSet<Long, T>(job, pairs, keys, type).values());
     }
 
     @Override

@@ -9,6 +9,7 @@ import dev.jangada.api.text.Utf8;
 import dev.jangada.planner.graph.Node;
 import dev.jangada.planner.graph.SinkNode;
 import dev.jangada.planner.graph.SourceKind;
+import dev.jangada.planner.shuffle.Partitioning.RoundRobin;
 import dev.jangada.planner.shuffle.Reduction;
 import dev.jangada.planner.shuffle.ShuffleSpec;
 import java.util.ArrayList;
@@ -19,6 +20,7 @@ import java.util.TreeMap;
 import java.util.function.BiFunction;
 import java.util.function.Consumer;
 import java.util.function.ObjIntConsumer;
+import java.util.stream.IntStream;
 
 /**
  * Executes a job graph once, in memory. For each data set it builds a {@link LocalPipeline} backwards to the data
@@ -112,6 +114,8 @@ final class Interpreter {
         } else if (node instanceof Node.Union union) {
             each(variation.order() ? union.second() : union.first(), out);
             each(variation.order() ? union.first() : union.second(), out);
+        } else if (node instanceof Node.Grouping all && all.spec().partitioning() instanceof RoundRobin turns) {
+            repartition(all, turns, out);
         } else if (node instanceof Node.Grouping grouping) {
             int caller = materialized.setCaller(program.graph().number(grouping));
             group(grouping, out);
@@ -270,6 +274,21 @@ final class Interpreter {
                     all.get(i).encoded(),
                     () -> failed.apply(all.get(i), i + 1));
         });
+    }
+
+    /** Runs the same number of tasks in every variation, as a cluster does. */
+    private void repartition(Node.Grouping grouping, RoundRobin turns, LocalPipeline out) {
+        LocalShuffle shuffle = new LocalShuffle(grouping.spec());
+        var keys = turns.keys(0);
+        each(grouping.inputs().get(0), LocalPipeline.into(record -> keys.map(record, shuffle.emitter(attempt))));
+        List<List<LocalShuffle.EncodedPair>> records = shuffle.groups();
+        for (int i = 0; i < turns.partitions(); i++) {
+            int task = variation.order() ? turns.partitions() - 1 - i : i;
+            var partition = IntStream.iterate(task, at -> at < records.size(), at -> at + turns.partitions())
+                    .mapToObj(records::get)
+                    .toList();
+            runTask(out, first -> reduce(grouping, shuffle, partition, first));
+        }
     }
 
     private void group(Node.Grouping grouping, LocalPipeline out) {

@@ -1,5 +1,6 @@
 package dev.jangada.testing;
 
+import dev.jangada.api.internal.OutputNames;
 import java.io.ByteArrayOutputStream;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
@@ -39,7 +40,9 @@ public final class LocalResult {
         ByteArrayOutputStream all = new ByteArrayOutputStream();
         SortedMap<String, List<String>> lines = new TreeMap<>();
         outputs.forEach((name, bytes) -> {
-            all.writeBytes(bytes.toByteArray());
+            if (!name.equals(OutputNames.REJECTS)) {
+                all.writeBytes(bytes.toByteArray());
+            }
             if (!name.isEmpty()) {
                 lines.put(name, lines(bytes.toByteArray()));
             }
@@ -51,7 +54,7 @@ public final class LocalResult {
      * Returns the lines of the output. They are sorted by key if the job ends with a grouping. For binary output, use
      * {@link #bytes()}.
      *
-     * @return the lines without their terminators; named outputs are concatenated in name order
+     * @return the lines without their terminators; named outputs other than {@code _rejects} are concatenated in name order
      */
     public List<String> output() {
         return lines(bytes);

@@ -89,7 +89,7 @@ final class LocalShuffle {
     }
 
     /** Returns the groups in key order. */
-    private List<List<EncodedPair>> groups() {
+    List<List<EncodedPair>> groups() {
         return runs(key -> spec.secondarySort()
                 .map(grouping -> grouping.groupLength(key.bytes(), key.offset(), key.length()))
                 .orElse(key.length()));

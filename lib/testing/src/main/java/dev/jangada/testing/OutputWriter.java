@@ -33,6 +33,7 @@ import org.jspecify.annotations.Nullable;
 final class OutputWriter {
 
     private final OutputSpec spec;
+    private final boolean hasConstantName;
     private final @Nullable ElementTypes types;
     private final List<OutputRecord> records;
     private final Set<Utf8> savedKeys = new HashSet<>();
@@ -49,12 +50,11 @@ final class OutputWriter {
     /** Creates a writer that appends to {@code records} and {@code written}. */
     OutputWriter(SinkNode sink, List<OutputRecord> records, WrittenOutputs written) {
         this.spec = sink.output();
+        this.hasConstantName = sink.name().isPresent();
         this.types = sink.types().orElse(null);
         this.records = records;
         this.written = written;
-        if (types != null
-                && spec.isUserDefined()
-                && (sink.naming().isEmpty() || sink.name().isPresent())) {
+        if (types != null && spec.isUserDefined() && (sink.naming().isEmpty() || hasConstantName)) {
             writer(sink.name().orElse(""), types);
         }
     }
@@ -78,6 +78,7 @@ final class OutputWriter {
         if (last instanceof NamedOutputRecord named) {
             output = named.output();
             (spec.isUserDefined() ? OutputNames.pathErrorMessage(output) : OutputNames.errorMessage(output))
+                    .filter(message -> !hasConstantName)
                     .ifPresent(message -> {
                         throw new LocalRunException(message);
                     });

@@ -37,7 +37,9 @@ final class AdaptivePlan {
         boolean needsSample = plan.shuffleSpec()
                 .filter(spec -> spec.partitioning() instanceof Partitioning.ByRange)
                 .isPresent();
-        if (needsSample && (hasSmallInput(plan, position, results) || readsSmallResults(plan, position, resultBytes))) {
+        if (needsSample
+                && !plan.graph().traits().expensiveFunctions()
+                && (hasSmallInput(plan, position, results) || readsSmallResults(plan, position, resultBytes))) {
             return 1; // Sampling key ranges would make a small sort slower.
         }
         int stored = storedParts(plan, results);
@@ -108,6 +110,7 @@ final class AdaptivePlan {
         }
         return Optional.of(SizingPlan.newBuilder()
                 .setParallelism(plan.graph().iterates() ? position.loopParallelism() : position.parallelism())
+                .setMinTasks(plan.graph().traits().expensiveFunctions() ? position.slots() : 0)
                 .addAllMerged(plan.mergedSteps())
                 .setProbeOutputs(
                         splitsHotKeys(plan, position, request, results)

@@ -85,8 +85,8 @@ final class PlanAttempt {
             JobInputs.Listing listing = begin(graph, environment.storage());
             wholeInput = listing.distinct();
             long bytes = listing.bytes();
-            PlanCursor start =
-                    listing.start(reduces(job.request(), bytes, slots), graph).adaptive(isAdaptive ? slots : 0);
+            PlanCursor start = listing.start(reduces(graph, job.request(), bytes, slots), graph)
+                    .adaptive(isAdaptive ? slots : 0);
             if (step.getRollbacks() == 0 && SingleTaskJob.appliesTo(graph, job.request(), bytes)) {
                 view = view.map(seen -> seen.withGraph(graph, job));
                 return AttemptOutcome.newBuilder()
@@ -242,9 +242,10 @@ final class PlanAttempt {
     }
 
     /** Returns the default number of reduce tasks per step. */
-    static int reduces(JobRequest request, long inputBytes, int slots) {
+    static int reduces(JobGraph graph, JobRequest request, long inputBytes, int slots) {
         int asked = JobRequests.workerOptions(request).getReducers();
-        return asked != 0 ? asked : SplitSizing.reduces(inputBytes, slots);
+        int least = graph.traits().expensiveFunctions() ? slots : 1;
+        return asked != 0 ? asked : Math.max(least, SplitSizing.reduces(inputBytes, slots));
     }
 
     /** Returns where a split's input is. A merge join runs near its left side, which is usually the larger one. */

@@ -92,7 +92,7 @@ public record PlanPreview(int files, long bytes, boolean isSmall, List<Step> ste
                 .with(results);
         JobInputs.Listing listing = inputs.list();
         long bytes = listing.bytes();
-        int defaultReduces = PlanAttempt.reduces(request, bytes, slots);
+        int defaultReduces = PlanAttempt.reduces(graph, request, bytes, slots);
         Optional<PlanCursor> next = Optional.of(PlanCursor.START
                 .started(defaultReduces, 0, graph.fingerprint())
                 .adaptive(JobRequests.workerOptions(request).getReducers() == 0 ? Math.max(1, slots) : 0));

@@ -46,8 +46,8 @@ final class SingleTaskJob {
      */
     static boolean appliesTo(JobGraph graph, JobRequest request, long bytes) {
         return !graph.isOneStep()
-                && graph.deterministic()
-                && !graph.generates()
+                && graph.traits().allowsExtraCalls()
+                && !graph.setsTasks()
                 && graph.sinks().stream().allMatch(sink -> sink.output().canConcatenate())
                 && bytes <= MAX_INPUT_BYTES
                 && JobRequests.workerOptions(request).getReducers() == 0

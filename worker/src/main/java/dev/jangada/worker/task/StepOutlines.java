@@ -121,7 +121,10 @@ final class StepOutlines {
                     .limit(MAX_OUTPUTS)
                     .forEach(sink -> sink.types()
                             .ifPresent(types -> node.addOutputTypes(Outcomes.head(
-                                    sink.name().map(name -> name + ": ").orElse("") + typeName(types),
+                                    sink.name()
+                                                    .map(name -> name.isEmpty() ? "" : name + ": ")
+                                                    .orElse("")
+                                            + typeName(types),
                                     MAX_TYPE_LENGTH))));
         }
         return node;

@@ -24,7 +24,7 @@ final class CompileHints {
             method (limit|orderBy|distinct|sample|keyBy|countByValue|broadcastList)\\(.*\\n.*KeyedDataSet< => Turn the pairs into records first, with map((key, value) -> new KeyValue<>(key, value)), keys() or values().
             method (mapValues|mapGroups|flatMapGroups|sortByKey|cogroup|keys|values)\\(.*\\n.*\\bDataSet< => This method needs pairs: call keyBy(key) first.
             method (show|print|forEach|foreach|foreachPartition|peek|saveAs\\w+)@ => End with writeText() or write(format). jangada run prints the result if it runs without --output.
-            method (repartition|coalesce)@ => Remove the call. Each step adapts to its data, and --reduce-tasks sets the number of parts.
+            method coalesce@ => Remove the call, because each step adapts to its data. To set the number of parts, use repartition.
             method (subtract\\w*|except\\w*|intersect\\w*)@ => antiJoin keeps the records without a match, and semiJoin those with one.
             method (rightJoin|crossJoin|cartesian)@ => For a right join, swap the sides of leftJoin. For a cross join, use other.broadcastList() in flatMap.
             method (mapTo(Int|Long|Double|Obj)|select|selectExpr|withColumn\\w*|drop|toDF|as)@ => Use map, with a function that returns a number or a new record.

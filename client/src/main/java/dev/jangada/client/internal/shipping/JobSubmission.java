@@ -69,6 +69,9 @@ public record JobSubmission(JobRequest request, Map<String, byte[]> artifacts, O
         try {
             Map<String, byte[]> uploads = new LinkedHashMap<>(artifacts);
             JobRequest.Builder builder = request(job, artifacts, embedded);
+            if (plan.graph().traits().expensiveFunctions()) {
+                builder.getOptionsBuilder().setSpeculation(false); // A second attempt would repeat the calls.
+            }
             addShippedFiles(job, builder, uploads);
             JobRequest request =
                     withPlaces(builder, job, plan, warehouse, places -> places.addOutput(builder, resultLimit));

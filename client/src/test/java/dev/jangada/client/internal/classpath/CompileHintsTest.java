@@ -31,7 +31,7 @@ class CompileHintsTest {
             lines.returns(Type.STRING)                            | import dev.jangada.api.type.Type;
             Optional<String> none = null                          | import java.util.Optional;
             lines.forEach(System.out::println)                    | without --output
-            lines.repartition(2)                                  | --reduce-tasks
+            lines.coalesce(2)                                     | use repartition
             lines.subtract(lines)                                 | antiJoin
             lines.mapToLong(String::length)                       | Use map
             lines.zipWithIndex()                                  | sortValuesBy

@@ -43,6 +43,9 @@ public final class Skew {
      */
     private static final long MIN_SLOW_MILLIS = 5_000;
 
+    private static final String REPARTITION =
+            " If its functions are slow, call repartition(n) before them to spread the records over more slots.";
+
     /** A loop can be skewed in the same way in each of its iterations. */
     private static final int MAX_EARLIER_STAGES = 3;
 
@@ -72,7 +75,7 @@ public final class Skew {
         boolean isDelayedByHotKey() {
             return hasReportedHotKey()
                     && !splitsHotKeys
-                    && (stage.finished() == 1 || standsOut(records(), MIN_RECORDS));
+                    && (isDominatedByOneKey(stage) || standsOut(records(), MIN_RECORDS));
         }
 
         TaskId id(AttemptSpan task) {
@@ -163,10 +166,10 @@ public final class Skew {
                 && ran.hotKeyValues() >= stage.largest().records() / 2;
     }
 
-    /** Describes a stage that has at least two finished tasks, or whose only task was delayed by a hot key. */
+    /** Describes a stage that has at least two finished tasks, or whose only task took long. */
     private static Optional<StageDistribution> spread(Finished of) {
         StageSummary stage = of.stage();
-        if (stage.finished() == 1 && !isDominatedByOneKey(stage)) {
+        if (stage.finished() == 1 && (stage.tasks() > 1 || of.millis().max() < MIN_SLOW_MILLIS)) {
             return Optional.empty();
         }
         Quantiles records = of.records();
@@ -175,14 +178,16 @@ public final class Skew {
         boolean isSlow = standsOut(millis, MIN_SLOW_MILLIS);
         boolean isLarge = standsOut(records, MIN_RECORDS) && (stage.kind() == TaskKind.REDUCE || isSlow);
         AttemptSpan outlier = isLarge ? stage.largest() : stage.slowest().get(0);
-        String tasks = Phrases.number(stage.finished()) + " finished "
-                + stage.kind().name().toLowerCase(Locale.ROOT) + " tasks";
+        String kind = stage.kind().name().toLowerCase(Locale.ROOT);
+        String tasks = Phrases.number(stage.finished()) + " finished " + kind + " tasks";
         String sentence;
         if (stage.finished() == 1) {
-            sentence = of.name(outlier) + " was the only reduce task of its step and took "
+            sentence = of.name(outlier) + " was the only " + kind + " task of its step and took "
                     + Phrases.duration(millis.max())
-                    + "; the key " + hot.hotKey() + " has " + Phrases.number(hot.hotKeyValues()) + " of its "
-                    + Phrases.number(records.max()) + " values.";
+                    + (isDominatedByOneKey(stage)
+                            ? "; the key " + hot.hotKey() + " has " + Phrases.number(hot.hotKeyValues()) + " of its "
+                                    + Phrases.number(records.max()) + " values."
+                            : ", so the job used only one slot." + REPARTITION);
         } else if (isLarge) {
             sentence = of.name(outlier) + " read " + Phrases.percent(records.max(), records.sum())
                     + " of the records of " + tasks

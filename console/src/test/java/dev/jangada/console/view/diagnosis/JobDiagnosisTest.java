@@ -126,6 +126,20 @@ class JobDiagnosisTest {
     }
 
     @Test
+    void longTaskThatRanAloneIsAdvisedToRepartition() {
+        Job single = cluster.job("bob", Map.of(), 1);
+        cluster.reduce(single, 0, 30_000, 2_000, "");
+
+        assertThat(Skew.of(single))
+                .filteredOn(StageDistribution::getSkewed)
+                .singleElement()
+                .extracting(StageDistribution::getMessage)
+                .asString()
+                .contains("only reduce task", "only one slot", "repartition(n)");
+        assertThat(Skew.problem(single, cluster.state(), cluster.soft())).isEmpty();
+    }
+
+    @Test
     void slowTaskIsNotBlamedOnAKey() {
         cluster.reduce(job, 0, 1_000, 5_000, "'a'");
         cluster.reduce(job, 1, 9_000, 5_000, "'b'");

@@ -26,6 +26,9 @@ public record ReduceLayout(int partitions, int ranges, SortedMap<Integer, Intege
     /** Below this input size, the overhead of a task outweighs the use of another slot. */
     public static final long SMALL_TASK_BYTES = 4L << 20;
 
+    /** The same limit for a job with expensive functions. */
+    private static final long TINY_TASK_BYTES = 512;
+
     /** Above this input size, more tasks are used although all slots are busy. */
     static final long LARGE_TASK_BYTES = 128L << 20;
 
@@ -49,7 +52,8 @@ public record ReduceLayout(int partitions, int ranges, SortedMap<Integer, Intege
     /** Chooses the layout for a shuffle. Splitting adds at most {@link ReduceSizing#parallelism} tasks. */
     public static ReduceLayout of(int partitions, ReduceSizing sizing, ShuffleSize input) {
         long parallel = Math.min(sizing.parallelism(), divideUp(input.bytes(), SMALL_TASK_BYTES));
-        long wanted = Math.max(parallel, divideUp(input.bytes(), LARGE_TASK_BYTES));
+        long least = Math.min(sizing.minTasks(), divideUp(input.bytes(), TINY_TASK_BYTES));
+        long wanted = Math.max(Math.max(least, parallel), divideUp(input.bytes(), LARGE_TASK_BYTES));
         int ranges = (int) Math.max(1, Math.min(partitions, wanted));
         while (partitions % ranges != 0) {
             ranges++;

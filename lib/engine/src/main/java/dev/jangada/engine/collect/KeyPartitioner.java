@@ -42,6 +42,8 @@ public abstract class KeyPartitioner {
             return new Single();
         } else if (partitioning instanceof Partitioning.ByFunction byFunction) {
             return new ByFunction(partitions, spec.keyType(), byFunction.partitioner());
+        } else if (partitioning instanceof Partitioning.RoundRobin turns) {
+            return new ByFunction(partitions, spec.keyType(), turns);
         } else if (partitioning instanceof Partitioning.ByRange) {
             if (ranges.partitions() != partitions) {
                 throw new IllegalArgumentException(

@@ -10,6 +10,7 @@ import java.io.EOFException;
 import java.io.IOException;
 import java.io.InputStream;
 import java.util.function.UnaryOperator;
+import java.util.zip.DataFormatException;
 import org.apache.commons.compress.compressors.bzip2.BZip2CompressorInputStream;
 import org.apache.commons.compress.compressors.gzip.GzipCompressorInputStream;
 import org.apache.commons.compress.compressors.lz4.FramedLZ4CompressorInputStream;
@@ -106,14 +107,21 @@ final class DecompressingStream extends BulkInputStream {
         String reason = failure instanceof EOFException ? "unexpected end of file" : failure.getMessage();
         FormatException corrupt = corrupt(
                 fileName, compression, "decompression failed after " + position + " bytes with '" + reason + "'");
-        corrupt.initCause(failure);
+        corrupt.addSuppressed(failure);
         return corrupt;
     }
 
     static FormatException corrupt(String fileName, Compression compression, String evidence) {
-        return new FormatException("file " + fileName + " starts like " + compression.label()
-                + ", but is corrupt, truncated or followed by other data: " + evidence
-                + "; replace the file, or give the job the original files if it is a concatenation");
+        return new FormatException(
+                "file " + fileName + " starts like " + compression.label()
+                        + ", but is corrupt, truncated or followed by other data: " + evidence
+                        + "; replace the file, or give the job the original files if it is a concatenation",
+                new DataFormatException(evidence));
+    }
+
+    /** Returns whether an exception comes from {@link #corrupt}, or is caused by one that does. */
+    static boolean isDamage(Throwable thrown) {
+        return thrown instanceof DataFormatException || (thrown.getCause() != null && isDamage(thrown.getCause()));
     }
 
     private static boolean needsMoreMemory(Exception failure) {

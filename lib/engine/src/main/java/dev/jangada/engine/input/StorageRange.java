@@ -58,6 +58,9 @@ public final class StorageRange implements InputRange, Closeable {
     /** An {@link IOException} or a {@link TaskException}. */
     private @Nullable Exception failure;
 
+    /** The first report of corrupt compressed data, unless the format has ignored it. It must not hide a later failure. */
+    private @Nullable Exception damage;
+
     /** Takes ownership of an open file. Call {@link #prepare} or {@link #canSplit} next. */
     public StorageRange(FileRange range, ReadableFile file, CancellationCheck cancellation) {
         this.range = range;
@@ -98,6 +101,9 @@ public final class StorageRange implements InputRange, Closeable {
             return TextEncoding.isPlainText(fileName(), text, 0, text.length)
                     && format.canSplit(new ByteArrayRange(fileName(), text, 0, text.length, false));
         } catch (Exception | LinkageError | AssertionError | StackOverflowError e) {
+            if (failure == null && damage != null) {
+                return false; // One task then reads the file, and its format may ignore the damage.
+            }
             throw explain(format, e);
         }
     }
@@ -256,10 +262,23 @@ public final class StorageRange implements InputRange, Closeable {
 
     /** Records a failure unless there is an earlier one, and returns the exception to throw at the format. */
     private IOException record(Exception thrown) {
-        if (failure == null) {
+        if (DecompressingStream.isDamage(thrown)) {
+            damage = damage == null ? thrown : damage;
+        } else if (failure == null) {
             failure = thrown;
         }
         return thrown instanceof IOException io ? io : new IOException(thrown.getMessage(), thrown);
+    }
+
+    @Override
+    public void ignore(FormatException thrown) {
+        if (DecompressingStream.isDamage(thrown)) {
+            damage = null;
+        }
+    }
+
+    private @Nullable Exception recorded() {
+        return failure == null ? damage : failure;
     }
 
     /** Verifies, after the last record, that all reads succeeded and returned the planned content. */
@@ -269,7 +288,7 @@ public final class StorageRange implements InputRange, Closeable {
     }
 
     private void throwRecordedFailure() throws IOException, TaskException {
-        if (failure instanceof IOException io) {
+        if (recorded() instanceof IOException io) {
             throw io;
         } else if (failure instanceof TaskException task) {
             throw task;
@@ -291,7 +310,7 @@ public final class StorageRange implements InputRange, Closeable {
      * @throws InputException if the real cause is that the file has changed
      */
     public TaskException explain(ReadFormat<?> format, Throwable thrown) throws StorageException, InputException {
-        Throwable cause = failure == null ? thrown : failure;
+        Throwable cause = Objects.requireNonNullElse(recorded(), thrown);
         if (cause instanceof StorageException storage) {
             throw storage;
         } else if (cause instanceof TaskException task) {
@@ -299,7 +318,7 @@ public final class StorageRange implements InputRange, Closeable {
         }
         checkUnchanged();
         return cause instanceof FormatException
-                ? new InputException(cause.getMessage() + (failure == null ? origin() : ""))
+                ? new InputException(cause.getMessage() + (recorded() == null ? origin() : ""))
                 : UserCodeException.of("the format '" + format.id() + "' failed to read file " + fileName(), cause);
     }
 

@@ -40,12 +40,18 @@ final class FormatWriter implements Closeable {
         this.stream = new BufferedOutputStream(part, BUFFER_BYTES);
     }
 
-    void write(Object record) throws StorageException, TaskException {
+    /** Writes a record, and returns the number of rows that it stands for. */
+    long write(Object record) throws StorageException, TaskException {
         try {
             // Encoding rejects values that no output may contain, such as a string decoded from invalid UTF-8.
             encoded.clear();
             type.encode(record, encoded);
             writer().write(record);
+            long rows = writer().rows(record);
+            if (rows < 0) {
+                throw new IllegalStateException("rows(...) returned " + rows + ": it must be at least 0");
+            }
+            return rows;
         } catch (Exception | LinkageError | AssertionError | StackOverflowError e) {
             throw explain(e);
         }

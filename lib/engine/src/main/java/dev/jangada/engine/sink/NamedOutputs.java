@@ -51,8 +51,10 @@ final class NamedOutputs implements Closeable {
     /** Writes the current output if the format is user-defined. */
     private @Nullable FormatWriter formatWriter;
 
-    /** The sinks whose outputs must exist even if they receive no records. */
+    /** The sinks of the job. Their constant names were validated when it was defined. */
     private List<SinkNode> declared = List.of();
+
+    private boolean isFirstTask;
 
     /** The records of one output that are not yet flushed. */
     private static final class OutputBuffer {
@@ -72,9 +74,10 @@ final class NamedOutputs implements Closeable {
         this.sink = sink;
     }
 
-    /** Makes {@link #commit} write a valid, empty file to each of these outputs, unless it has received records. */
-    void createIfUnused(List<SinkNode> sinks) {
+    /** Sets the sinks of the job. The first task writes a valid, empty file to each of them that it has no records for. */
+    void declare(List<SinkNode> sinks, boolean isFirst) {
         declared = sinks;
+        isFirstTask = isFirst;
     }
 
     private PartStream.Target target(String name, OutputSpec spec) {
@@ -107,8 +110,7 @@ final class NamedOutputs implements Closeable {
 
     /** Writes a record to the selected output in a user-defined format. */
     void writeObject(Object record) throws IOException, TaskException {
-        Objects.requireNonNull(formatWriter).write(record);
-        current.records++;
+        current.records += Objects.requireNonNull(formatWriter).write(record);
     }
 
     private void finishFormat() throws IOException, TaskException {
@@ -127,7 +129,7 @@ final class NamedOutputs implements Closeable {
     private void check(String name) throws OutputException {
         Optional<String> error =
                 sink.output().isUserDefined() ? OutputNames.pathErrorMessage(name) : OutputNames.errorMessage(name);
-        if (error.isPresent()) {
+        if (error.isPresent() && declared.stream().noneMatch(each -> each.name().equals(Optional.of(name)))) {
             throw new OutputException(error.get());
         }
         if (outputs.size() == MAX_OUTPUTS) {
@@ -193,7 +195,7 @@ final class NamedOutputs implements Closeable {
             String name = each.name()
                     .or(() -> each.table().filter(directory -> isTable))
                     .orElse(null);
-            if (name != null && !outputs.containsKey(name)) {
+            if (isFirstTask && name != null && !outputs.containsKey(name)) {
                 OutputSpec whole = each.output().with(each.output().format().withoutDirectories());
                 try (FormatWriter empty =
                         new FormatWriter(whole, each.types().orElseThrow().valueType(), target(name, each.output()))) {

@@ -100,8 +100,8 @@ public final class PartOutput implements Closeable {
 
     /** In the first task, creates the outputs that the job declares by name, so that they exist even if they are empty. */
     public void createNamedOutputs(JobGraph job, int task) {
-        if (namedOutputs != null && task == 0) {
-            namedOutputs.createIfUnused(job.sinks());
+        if (namedOutputs != null) {
+            namedOutputs.declare(job.sinks(), task == 0);
         }
     }
 
@@ -127,8 +127,7 @@ public final class PartOutput implements Closeable {
         if (namedOutputs != null) {
             namedOutputs.writeObject(record);
         } else {
-            Objects.requireNonNull(formatWriter).write(record);
-            records++;
+            records += Objects.requireNonNull(formatWriter).write(record);
         }
     }
 

@@ -62,7 +62,7 @@ final class ShuffleSampler implements MapSampler.Selection, Probe.Visitor {
         if (!isSentAsItIs
                 || !plan.mergedSteps().isEmpty()
                 || !plan.broadcastSteps().isEmpty()
-                || !plan.deterministic()) {
+                || !plan.graph().traits().allowsExtraCalls()) {
             return Optional.empty();
         }
         if (plan.branches().stream().anyMatch(branch -> Transform.anyUserDefined(branch.transforms()))) {

@@ -38,12 +38,16 @@ public final class SplitSizing {
     /** Below this size, the overhead of a task dominates. */
     static final long MIN_BYTES = 1L << 20;
 
+    /** Replaces {@link #MIN_BYTES} in a job with expensive functions. It is room for a few short records. */
+    private static final long MIN_EXPENSIVE_BYTES = 512;
+
     private SplitSizing() {}
 
     /**
      * Returns the requested split size if there is one. Otherwise a large input gets a multiple of the slot count.
      * A medium input gets two splits for each slot if these have at least 32 MiB.
-     * A small input gets at most one split for each slot, and at most one for each started MiB.
+     * A small input gets at most one split for each slot, and at most one for each started MiB unless the
+     * functions are expensive.
      */
     static long choose(PhysicalStep plan, SplitRequest request, long bytes) {
         if (request.splitBytes() > 0) {
@@ -52,9 +56,9 @@ public final class SplitSizing {
         long slots = Math.max(1, request.slots());
         long splits = Math.min(divideUp(bytes, usualBytes(plan, bytes / slots)), maxTasks(bytes, slots));
         if (splits < 2 * slots) {
-            splits = bytes / (2 * slots) >= PREFERRED_MIN_BYTES
-                    ? 2 * slots
-                    : Math.min(slots, divideUp(bytes, MIN_BYTES));
+            long minBytes = plan.graph().traits().expensiveFunctions() ? MIN_EXPENSIVE_BYTES : MIN_BYTES;
+            splits =
+                    bytes / (2 * slots) >= PREFERRED_MIN_BYTES ? 2 * slots : Math.min(slots, divideUp(bytes, minBytes));
         } else {
             splits = divideUp(splits, slots) * slots;
         }

@@ -2,6 +2,7 @@ package dev.jangada.engine.programs;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.jangada.api.JobDefinition;
 import dev.jangada.engine.ProgramRunner;
 import dev.jangada.engine.ProgramRunner.Result;
 import dev.jangada.engine.task.TaskException;
@@ -53,11 +54,13 @@ class DifferentialSimTest {
             expected = Model.run(program, inputs);
         } while (expected.isEmpty());
 
+        JobDefinition plain = ProgramDefinition.of(program);
+        JobDefinition definition = seed % 3 == 0 ? job -> plain.define(job.expensiveFunctions()) : plain;
         for (ProgramRunner runner : ProgramRunner.values()) {
             String description = "seed " + seed + " in " + runner + ":\n" + listing(program, "  ");
             Result actual;
             try {
-                actual = runner.run(ProgramDefinition.of(program), inputs, work.resolve("seed-" + seed));
+                actual = runner.run(definition, inputs, work.resolve("seed-" + seed));
             } catch (TaskException | IOException | RuntimeException e) {
                 throw new AssertionError(description + e, e);
             }

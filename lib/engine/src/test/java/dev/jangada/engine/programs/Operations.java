@@ -197,6 +197,13 @@ final class Operations {
                 (in, f) -> in.records().distinct(),
                 (rows, f) -> Rows.grouped(rows).stream().distinct().toList());
         add(
+                "repartition",
+                records,
+                RECORDS,
+                LOSES,
+                (in, f) -> in.records().repartition(3),
+                (rows, f) -> Rows.grouped(rows));
+        add(
                 "countRecords",
                 records,
                 RECORDS,

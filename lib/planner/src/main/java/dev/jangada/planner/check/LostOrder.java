@@ -16,7 +16,7 @@ public final class LostOrder {
 
     /** The operators whose results do not depend on the order of their input, and do not keep it. */
     private static final Pattern UNORDERED =
-            Pattern.compile("distinct|count(ByValue)?|union|join|.*Join|sum|min|max|average");
+            Pattern.compile("distinct|repartition|count(ByValue)?|union|join|.*Join|sum|min|max|average");
 
     private LostOrder() {}
 

@@ -7,6 +7,13 @@ import java.util.Optional;
  *
  * @param deterministic whether the functions produce the same output when they run again
  * @param inMemory whether intermediate data should stay in memory
+ * @param expensiveFunctions whether the cost of the job is in its functions, which must then see each record only once
  * @param saveTarget the named data set that the definition writes, if there is one
  */
-public record JobTraits(boolean deterministic, boolean inMemory, Optional<SaveTarget> saveTarget) {}
+public record JobTraits(
+        boolean deterministic, boolean inMemory, boolean expensiveFunctions, Optional<SaveTarget> saveTarget) {
+    /** Returns whether checks and estimates may make additional calls of the job's functions. */
+    public boolean allowsExtraCalls() {
+        return deterministic && !expensiveFunctions;
+    }
+}

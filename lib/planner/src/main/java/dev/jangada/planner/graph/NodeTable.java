@@ -9,10 +9,12 @@ import dev.jangada.planner.transform.LazyType;
 import dev.jangada.planner.transform.TaggedValue;
 import dev.jangada.planner.transform.Transform;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 
 /** Numbers the nodes of a graph in definition order, and records the types, call site and consumers of each. */
@@ -28,6 +30,7 @@ public final class NodeTable {
 
     private final IdentityHashMap<Node, String> sortKeys = new IdentityHashMap<>();
     private final Map<Integer, Resources> resources = new TreeMap<>();
+    private final Set<Node> materialized = Collections.newSetFromMap(new IdentityHashMap<>());
     private Optional<CallSite.Instruction> definition = Optional.empty();
 
     private record Entry(
@@ -101,6 +104,11 @@ public final class NodeTable {
     /** Returns the signature of the sort key that a node adds, or an empty string. */
     public String sortKey(Node node) {
         return sortKeys.getOrDefault(node, "");
+    }
+
+    /** Returns the nodes whose results are stored however many consumers they have. The caller may add to the set. */
+    public Set<Node> materialized() {
+        return materialized;
     }
 
     private Entry entry(Node node) {

@@ -5,6 +5,7 @@ import dev.jangada.api.format.Codec;
 import dev.jangada.api.internal.ElementTypes;
 import dev.jangada.planner.transform.LazyType;
 import dev.jangada.planner.transform.Transform;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -21,11 +22,17 @@ public record OutputOptions(Optional<Codec> codec, OptionalLong resultLimit) {
     public static final OutputOptions NONE = new OutputOptions(Optional.empty(), OptionalLong.empty());
 
     /** Returns the sinks as these options change them. New nodes are added to {@code nodes}. */
-    public List<SinkNode> applyTo(List<SinkNode> sinks, NodeTable nodes) {
+    public List<SinkNode> applyTo(List<SinkNode> defined, NodeTable nodes) {
+        List<SinkNode> sinks = defined.stream()
+                .sorted(Comparator.comparing(SinkNode::isRejects))
+                .toList();
         if (resultLimit.isPresent()) {
+            // Nothing reads the rejected records. They are still computed, so that their counters are right.
+            sinks.stream().skip(1).forEach(rejects -> nodes.materialized().add(rejects.input()));
             return List.of(toClient(sinks.get(0), nodes));
         }
         return sinks.stream()
+                .map(sink -> sinks.size() > 1 && sink.naming().isEmpty() ? sink.atTopLevel() : sink)
                 .map(sink -> codec.map(each -> sink.writing(sink.output().compressed(each)))
                         .orElse(sink))
                 .toList();

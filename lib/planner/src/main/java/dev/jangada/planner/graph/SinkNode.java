@@ -1,6 +1,7 @@
 package dev.jangada.planner.graph;
 
 import dev.jangada.api.internal.ElementTypes;
+import dev.jangada.api.internal.OutputNames;
 import dev.jangada.planner.transform.NamedOutputRecord;
 import dev.jangada.planner.transform.Transform;
 import java.util.Optional;
@@ -43,6 +44,22 @@ public record SinkNode(
     /** Returns the same sink for a format that chooses subdirectories below a directory. */
     public SinkNode below(String directory) {
         return new SinkNode(input, naming, name, Optional.of(directory), types, output, callSite);
+    }
+
+    /** Returns whether this sink writes the output for rejected records. */
+    public boolean isRejects() {
+        return name.or(() -> table).equals(Optional.of(OutputNames.REJECTS));
+    }
+
+    /** Returns whether this sink is unnamed, and therefore rules out another one. */
+    public boolean excludes(SinkNode other) {
+        return naming.isEmpty() && !(output.destination() == Destination.DIRECTORY && other.isRejects());
+    }
+
+    /** Returns this unnamed sink as the named output with the empty name, which stands for the output directory. */
+    SinkNode atTopLevel() {
+        Transform toTop = NamedOutputRecord.by(element -> "");
+        return new SinkNode(input, Optional.of(toTop), Optional.of(""), table, types, output.named(), callSite);
     }
 
     /** Creates the sink of a job with a single output. */

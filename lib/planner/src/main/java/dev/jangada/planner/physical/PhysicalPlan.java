@@ -128,6 +128,7 @@ public final class PhysicalPlan {
      */
     public static PhysicalPlan of(NodeTable nodes, List<Node> sinkInputs, Iterable<Node> broadcastSources) {
         PhysicalPlan plan = new PhysicalPlan(nodes, sinkInputs.size() == 1);
+        plan.materialized.addAll(nodes.materialized());
         broadcastSources.forEach(plan.materialized::add);
         broadcastSources.forEach(plan.ordered::add);
         plan.ordered.addAll(sinkInputs);
@@ -393,10 +394,12 @@ public final class PhysicalPlan {
     }
 
     /**
-     * Writes the pairs directly as shuffle output of the next grouping, unless its key ranges must be sampled first.
+     * Writes the pairs directly as shuffle output of the next grouping, unless its key ranges must be sampled first, or its
+     * keys hold the index of a map task.
      */
     private static OperatorChain chainToGrouping(Node from, List<Transform> transforms, Node last, Node.Grouping next) {
-        if (next.spec().partitioning() instanceof Partitioning.ByRange) {
+        Partitioning partitioning = next.spec().partitioning();
+        if (partitioning instanceof Partitioning.ByRange || partitioning instanceof Partitioning.RoundRobin) {
             return OperatorChain.endingAt(from);
         }
         PairFlatMapFunction<Object, Object, Object> function = next.sides().stream()

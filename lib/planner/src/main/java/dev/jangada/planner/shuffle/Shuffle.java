@@ -35,6 +35,9 @@ public record Shuffle(ShuffleSpec spec, Reduction reduction, Optional<Hashing> h
 
     /** Returns the number of partitions of this shuffle, given the job's partition count. */
     public int partitions(int jobPartitions) {
+        if (spec.partitioning() instanceof Partitioning.RoundRobin fixed) {
+            return fixed.partitions();
+        }
         return spec.partitioning() instanceof Partitioning.SinglePartition ? 1 : jobPartitions;
     }
 

@@ -40,13 +40,16 @@ public record ShuffleSpec(
 
     /** Returns the start of the message for a failure in or after the reduction; {@link #describeGroup} follows it. */
     public String reduceFailurePrefix() {
-        return partitioning instanceof Partitioning.SinglePartition
+        return partitioning instanceof Partitioning.SinglePartition || partitioning instanceof Partitioning.RoundRobin
                 ? "a function failed for"
                 : "the reduce function failed for";
     }
 
-    /** Describes a group in a message, given its quoted key. The constant key of a global operator is not shown. */
+    /** Describes a group in a message, given its quoted key. A key that the framework has added is not shown. */
     public String describeGroup(String key) {
+        if (partitioning instanceof Partitioning.RoundRobin) {
+            return "a record after repartition(...)";
+        }
         return partitioning instanceof Partitioning.SinglePartition
                 ? "the records of aggregate(...), limit(...) or broadcastReduce(...)"
                 : "key " + key;

@@ -42,7 +42,7 @@ final class LocalPartFiles implements PartFiles {
     /** The limit on open files. When it is reached, the file that was opened first is closed. */
     static final int MAX_OPEN = 64;
 
-    /** The file name for the unnamed output. No output name starts with an underscore. */
+    /** The file name for the unnamed output. No output has such a name. */
     private static final String UNNAMED = "_";
 
     private final OutputLayout layout;

@@ -1,5 +1,6 @@
 package dev.jangada.storage.support;
 
+import dev.jangada.api.internal.OutputNames;
 import dev.jangada.api.internal.text.PrintableText;
 import dev.jangada.storage.Manifest;
 import dev.jangada.storage.PartNames;
@@ -76,7 +77,8 @@ public final class DistinctFiles {
         Set<String> filled = new HashSet<>();
         for (Entry entry : files.values()) {
             String path = entry.file().name();
-            while (!entry.isEmptyTable() && !path.isEmpty()) {
+            // Rejected records are not rows of the table above them.
+            while (!entry.isEmptyTable() && !path.isEmpty() && !path.equals(OutputNames.REJECTS)) {
                 path = PartNames.output(path);
                 filled.add(path);
             }
