@@ -29,7 +29,7 @@ record FailoverBenchmark(Path directory, PrintWriter out) {
                 "%d cores, Java %s, 3 masters and 2 workers as processes under %s%n",
                 Runtime.getRuntime().availableProcessors(), Runtime.version(), directory);
         List<Long> millis = new ArrayList<>();
-        try (BenchmarkCluster cluster = BenchmarkCluster.start(directory, List.of(), Map.of());
+        try (BenchmarkCluster cluster = BenchmarkCluster.start(directory.resolve("cluster"), List.of(), Map.of());
                 Jangada jangada = Jangada.connect(cluster.masters())) {
             // Use more tasks than can finish, so that one is always ready to be assigned. The tasks sleep, so they add
             // little load, and with four slots one becomes free every 25 ms.
