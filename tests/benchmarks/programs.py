@@ -56,7 +56,7 @@ class Program:
     sql: str
     #: The SQL for a system that needs its own. None leaves the system out.
     dialects: dict[str, str | None] = field(default_factory=dict)
-    #: Larger sizes leave the program out, so that a whole run takes about half an hour on two cores.
+    #: Larger sizes leave the program out, so that a whole run takes about an hour on two cores.
     max_rows: int = 10**12
     #: Whether the output is text instead of Parquet.
     writes_text: bool = False
