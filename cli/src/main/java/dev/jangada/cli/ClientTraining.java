@@ -56,9 +56,10 @@ final class ClientTraining {
         }
     }
 
-    /** Runs a job and two list commands on the cluster. Returns true if all succeeded. */
+    /** Runs a job, a script job and two list commands on the cluster. Returns true if all succeeded. */
     boolean runCommands(String text, Path output, String masters) {
         return succeeds("run", "wordcount", text, "--output=" + output, masters)
+                && succeeds("stream", text, "--mapper=cat", "--file", text, "--json", "--output=" + output + 2, masters)
                 && succeeds("jobs", "list", masters)
                 && succeeds("masters", "list", masters);
     }

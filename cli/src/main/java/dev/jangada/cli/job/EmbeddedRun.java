@@ -81,7 +81,7 @@ public final class EmbeddedRun implements AutoCloseable {
         return new JobWaiter(terminal, client, id, Optional.empty());
     }
 
-    /** Stops all jobs before this process ends. Their waiters come next, because they delete what the jobs write to. */
+    /** Stops all jobs before this process ends, and only then their waiters, which delete temporary outputs. */
     public void attachAll(Runnable stopWaiters) {
         beforeEnd(() -> {
             stopAll();

@@ -8,8 +8,7 @@ import java.util.Map;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
-/** Shows progress as plain lines: one per state change, and otherwise at most one every five seconds. A session
- * gets a few replies each second instead. */
+/** Shows progress as lines, or as replies of a session: one per state change, and otherwise one per interval. */
 final class ProgressLines implements ProgressView {
     private static final long INTERVAL_NANOS = 5_000_000_000L;
     private static final long REPLY_INTERVAL_NANOS = 150_000_000L;
