@@ -69,6 +69,7 @@ nav:
           - guides/bad-records.md
           - guides/resume.md
           - guides/share-a-cluster.md
+          - guides/resources.md
           - guides/chaos-testing.md
       - Storage:
           - guides/s3.md

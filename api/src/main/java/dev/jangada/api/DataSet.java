@@ -170,7 +170,7 @@ public interface DataSet<T> {
 
     /**
      * Declares what each task needs that runs the operator which produced this data set. A task waits until a worker
-     * has the resources free. {@code LocalRun} ignores them.
+     * has the resources free. {@code LocalRun} ignores them. This implies {@link JobBuilder#expensiveFunctions}.
      *
      * <pre>{@code
      * job.readText().pipe("python3", "embed.py").withResources(Resources.NONE.with("gpu", 1).memory(8L << 30));

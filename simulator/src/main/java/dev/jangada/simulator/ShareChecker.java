@@ -1,6 +1,7 @@
 package dev.jangada.simulator;
 
 import dev.jangada.api.Priority;
+import dev.jangada.api.Resources;
 import dev.jangada.core.AttemptId;
 import dev.jangada.core.JobId;
 import dev.jangada.core.TaskId;
@@ -17,6 +18,7 @@ import dev.jangada.simulator.check.SimCheck;
 import dev.jangada.simulator.event.EventQueue;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
@@ -63,6 +65,15 @@ final class ShareChecker {
 
     /** Checks the state of the most advanced replica. Call this a few times a second. */
     void check(ClusterState state) {
+        Map<Object, Long> used = new HashMap<>();
+        state.workers().stream().flatMap(worker -> worker.live().stream()).forEach(attempt -> {
+            TaskId task = attempt.id().task();
+            Resources needs = state.needs(task);
+            long gpus = used.merge(attempt.worker(), needs.amounts().getOrDefault("gpu", 0L), Long::sum);
+            long ofStage = used.merge(List.of(task.step(), task.kind()), 1L, Long::sum);
+            boolean fits = gpus <= 2 && (needs.maxTasks() == 0 || ofStage <= needs.maxTasks());
+            SimCheck.NEVER_OVERSUBSCRIBED.require(fits, attempt + " is one too many");
+        });
         for (TaskId id : preempted) {
             boolean isCharged = !released.contains(id)
                     && state.task(id).filter(task -> task.releases() > 0).isPresent();

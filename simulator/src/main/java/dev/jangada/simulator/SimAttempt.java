@@ -307,6 +307,11 @@ final class SimAttempt {
                 .setPublishes(plan.publishes() || plan.isRuntime())
                 .setInputFiles(1)
                 .setInputBytes(100);
+        boolean hasNeeds = sim.random().occurs(RandomFault.NEEDS_RESOURCES, plan.number(), 0, 0);
+        for (int stage = 0; hasNeeds && stage < 2; stage++) {
+            int draw = (int) sim.random().between(0, 100, plan.number(), stage);
+            planned.addNeedsBuilder().putAmounts("gpu", 1 + draw % 2).setMaxTasks(draw % 5);
+        }
         SimSizing.plan(plan, step.merged(plan)).ifPresent(planned::setSizing);
 
         if (!job.hasNextStep()) {
@@ -320,6 +325,11 @@ final class SimAttempt {
         commit(AttemptOutcome.newBuilder()
                 .putCounters(SimStep.POSITION, step.position())
                 .setPlannedStep(StepPlan.newBuilder().setPlan(planned).setNext(next)));
+    }
+
+    /** Returns the devices that the worker has lent to this attempt. Each is one digit. */
+    String gpus() {
+        return assignment.getVariablesOrDefault("CUDA_VISIBLE_DEVICES", "").replace(",", "");
     }
 
     private void map() {

@@ -208,6 +208,8 @@ final class SimExecutor {
         while (isOpen && running.size() < self.slots() && !waiting.isEmpty()) {
             SimAttempt next = waiting.remove();
             running.put(next.attempt(), next);
+            String gpus = running.values().stream().map(SimAttempt::gpus).reduce("", String::concat);
+            SimCheck.NEVER_OVERSUBSCRIBED.require(gpus.chars().distinct().count() == gpus.length(), "a GPU is shared");
             core.started(next.attempt());
             wakeSession.run();
             next.begin();
@@ -244,7 +246,7 @@ final class SimExecutor {
         SimAttempt found = find(attempt);
         if (found != null) {
             stopped.add(attempt);
-            long slack = attempt.getStage() == TaskStage.PLAN
+            long slack = attempt.getStage() == TaskStage.PLAN || !found.gpus().isEmpty()
                     ? sim.random().between(EventQueue.MILLI, LONGEST_STOP, found.key(), self.node())
                     : EventQueue.MILLI;
             sim.events().schedule(slack, self, "stop", () -> end(found, Outcomes.released(attempt, "stopped")));

@@ -1,5 +1,6 @@
 package dev.jangada.simulator;
 
+import dev.jangada.protocol.v1.Amounts;
 import dev.jangada.protocol.v1.AttemptRef;
 import dev.jangada.protocol.v1.TaskStage;
 import dev.jangada.protocol.v1.WorkerDetails;
@@ -8,6 +9,7 @@ import dev.jangada.simulator.event.SimProcess;
 import dev.jangada.simulator.model.DataPlane.RunFile;
 import dev.jangada.simulator.schedule.RandomFault;
 import dev.jangada.worker.attempt.AttemptNames;
+import dev.jangada.worker.session.ResourcePool;
 import dev.jangada.worker.session.WorkerCore;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -85,9 +87,11 @@ final class SimWorker extends SimProcess {
                 .setDirectory(Integer.toString(node()))
                 .setSlots(slots)
                 .setVersion("sim")
+                .setResources(Amounts.newBuilder().putAmounts("gpu", 2))
                 .setPreemptible(sim.random().occurs(RandomFault.PREEMPTIBLE_WORKER, node(), generation(), 0))
                 .build();
-        WorkerCore core = new WorkerCore(new WorkerCore.Identity(id, incarnation, details), "");
+        ResourcePool resources = new ResourcePool(Map.of("gpu", 2L), List.of("0", "1"), Map.of());
+        WorkerCore core = new WorkerCore(new WorkerCore.Identity(id, incarnation, details), "", resources);
         core.offer(
                 keptEpoch,
                 disk.keySet().stream()

@@ -2,6 +2,7 @@ package dev.jangada.simulator;
 
 import com.google.protobuf.ByteString;
 import com.google.protobuf.InvalidProtocolBufferException;
+import dev.jangada.api.Resources;
 import dev.jangada.core.AttemptId;
 import dev.jangada.core.Blob;
 import dev.jangada.core.CounterSet;
@@ -155,7 +156,7 @@ final class CommandFuzzer {
         apply(new Command.ForgetWorker(old));
         restore(core.state().hash());
         apply(new Command.RegisterWorker(
-                id, "again", new WorkerProfile("w:1", "machine", "/d", 1, "1", false), 0, List.of()));
+                id, "again", new WorkerProfile("w:1", "machine", "/d", 1, "1", false, Resources.NONE), 0, List.of()));
         SimCheck.EPOCHS_ARE_NEW.require(ref(id).epoch() > old.epoch(), ref(id) + " follows " + old);
     }
 
@@ -220,7 +221,7 @@ final class CommandFuzzer {
     }
 
     private Command register(int worker, int process) {
-        WorkerProfile profile = new WorkerProfile("w" + worker + ":1", "machine", "/d", 1, "1", false);
+        WorkerProfile profile = new WorkerProfile("w" + worker + ":1", "machine", "/d", 1, "1", false, Resources.NONE);
         return new Command.RegisterWorker(
                 new WorkerId("w" + worker), "process-" + worker + "-" + process, profile, 0, List.of());
     }

@@ -1,5 +1,6 @@
 package dev.jangada.simulator;
 
+import dev.jangada.api.Resources;
 import dev.jangada.core.AttemptId;
 import dev.jangada.core.Blob;
 import dev.jangada.core.CounterSet;
@@ -168,7 +169,7 @@ final class ModelState {
     }
 
     private static Command register(int worker, int process) {
-        WorkerProfile profile = new WorkerProfile("a" + worker, "machine", "/d", 1, "1", false);
+        WorkerProfile profile = new WorkerProfile("a" + worker, "machine", "/d", 1, "1", false, Resources.NONE);
         return new Command.RegisterWorker(
                 new WorkerId("w" + worker), "p" + worker + "-" + process, profile, 0, List.of());
     }

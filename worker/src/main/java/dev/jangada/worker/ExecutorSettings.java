@@ -64,10 +64,14 @@ public record ExecutorSettings(
 
     /** Returns the default heap of one slot on this host, or in this container if it has a memory limit. */
     public static long defaultMebibytesPerSlot(int slots) {
-        long hostBytes = ManagementFactory.getOperatingSystemMXBean() instanceof OperatingSystemMXBean host
+        return defaultMebibytesPerSlot(slots, Runtime.getRuntime().availableProcessors(), hostBytes());
+    }
+
+    /** Returns the memory of this host or the limit of this container, or 0 if it is unknown. */
+    static long hostBytes() {
+        return ManagementFactory.getOperatingSystemMXBean() instanceof OperatingSystemMXBean host
                 ? host.getTotalMemorySize()
                 : 0;
-        return defaultMebibytesPerSlot(slots, Runtime.getRuntime().availableProcessors(), hostBytes);
     }
 
     /** A worker with fewer slots than cores may share its host, so it takes only the memory of its cores. */

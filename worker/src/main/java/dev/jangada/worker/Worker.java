@@ -3,6 +3,7 @@ package dev.jangada.worker;
 import com.codahale.metrics.Gauge;
 import com.codahale.metrics.MetricRegistry;
 import dev.jangada.api.internal.DaemonThreads;
+import dev.jangada.protocol.v1.Amounts;
 import dev.jangada.protocol.v1.WorkerDetails;
 import dev.jangada.protocol.v1.WorkerToken;
 import dev.jangada.worker.artifact.ArtifactCache;
@@ -12,6 +13,7 @@ import dev.jangada.worker.local.KeptOutputs;
 import dev.jangada.worker.local.WorkerDirectory;
 import dev.jangada.worker.local.WorkerDirectoryException;
 import dev.jangada.worker.session.MasterArtifacts;
+import dev.jangada.worker.session.ResourcePool;
 import dev.jangada.worker.session.Session;
 import dev.jangada.worker.session.Telemetry;
 import dev.jangada.worker.session.WorkerCore;
@@ -175,6 +177,7 @@ public final class Worker implements AutoCloseable {
                 .build());
         ShuffleServer shuffle = listen(address.bind(), workerEnvironment);
         undo.push(shuffle::close);
+        OfferedResources offered = OfferedResources.of(configuration, System.getenv());
         WorkerDetails details = WorkerDetails.newBuilder()
                 .setAddress(address.advertised(shuffle.port()))
                 .setHostId(hostId)
@@ -182,6 +185,7 @@ public final class Worker implements AutoCloseable {
                 .setSlots(configuration.slots())
                 .setVersion(version())
                 .setPreemptible(configuration.isPreemptible())
+                .setResources(Amounts.newBuilder().putAllAmounts(offered.amounts()))
                 .build();
         if (configuration.executors().kind() == ExecutorKind.IN_PROCESS) {
             OutputCapture.install(System.out, System.err);
@@ -190,7 +194,8 @@ public final class Worker implements AutoCloseable {
         metrics.register("worker.shuffle.bytes.served", (Gauge<Long>) workerEnvironment.shuffleService()::bytesServed);
         WorkerCore core = new WorkerCore(
                 new WorkerCore.Identity(configuration.id(), UUID.randomUUID().toString(), details),
-                directory.clusterId());
+                directory.clusterId(),
+                new ResourcePool(offered.amounts(), offered.gpus(), offered.variables()));
         core.offer(kept.epoch(), kept.outputs());
         Telemetry telemetry = new Telemetry(
                 directory,

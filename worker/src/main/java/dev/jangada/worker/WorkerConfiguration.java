@@ -22,6 +22,8 @@ import java.util.regex.Pattern;
  * @param keepsOutputsInMemory whether to store map outputs in a memory file system while it has space
  * @param cacheBytes the disk space for caching named data sets
  * @param isPreemptible whether the machine may disappear without notice, so that each output is stored at once
+ * @param resources the declared resources, such as {@code gpu=4,memory=64GiB}
+ * @param isEmbedded whether attempts without a GPU of their own still see those of the user
  */
 public record WorkerConfiguration(
         String id,
@@ -34,7 +36,11 @@ public record WorkerConfiguration(
         String hostId,
         boolean keepsOutputsInMemory,
         long cacheBytes,
-        boolean isPreemptible) {
+        boolean isPreemptible,
+        String resources,
+        boolean isEmbedded) {
+    /** The system property with the resources of an embedded worker. It overrides {@code JANGADA_RESOURCE}. */
+    public static final String RESOURCE_PROPERTY = "jangada.resource";
 
     static final int HIGHEST_PORT = 65_535;
 
@@ -63,7 +69,9 @@ public record WorkerConfiguration(
                 "",
                 false,
                 0,
-                false);
+                false,
+                System.getProperty(RESOURCE_PROPERTY, System.getenv().getOrDefault("JANGADA_RESOURCE", "")),
+                true);
     }
 
     /** Returns a copy that runs attempts in this process, for embedded use. */
@@ -111,6 +119,11 @@ public record WorkerConfiguration(
                 .filter(who -> !who.isWorker(id))
                 .ifPresent(who -> problems.add("The certificate of " + who + " is not that of worker " + id
                         + ": make one with jangada security issue worker " + id + "."));
+        try {
+            OfferedResources.of(this, System.getenv());
+        } catch (IllegalArgumentException e) {
+            problems.add("--resource " + resources + " is invalid: " + e.getMessage() + ".");
+        }
         problems.addAll(dataPort.problems());
         problems.addAll(executors.problems());
         return problems;
@@ -140,6 +153,8 @@ public record WorkerConfiguration(
                 hostId,
                 keepsOutputsInMemory,
                 cacheBytes,
-                isPreemptible);
+                isPreemptible,
+                resources,
+                isEmbedded);
     }
 }

@@ -295,6 +295,8 @@ class SessionIT {
                 "",
                 false,
                 0,
+                false,
+                "",
                 false);
 
         assertThatThrownBy(() -> Worker.start(wrong))

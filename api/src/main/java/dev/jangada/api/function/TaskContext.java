@@ -54,4 +54,9 @@ public interface TaskContext {
      * @param n the amount to add, which may be negative
      */
     void count(String name, long n);
+
+    /** {@return the GPUs of the task, such as {@code 2,3}} Only the context of an {@link Operator} knows them. */
+    default String gpus() {
+        return "";
+    }
 }

@@ -25,6 +25,7 @@ import dev.jangada.client.internal.shipping.SharedPathCheck;
 import dev.jangada.data.Warehouse;
 import dev.jangada.planner.loader.ClassLoaderHandoff;
 import dev.jangada.protocol.JobRequests;
+import dev.jangada.worker.WorkerConfiguration;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -143,6 +144,9 @@ public class RunCommand implements Callable<Integer> {
             description = "write the job's pages of the console to one HTML file when it ends")
     private @Nullable Path report;
 
+    @Option(names = "--resource", paramLabel = "NAME=N", description = "a resource of an embedded run, such as gpu=2")
+    private @Nullable List<String> resources;
+
     @Option(names = "--console", description = "serve the web console while the job runs")
     private boolean servesConsole;
 
@@ -228,6 +232,11 @@ public class RunCommand implements Callable<Integer> {
     int run(Job job) throws Exception {
         Optional<MasterAddresses> masters = cluster.masters(terminal);
         tokens.check(masters.isPresent());
+        if (resources != null && (masters.isPresent() || terminal.isInEmbeddedSession())) {
+            throw CommandException.usage("--resource is for a run in this process: on a cluster, workers declare it");
+        } else if (resources != null) {
+            System.setProperty(WorkerConfiguration.RESOURCE_PROPERTY, String.join(",", resources));
+        }
         if (masters.isEmpty() && detach) {
             throw CommandException.usage("--detach requires a cluster: add --masters or set JANGADA_MASTERS");
         }

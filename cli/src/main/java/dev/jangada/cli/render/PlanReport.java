@@ -3,6 +3,7 @@ package dev.jangada.cli.render;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.jangada.api.Resources;
 import dev.jangada.api.type.Type;
 import dev.jangada.engine.split.ShuffleEstimate;
 import dev.jangada.planner.physical.JoinUse;
@@ -66,6 +67,10 @@ public record PlanReport(String job, PlanPreview forecast) {
                     step.isAdaptive() && !forecast.isSmall() ? "auto" : step.reduces());
         }
         table.print(to);
+        for (Step step : forecast.steps()) {
+            printNeeds(to, "map tasks of step " + number(step), step.needs().get(0));
+            printNeeds(to, "reduce tasks of step " + number(step), step.needs().get(1));
+        }
         List<JoinUse> joins = forecast.steps().stream()
                 .flatMap(step -> step.plan().label().joins().stream())
                 .toList();
@@ -80,6 +85,13 @@ public record PlanReport(String job, PlanPreview forecast) {
         if (!warnings.isEmpty()) {
             to.println();
             warnings.forEach(warning -> to.println("* " + warning));
+        }
+    }
+
+    private static void printNeeds(PrintStream to, String tasks, Resources needs) {
+        if (!needs.equals(Resources.NONE)) {
+            to.println("The " + tasks + " each need " + (needs.amounts().isEmpty() ? "a slot" : needs)
+                    + (needs.maxTasks() > 0 ? ", and run at most " + needs.maxTasks() + " at a time." : "."));
         }
     }
 

@@ -65,6 +65,9 @@ public abstract class ServerCommand implements Callable<Integer> {
             } else {
                 option.arity("1").paramLabel(setting.label());
             }
+            if (setting.label().endsWith(",...")) { // Each occurrence adds to the list.
+                option.type(String[].class);
+            }
             spec.addOption(option.build());
         }
         CommandLine line = new CommandLine(spec);
@@ -154,9 +157,9 @@ public abstract class ServerCommand implements Callable<Integer> {
         CommandLine parsed = commandLine;
         if (parsed != null) {
             settings.forEach(setting -> {
-                String value = parsed.getParseResult().matchedOptionValue(setting.option(), null);
+                Object value = parsed.getParseResult().matchedOptionValue(setting.option(), null);
                 if (value != null) {
-                    flags.put(setting.key(), value);
+                    flags.put(setting.key(), value instanceof String[] all ? String.join(",", all) : (String) value);
                 }
             });
         }

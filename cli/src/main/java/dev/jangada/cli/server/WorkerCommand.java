@@ -18,6 +18,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
@@ -62,6 +63,7 @@ public final class WorkerCommand extends ServerCommand {
                     "memory-per-slot",
                     "SIZE",
                     "executor heap per slot (default: 384MiB, and up to 2GiB on hosts with more than 32 GiB)"),
+            Setting.of("resource", "NAME=N,...", "what tasks can reserve, such as gpu=4 or memory=64GiB; repeatable"),
             Setting.of(
                     "listen-host",
                     "HOST",
@@ -191,7 +193,9 @@ public final class WorkerCommand extends ServerCommand {
                 settings.find("host-id").orElse(""),
                 settings.isOn(MEMORY_OUTPUTS),
                 settings.text("cache-size").equals("0") ? 0 : settings.size("cache-size"),
-                settings.isOn("preemptible"));
+                settings.isOn("preemptible"),
+                settings.find("resource").orElse(""),
+                false);
     }
 
     private static long mebibytesPerSlot(Settings settings, int slots) {
@@ -233,7 +237,11 @@ public final class WorkerCommand extends ServerCommand {
         } else if (sandboxMode.equals("required") && !sandbox.warning().isEmpty()) {
             settings.problem("sandbox", sandbox.warning());
         }
-        return sandbox.allowing(allowed(settings, "allow-read"), allowed(settings, "allow-write"));
+        List<String> writes = new ArrayList<>(allowed(settings, "allow-write"));
+        if (settings.find("resource").orElse("").contains("gpu=") || System.getenv("CUDA_VISIBLE_DEVICES") != null) {
+            writes.addAll(Sandbox.gpuDevices());
+        }
+        return sandbox.allowing(allowed(settings, "allow-read"), writes);
     }
 
     private static List<String> allowed(Settings settings, String name) {

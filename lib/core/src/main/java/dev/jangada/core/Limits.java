@@ -41,6 +41,8 @@ public final class Limits {
     public static final int ATTEMPTS_PER_SLOT = 64;
     /** The maximum number of slots of a worker. */
     public static final int SLOTS = 10_000;
+    /** The maximum number of different needs that a plan may name. */
+    public static final int NEEDS_PER_PLAN = 64;
     /** The number of tokens that are kept after their jobs were removed. The oldest is dropped first. */
     public static final int FORGOTTEN_JOBS = 1_000;
 

@@ -1,6 +1,7 @@
 package dev.jangada.core;
 
 import dev.jangada.api.Priority;
+import dev.jangada.api.Resources;
 import dev.jangada.core.command.AttemptResult;
 import dev.jangada.core.command.AttemptStatistics;
 import dev.jangada.core.command.ClusterEvent;
@@ -23,6 +24,7 @@ import dev.jangada.core.command.TaskUsage;
 import dev.jangada.core.command.UploadResult;
 import dev.jangada.core.command.WorkerProfile;
 import dev.jangada.core.policy.Exclusion;
+import dev.jangada.core.policy.NewLeader;
 import dev.jangada.core.policy.Placement;
 import dev.jangada.core.policy.Uploads;
 import dev.jangada.core.state.Attempt;
@@ -147,7 +149,7 @@ final class RandomCommands {
         for (Worker worker : state.workers()) {
             open.add(new Placement.FreeCapacity(worker.ref(), random.nextInt(3)));
         }
-        List<Command.AssignAttempt> proposed = Placement.assign(state, open, Set.of(), 3, FAR_FUTURE, Exclusion.NONE);
+        List<Command.AssignAttempt> proposed = NewLeader.assign(state, open, Set.of(), 3, FAR_FUTURE, Exclusion.NONE);
         return proposed.isEmpty() ? Optional.empty() : Optional.of(proposed.get(random.nextInt(proposed.size())));
     }
 
@@ -243,7 +245,8 @@ final class RandomCommands {
                 "/tmp",
                 1 + random.nextInt(2),
                 "test",
-                id.value().equals("w1"));
+                id.value().equals("w1"),
+                Resources.NONE);
         if (known.isPresent() && !same && random.nextBoolean()) {
             return new Command.RegisterWorker(
                     id, incarnation, profile, known.get().ref().epoch(), keptOutputs(known.get()));
@@ -403,7 +406,8 @@ final class RandomCommands {
                                         1 + random.nextInt(3),
                                         random.nextBoolean(),
                                         random.nextInt(4) == 0,
-                                        "it has changed")));
+                                        "it has changed")),
+                        List.of());
             case PUBLISH -> new AttemptResult.Done();
             case ABORT ->
                 random.nextInt(4) == 0 ? new AttemptResult.Done() : new AttemptResult.Cleaned(random.nextBoolean());

@@ -2,6 +2,7 @@ package dev.jangada.core;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.jangada.api.Resources;
 import dev.jangada.core.command.AttemptResult;
 import dev.jangada.core.command.Command;
 import dev.jangada.core.command.Failure;
@@ -248,20 +249,30 @@ class ResultBoundsTest {
     void workerProfileIsBounded() {
         String text = "x".repeat(300);
         String path = "x".repeat(4_096);
-        WorkerProfile max = new WorkerProfile(text, text, path, Limits.SLOTS, text, false);
+        WorkerProfile max = new WorkerProfile(text, text, path, Limits.SLOTS, text, false, Resources.NONE);
         assertRefused(register("w1", "", max), "1 to 100 characters");
         assertRefused(register("w1", "i".repeat(101), max), "1 to 100 characters");
-        assertRefused(register("w1", "i", new WorkerProfile(text, text, path, Limits.SLOTS + 1, text, false)), "slots");
-        assertRefused(register("w1", "i", new WorkerProfile(text + "x", text, path, 1, text, false)), "too long");
-        assertRefused(register("w1", "i", new WorkerProfile(text, text + "x", path, 1, text, false)), "too long");
-        assertRefused(register("w1", "i", new WorkerProfile(text, text, path + "x", 1, text, false)), "too long");
-        assertRefused(register("w1", "i", new WorkerProfile(text, text, path, 1, text + "x", false)), "too long");
+        assertRefused(
+                register("w1", "i", new WorkerProfile(text, text, path, Limits.SLOTS + 1, text, false, Resources.NONE)),
+                "slots");
+        assertRefused(
+                register("w1", "i", new WorkerProfile(text + "x", text, path, 1, text, false, Resources.NONE)),
+                "too long");
+        assertRefused(
+                register("w1", "i", new WorkerProfile(text, text + "x", path, 1, text, false, Resources.NONE)),
+                "too long");
+        assertRefused(
+                register("w1", "i", new WorkerProfile(text, text, path + "x", 1, text, false, Resources.NONE)),
+                "too long");
+        assertRefused(
+                register("w1", "i", new WorkerProfile(text, text, path, 1, text + "x", false, Resources.NONE)),
+                "too long");
         assertThat(register("w1", "i".repeat(100), max)).isInstanceOf(Reply.WorkerAccepted.class);
     }
 
     @Test
     void workersAreBounded() {
-        WorkerProfile profile = new WorkerProfile("a:1", "m", "/d", 1, "v", false);
+        WorkerProfile profile = new WorkerProfile("a:1", "m", "/d", 1, "v", false, Resources.NONE);
         for (int i = 0; i < Limits.WORKERS; i++) {
             assertThat(register("w" + i, "i", profile)).isInstanceOf(Reply.WorkerAccepted.class);
         }

@@ -1,6 +1,7 @@
 package dev.jangada.core;
 
 import dev.jangada.api.Priority;
+import dev.jangada.api.Resources;
 import dev.jangada.core.command.AttemptResult;
 import dev.jangada.core.command.AttemptStatistics;
 import dev.jangada.core.command.ClusterEvent;
@@ -107,7 +108,10 @@ final class TranscriptCommands {
                 words.contains("incompatible"),
                 "f has changed");
         return new AttemptResult.Checked(
-                Blob.EMPTY, Blob.copyOf(new byte[] {1}), change.step() == 0 ? List.of() : List.of(change));
+                Blob.EMPTY,
+                Blob.copyOf(new byte[] {1}),
+                change.step() == 0 ? List.of() : List.of(change),
+                needs(words));
     }
 
     private static Command lost(List<String> words, FetchErrorKind errorKind) {
@@ -224,7 +228,8 @@ final class TranscriptCommands {
                 "/tmp",
                 number(words, "slots", 2),
                 "test",
-                words.contains("preemptible"));
+                words.contains("preemptible"),
+                resources(value(words, "offers", "")));
         List<AttemptId> kept = words.stream()
                 .filter(word -> word.startsWith("job-"))
                 .map(TranscriptCommands::attempt)
@@ -250,7 +255,31 @@ final class TranscriptCommands {
                         Blob.EMPTY,
                         1,
                         100)
-                .adapting(sizing(words), words.contains("tentative"));
+                .adapting(sizing(words), words.contains("tentative"))
+                .withNeeds(needs(words));
+    }
+
+    /** Parses {@code needs=MAPS/REDUCES/LATER}. */
+    private static List<Resources> needs(List<String> words) {
+        String needs = value(words, "needs", "");
+        return needs.isEmpty()
+                ? List.of()
+                : Stream.of(needs.split("/")).map(TranscriptCommands::resources).toList();
+    }
+
+    /** Parses a list such as {@code gpu:1,memory:512,max:2}, with memory in MiB. */
+    private static Resources resources(String text) {
+        Resources all = Resources.NONE;
+        for (String entry : text.isEmpty() ? List.<String>of() : List.of(text.split(","))) {
+            String name = entry.substring(0, entry.indexOf(':'));
+            int count = Integer.parseInt(entry.substring(name.length() + 1));
+            all = switch (name) {
+                case "max" -> all.maxTasks(count);
+                case "memory" -> all.memory((long) count << 20);
+                default -> all.with(name, count);
+            };
+        }
+        return all;
     }
 
     private static Optional<ReduceSizing> sizing(List<String> words) {
@@ -305,7 +334,7 @@ final class TranscriptCommands {
         TreeMap<String, Long> values = new TreeMap<>();
         for (String word : words) {
             int colon = word.indexOf(':');
-            if (colon > 0) {
+            if (colon > 0 && !word.startsWith("needs=")) {
                 values.put(word.substring(0, colon), Long.valueOf(word.substring(colon + 1)));
             }
         }

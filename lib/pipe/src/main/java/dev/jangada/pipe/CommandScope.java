@@ -12,6 +12,11 @@ import org.jspecify.annotations.Nullable;
  * between the attempt and the operator cannot pass it on. The defaults describe a run outside a worker.
  */
 public abstract class CommandScope implements AutoCloseable {
+    /** The variable that lists the GPUs of an attempt. A job cannot change it. */
+    public static final String GPUS_VARIABLE = "CUDA_VISIBLE_DEVICES";
+    /** The variable with the bytes of memory that an attempt has reserved, or 0. It limits each of its commands. */
+    public static final String MEMORY_VARIABLE = "JANGADA_TASK_MEMORY";
+
     private static final ThreadLocal<@Nullable CommandScope> OF_THREAD = new ThreadLocal<>();
     private static final CommandScope OUTSIDE_WORKER = new CommandScope() {};
 

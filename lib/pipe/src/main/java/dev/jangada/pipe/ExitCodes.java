@@ -10,7 +10,7 @@ final class ExitCodes {
     private static final int NOT_EXECUTABLE = 126;
     private static final int NOT_FOUND = 127;
     private static final int SIGABRT = 134;
-    private static final int SIGKILL = 137;
+    static final int SIGKILL = 137;
     private static final int SIGSEGV = 139;
     private static final int SIGPIPE = 141;
     private static final int SIGTERM = 143;

@@ -20,7 +20,7 @@ import java.util.concurrent.TimeUnit;
  *
  * @param mark the word that starts the supervisor's reports
  */
-record ProcessTree(String mark, Process guard, Process supervisor) {
+record ProcessTree(String mark, Process guard, Process supervisor, MemoryWatch memory) {
     private static final String SHELL = "/bin/sh";
     private static final String MARK_VARIABLE = "JANGADA_COMMAND";
     private static final long GUARD_TIMEOUT_SECONDS = 5;
@@ -78,7 +78,7 @@ record ProcessTree(String mark, Process guard, Process supervisor) {
             Process supervisor = supervising.start();
             guard.getOutputStream().write((supervisor.pid() + "\n").getBytes(StandardCharsets.US_ASCII));
             guard.getOutputStream().flush();
-            return new ProcessTree(mark, guard, supervisor);
+            return new ProcessTree(mark, guard, supervisor, new MemoryWatch(supervisor));
         } catch (IOException | RuntimeException e) {
             guard.getOutputStream().close();
             throw e;

@@ -181,6 +181,7 @@ public final class RunningCommand implements AutoCloseable {
     }
 
     private void checkExitCode() {
+        processes.memory().check(subject(), errors.exitCode().orElse(ExitCodes.SIGKILL));
         int code = errors.exitCode()
                 .orElseThrow(() -> CommandException.retryable(
                         subject() + " was killed together with the shell that supervises it" + exitReason()));

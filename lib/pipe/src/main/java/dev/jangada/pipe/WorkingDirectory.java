@@ -94,6 +94,8 @@ record WorkingDirectory(Path path) {
         environment.put("TZ", timeZone(ZoneId.systemDefault()));
         environment.put("PATH", systemPath());
         environment.put("TMPDIR", path.resolve(TEMPORARY).toString());
+        Map<String, String> granted = CommandScope.current().variables();
+        environment.putAll(granted);
         command.variables()
                 .forEach((name, value) -> environment.put(
                         name,
@@ -101,6 +103,7 @@ record WorkingDirectory(Path path) {
                                 .orElseThrow(() -> CommandException.permanent("the variable " + name
                                         + " is not set on " + host + ": give it a value, or set it there;"
                                         + " a worker of a cluster must also list it in --executor-environment"))));
+        environment.compute(CommandScope.GPUS_VARIABLE, granted::getOrDefault);
         environment.put("PATH", path + File.pathSeparator + environment.get("PATH"));
         String preload = path.resolve(NODE_PRELOAD).toString().replaceAll("[\"\\\\]", "\\\\$0");
         environment.merge("NODE_OPTIONS", "--require \"" + preload + "\"", (given, ours) -> given + " " + ours);

@@ -2,6 +2,7 @@ package dev.jangada.planner;
 
 import dev.jangada.api.Arguments;
 import dev.jangada.api.JobDefinition;
+import dev.jangada.api.Resources;
 import dev.jangada.api.error.JobDefinitionException;
 import dev.jangada.api.function.Operator;
 import dev.jangada.api.internal.ElementTypes;
@@ -484,6 +485,33 @@ public final class JobGraph {
         StepCompiler compiler = compiler(cursor);
         compile(compiler, cursor);
         return compiler.operators();
+    }
+
+    /** Returns the different resources that operators have declared. */
+    public List<Resources> declaredResources() {
+        return nodes.resources().values().stream().distinct().toList();
+    }
+
+    /** Returns the needs of the map tasks and of the reduce tasks of the step at a resolved cursor. */
+    public List<Resources> needs(PlanCursor cursor) {
+        StepOperators operators = operators(cursor);
+        return List.of(needs(operators.branches()), needs(List.of(operators.reduce())));
+    }
+
+    /** Returns what a task needs that runs any one of the chains. The operators of a chain share only their GPUs. */
+    private Resources needs(List<List<Integer>> chains) {
+        SortedMap<String, Long> amounts = new TreeMap<>();
+        int limit = 0;
+        for (List<Integer> chain : chains) {
+            Map<String, Long> sums = new TreeMap<>();
+            for (int operator : chain) {
+                Resources own = nodes.resources().getOrDefault(operator, Resources.NONE);
+                own.amounts().forEach((name, n) -> sums.merge(name, n, name.equals("gpu") ? Math::max : Long::sum));
+                limit = own.maxTasks() > 0 && (limit == 0 || own.maxTasks() < limit) ? own.maxTasks() : limit;
+            }
+            sums.forEach((name, sum) -> amounts.merge(name, sum, Math::max));
+        }
+        return new Resources(amounts, limit);
     }
 
     /** Returns the joins whose strategy became known when {@link #resolve} advanced from one cursor to another. */

@@ -169,6 +169,7 @@ final class RecordDataSet<T> implements DataSet<T> {
         if (sort != null || !(node.get() instanceof Node.Transformed)) {
             throw new JobDefinitionException("withResources must directly follow an operator such as map or transform");
         }
+        job.expensiveFunctions(); // Otherwise a planner would run the operator on a sample, without its resources.
         job.nodes().resources().put(job.nodes().number(node.get()), resources);
         return this;
     }

@@ -1,5 +1,6 @@
 package dev.jangada.master.leader;
 
+import dev.jangada.api.Resources;
 import dev.jangada.core.AttemptId;
 import dev.jangada.core.Limits;
 import dev.jangada.core.StepId;
@@ -38,6 +39,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.LongSupplier;
+import java.util.function.Predicate;
 
 /**
  * Runs the core's scheduling, liveness and retention policies on the replicated state, the soft state and the commands
@@ -261,8 +263,9 @@ final class Scheduler implements WorkerReports.Listener {
                 spare.add(new Placement.FreeCapacity(ref, Math.max(0, free)));
             }
         }
+        int waiting = readyTasks(state, stage -> state.needs(stage.id(0)).equals(Resources.NONE));
         return Speculation.speculativeAttempts(
-                        state, spare, readyTasks(state), activityTracker, pendingCommands.assigning(), exclusion)
+                        state, spare, waiting, activityTracker, pendingCommands.assigning(), exclusion)
                 .stream()
                 .filter(assign -> state.isAssignable(
                         state.job(assign.task().job()).orElseThrow(),
@@ -270,11 +273,11 @@ final class Scheduler implements WorkerReports.Listener {
                 .toList();
     }
 
-    private static int readyTasks(ClusterState state) {
+    private static int readyTasks(ClusterState state, Predicate<Stage> counts) {
         int ready = 0;
         for (Job job : state.liveJobs()) {
             for (Stage stage : job.stages()) {
-                ready += state.isAssignable(job, stage.kind()) ? stage.count(TaskState.READY) : 0;
+                ready += state.isAssignable(job, stage.kind()) && counts.test(stage) ? stage.count(TaskState.READY) : 0;
             }
         }
         return ready;
@@ -282,7 +285,7 @@ final class Scheduler implements WorkerReports.Listener {
 
     /** Returns assignments of ready tasks to attached workers. */
     List<Command> place(ClusterState state) {
-        if (readyTasks(state) == 0) {
+        if (readyTasks(state, stage -> true) == 0) {
             return List.of();
         }
         if (!health.availability(state).unavailable().equals(availability.unavailable())

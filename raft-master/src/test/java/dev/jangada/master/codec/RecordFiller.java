@@ -1,6 +1,7 @@
 package dev.jangada.master.codec;
 
 import dev.jangada.api.Priority;
+import dev.jangada.api.Resources;
 import dev.jangada.core.Blob;
 import dev.jangada.core.CounterSet;
 import dev.jangada.core.JobId;
@@ -78,6 +79,8 @@ final class RecordFiller {
                     7,
                     Priority.HIGH,
                     (JobOrigin.Paths) fill(JobOrigin.Paths.class));
+        } else if (raw == Resources.class) {
+            return Resources.NONE.with("gpu", number).maxTasks(number);
         } else if (raw == Blob.class) {
             return Blob.copyOf(new byte[] {(byte) number, (byte) (number >> 8)});
         } else if (raw.isEnum()) {

@@ -1,6 +1,7 @@
 package dev.jangada.master.codec;
 
 import dev.jangada.api.Priority;
+import dev.jangada.api.Resources;
 import dev.jangada.core.AttemptId;
 import dev.jangada.core.Blob;
 import dev.jangada.core.CounterSet;
@@ -73,7 +74,7 @@ public final class SampleCommands {
 
     /** Returns a sample worker profile. */
     public static WorkerProfile profile() {
-        return new WorkerProfile("127.0.0.1:9000", "machine", "/tmp/w1", 4, "0.1.0", false);
+        return new WorkerProfile("127.0.0.1:9000", "machine", "/tmp/w1", 4, "0.1.0", false, Resources.NONE);
     }
 
     static Stream<AttemptResult> results() {
@@ -97,7 +98,8 @@ public final class SampleCommands {
                 new AttemptResult.Checked(
                         Blob.copyOf(new byte[] {4}),
                         Blob.copyOf(new byte[] {5}),
-                        List.of(new AttemptResult.Checked.Change(2, true, true, "changed"))),
+                        List.of(new AttemptResult.Checked.Change(2, true, true, "changed")),
+                        List.of()),
                 new AttemptResult.Cleaned(true),
                 new AttemptResult.Cleaned(false),
                 new AttemptResult.Done());

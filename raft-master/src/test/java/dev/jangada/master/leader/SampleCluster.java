@@ -83,7 +83,11 @@ public final class SampleCluster {
 
     public void register(WorkerId worker) {
         apply(new Command.RegisterWorker(
-                worker, "process" + index, new WorkerProfile("h:1", "h", "/d", 1, "0", false), 0, List.of()));
+                worker,
+                "process" + index,
+                new WorkerProfile("h:1", "h", "/d", 1, "0", false, dev.jangada.api.Resources.NONE),
+                0,
+                List.of()));
         soft.heard(worker, true, 0);
     }
 

@@ -2,6 +2,7 @@ package dev.jangada.master.ratis;
 
 import static org.awaitility.Awaitility.await;
 
+import dev.jangada.api.Resources;
 import dev.jangada.core.LogFormat;
 import dev.jangada.core.WorkerId;
 import dev.jangada.core.command.Command;
@@ -194,7 +195,7 @@ public final class TestGroup implements AutoCloseable {
         return new Command.RegisterWorker(
                 new WorkerId(worker),
                 "incarnation",
-                new WorkerProfile("127.0.0.1:1", "machine", "/tmp", 1, "1", false),
+                new WorkerProfile("127.0.0.1:1", "machine", "/tmp", 1, "1", false, Resources.NONE),
                 0,
                 List.of());
     }

@@ -165,6 +165,8 @@ public enum SimCheck {
     PREEMPTION_SPARES_BUDGETS,
     /** Without faults, a job that is entitled to the slot of another gets it within seconds. */
     SHARE_IS_ENFORCED,
+    /** No worker has more attempts than GPUs for them, none share a GPU, and no stage exceeds its limit. */
+    NEVER_OVERSUBSCRIBED,
     /** Production code throws no exception. */
     NO_CRASH,
     /** The Raft model itself is safe: a term has one leader, and committed entries never change. */

@@ -70,5 +70,7 @@ public enum RandomFault {
     /** A worker is killed shortly after an upload, before or after it is reported. */
     KILL_AFTER_UPLOAD,
     /** A job with random maps does not declare them, so that only their checksums show a difference. */
-    UNDECLARED_RANDOMNESS
+    UNDECLARED_RANDOMNESS,
+    /** The tasks of a stage need GPUs, and may have a limit on how many run at once. */
+    NEEDS_RESOURCES
 }

@@ -301,7 +301,7 @@ public final class ScheduleGenerator {
             case BREAK_PUBLISH -> 0.2;
             case FAIL_CHECKPOINT -> 0.25;
             case LOSE_CHECKPOINT, CORRUPT_CHECKPOINT -> 0.1;
-            case LATE_CHECKPOINT -> 0.3;
+            case LATE_CHECKPOINT, NEEDS_RESOURCES -> 0.3;
             case PREEMPTIBLE_WORKER, UNDECLARED_RANDOMNESS -> 0.8;
             case SLOW_UPLOAD -> 0.2;
             case KILL_AFTER_UPLOAD -> 0.1;

@@ -3,6 +3,7 @@ package dev.jangada.worker.job;
 import dev.jangada.engine.input.FileRange;
 import dev.jangada.engine.input.Split;
 import dev.jangada.pipe.CommandScope;
+import dev.jangada.protocol.v1.Assignment;
 import dev.jangada.protocol.v1.AttemptRef;
 import dev.jangada.protocol.v1.TaskStage;
 import dev.jangada.storage.upload.UploadedFiles;
@@ -11,20 +12,23 @@ import dev.jangada.worker.local.UntrustedFiles;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /** Provides one attempt's directories, identity and timeout to the commands that it runs. Owned by the attempt's thread. */
 public final class AttemptCommands extends CommandScope {
     private final JobRuntime job;
+    private final Map<String, String> variables;
     private final AttemptRef attempt;
     private final AttemptControl control;
     private List<FileRange> ranges = List.of();
     private @Nullable Path scratch;
 
-    public AttemptCommands(JobRuntime job, AttemptRef attempt, AttemptControl control) {
+    public AttemptCommands(JobRuntime job, Assignment assignment, AttemptControl control) {
+        this.variables = assignment.getVariablesMap();
         this.job = job;
-        this.attempt = attempt;
+        this.attempt = assignment.getAttempt();
         this.control = control;
     }
 
@@ -44,6 +48,11 @@ public final class AttemptCommands extends CommandScope {
     @Override
     public Optional<Path> shippedFiles() throws IOException {
         return job.shippedFiles();
+    }
+
+    @Override
+    public Map<String, String> variables() {
+        return variables;
     }
 
     @Override

@@ -44,12 +44,13 @@ public final class WorkerCore {
 
     private Identity self;
     private boolean hasMoved;
+    private final ResourcePool resources;
     private final OutgoingReports reports = new OutgoingReports();
     private final Map<AttemptRef, HeldAttempt> held = new LinkedHashMap<>();
     private final Set<AttemptRef> stopping = new LinkedHashSet<>();
     /**
      * ABORT attempts that wait for a PLAN attempt of their job, which could otherwise recreate the files that they
-     * delete.
+     * delete, and attempts that wait for the resources of a stopping attempt.
      */
     private final Map<AttemptRef, Assignment> waiting = new LinkedHashMap<>();
 
@@ -90,7 +91,8 @@ public final class WorkerCore {
      *
      * @param clusterId the id of its cluster; empty if it has not joined one
      */
-    public WorkerCore(Identity self, String clusterId) {
+    public WorkerCore(Identity self, String clusterId, ResourcePool resources) {
+        this.resources = resources;
         this.self = self;
         this.clusterId = clusterId;
     }
@@ -262,6 +264,7 @@ public final class WorkerCore {
         jobs.clear();
         locations.clear();
         reports.clear();
+        resources.loans.clear();
         epoch = 0;
     }
 
@@ -356,11 +359,14 @@ public final class WorkerCore {
             return;
         }
         unfinished++;
-        if (attempt.getStage() == TaskStage.ABORT && isPlanning(attempt.getJob())) {
-            waiting.put(attempt, assignment);
-        } else {
-            out.add(new Instruction.Start(assignment));
-        }
+        admit(assignment).map(Instruction.Start::new).ifPresentOrElse(out::add, () -> waiting.put(attempt, assignment));
+    }
+
+    /** Returns the assignment for the executor, or empty if it must wait. */
+    private Optional<Assignment> admit(Assignment assignment) {
+        AttemptRef attempt = assignment.getAttempt();
+        boolean isTooEarly = attempt.getStage() == TaskStage.ABORT && isPlanning(attempt.getJob());
+        return isTooEarly ? Optional.empty() : resources.take(assignment);
     }
 
     private void upload(AttemptRef output, List<Instruction> out) {
@@ -504,13 +510,10 @@ public final class WorkerCore {
             unfinished--;
             reports.add(known);
         }
-        if (waiting.isEmpty()) {
-            return List.of();
-        }
-        List<Assignment> ready = waiting.values().stream()
-                .filter(abort -> !isPlanning(abort.getAttempt().getJob()))
-                .toList();
-        ready.forEach(abort -> waiting.remove(abort.getAttempt()));
+        resources.loans.remove(outcome.getAttempt());
+        List<Assignment> ready =
+                waiting.values().stream().flatMap(next -> admit(next).stream()).toList();
+        ready.forEach(next -> waiting.remove(next.getAttempt()));
         return ready;
     }
 

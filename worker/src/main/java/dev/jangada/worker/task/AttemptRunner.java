@@ -101,7 +101,7 @@ public final class AttemptRunner {
         this.listener = listener;
         this.log = new AttemptLog(job.context().logs().attempt(attempt));
         this.sources = new AttemptSegments(job, attempt, control, listener);
-        this.commands = new AttemptCommands(job, attempt, control);
+        this.commands = new AttemptCommands(job, assignment, control);
     }
 
     /**

@@ -1,6 +1,7 @@
 package dev.jangada.worker.task;
 
 import com.google.protobuf.ByteString;
+import dev.jangada.api.Resources;
 import dev.jangada.api.error.JobDefinitionException;
 import dev.jangada.engine.input.FileRange;
 import dev.jangada.engine.source.InputPattern;
@@ -57,6 +58,7 @@ final class CheckAttempt {
     private final PlannerPaths planned;
 
     private final List<WorkChange> changes = new ArrayList<>();
+    private List<Resources> needs = List.of();
 
     CheckAttempt(JobRuntime job, FinishedWork kept, AttemptControl control) {
         this.control = control;
@@ -84,6 +86,7 @@ final class CheckAttempt {
         JobInputs inputs = JobInputs.of(
                 job.request(), graph.inputNames(), PlanCursor.START, job.paths().storage());
         CheckOutcome.Builder outcome = CheckOutcome.newBuilder()
+                .addAllNeeds(ResultMessages.needs(needs))
                 .setInputs(compareInputs(inputs).setCode(code).build().toByteString())
                 .setFreshInputs(CheckedInputs.newBuilder()
                         .setGeneration(before.getGeneration() + 1)
@@ -137,6 +140,11 @@ final class CheckAttempt {
                 .map(work -> StepPlan.decode(work.getLatest()))
                 .filter(plan -> !plan.isWhole()) // A single task leaves nothing to keep.
                 .map(plan -> graph.operators(plan.position()));
+        if (current.isPresent()) {
+            needs = graph.needs(StepPlan.decode(kept.getLatest()).position());
+        } else if (kept.getHasPlan() && !graph.declaredResources().isEmpty()) {
+            changes.add(ChangedCode.change(1, true, "the job now needs resources, so one task cannot run it"));
+        }
         changes.addAll(new ChangedCode(graph, planned.getFirstStepsList(), kept.getStepNumber(), current)
                 .between(before.hasCode() ? before.getCode() : planned.getCode(), code));
     }

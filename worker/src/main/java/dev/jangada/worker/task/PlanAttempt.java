@@ -115,6 +115,10 @@ final class PlanAttempt {
         int number = Math.max(1, step.getPosition());
         view = view.map(seen -> seen.withGraph(graph, job).withStep(number, graph, operators, plan.branches()));
         Plan.Builder planned = divide(plan, position, inputs, environment, shared);
+        planned.addAllNeeds(ResultMessages.needs(graph.needs(position)));
+        if (number == 1) { // A job is refused before any work if no worker can run one of its operators.
+            planned.addAllNeeds(ResultMessages.needs(graph.declaredResources()));
+        }
         if (!graph.isOneStep()) {
             planned.setLabel(label(graph, plan, before, position));
             if (wholeInput != null) { // Masters report the numbers of the first step as those of the job.

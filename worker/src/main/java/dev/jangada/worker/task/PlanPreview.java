@@ -1,5 +1,6 @@
 package dev.jangada.worker.task;
 
+import dev.jangada.api.Resources;
 import dev.jangada.api.internal.ElementTypes;
 import dev.jangada.engine.source.SplitRequest;
 import dev.jangada.engine.split.SplitPlanner;
@@ -56,6 +57,7 @@ public record PlanPreview(int files, long bytes, boolean isSmall, List<Step> ste
      * @param splitsHotKeys whether several reduce tasks can share a key
      * @param forecast the estimates for its map tasks
      * @param node its description for the job's graph
+     * @param needs the needs of its map tasks and of its reduce tasks
      */
     public record Step(
             PhysicalStep plan,
@@ -63,7 +65,8 @@ public record PlanPreview(int files, long bytes, boolean isSmall, List<Step> ste
             boolean isAdaptive,
             boolean splitsHotKeys,
             StepEstimate forecast,
-            StepNode node) {
+            StepNode node,
+            List<Resources> needs) {
 
         /** Returns the earlier steps whose results this step reads. */
         public List<String> reads() {
@@ -119,7 +122,8 @@ public record PlanPreview(int files, long bytes, boolean isSmall, List<Step> ste
                     AdaptivePlan.isMeasured(plan, at, results),
                     AdaptivePlan.splitsHotKeys(plan, at, request, results),
                     forecast,
-                    node(plan, at, steps.size() + 1, forecast)));
+                    node(plan, at, steps.size() + 1, forecast),
+                    graph.needs(at)));
             next = plan.next().map(NextStep::cursor);
         }
         return new PlanPreview(listing.count(), bytes, SingleTaskJob.appliesTo(graph, request, bytes), steps);

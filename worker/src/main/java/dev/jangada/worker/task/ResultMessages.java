@@ -1,11 +1,14 @@
 package dev.jangada.worker.task;
 
+import dev.jangada.api.Resources;
 import dev.jangada.engine.collect.ShuffleMeasure;
 import dev.jangada.engine.task.Counters;
+import dev.jangada.protocol.v1.Amounts;
 import dev.jangada.protocol.v1.AttemptOutcome;
 import dev.jangada.protocol.v1.MeasuredSize;
 import dev.jangada.protocol.v1.Part;
 import dev.jangada.storage.PartSummary;
+import java.util.List;
 
 /** Converts the engine's task results to protocol messages. */
 final class ResultMessages {
@@ -40,5 +43,14 @@ final class ResultMessages {
                         .setShuffled(MeasuredSize.newBuilder()
                                 .setBytes(size.bytes())
                                 .putAllHotPartitions(size.hotPartitions()));
+    }
+
+    static List<Amounts> needs(List<Resources> needs) {
+        return needs.stream()
+                .map(each -> Amounts.newBuilder()
+                        .putAllAmounts(each.amounts())
+                        .setMaxTasks(each.maxTasks())
+                        .build())
+                .toList();
     }
 }

@@ -11,6 +11,7 @@ import dev.jangada.protocol.v1.WorkerDetails;
 import dev.jangada.protocol.v1.WorkerMessage;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.Test;
 
@@ -20,8 +21,10 @@ class LeaderConnectionTest {
     private static final List<String> MASTERS = List.of("m1", "m2", "m3");
 
     private final List<FakeStream> streams = new ArrayList<>();
-    private final WorkerCore core =
-            new WorkerCore(new WorkerCore.Identity("w1", "life", WorkerDetails.getDefaultInstance()), "");
+    private final WorkerCore core = new WorkerCore(
+            new WorkerCore.Identity("w1", "life", WorkerDetails.getDefaultInstance()),
+            "",
+            new ResourcePool(Map.of(), List.of(), Map.of()));
     private final LeaderConnection connection = new LeaderConnection(
             core, MASTERS, this::open, LeaderConnection.Backoff.of(true, () -> 0), UnaryOperator.identity());
     private long now;

@@ -18,6 +18,7 @@ import dev.jangada.protocol.v1.WorkerLocation;
 import dev.jangada.protocol.v1.WorkerToken;
 import dev.jangada.worker.shuffle.MapOutputTable;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.params.provider.MethodSource;
 
@@ -57,7 +58,10 @@ class LeaderMessagesFuzzTest {
     @MethodSource("messages")
     @FuzzTest(maxDuration = "2m")
     void message(byte[] bytes) {
-        WorkerCore core = new WorkerCore(new WorkerCore.Identity("w1", "a", WorkerDetails.getDefaultInstance()), "c1");
+        WorkerCore core = new WorkerCore(
+                new WorkerCore.Identity("w1", "a", WorkerDetails.getDefaultInstance()),
+                "c1",
+                new ResourcePool(Map.of(), List.of(), Map.of()));
         core.hello();
         core.receive(LeaderMessage.newBuilder()
                 .setTerm(3)

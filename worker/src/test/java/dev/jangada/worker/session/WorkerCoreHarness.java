@@ -17,6 +17,7 @@ import dev.jangada.worker.attempt.AttemptNames;
 import dev.jangada.worker.attempt.Outcomes;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
 
@@ -28,7 +29,10 @@ final class WorkerCoreHarness {
 
     WorkerCoreHarness(String clusterId) {
         WorkerDetails details = WorkerDetails.newBuilder().setSlots(2).build();
-        this.core = new WorkerCore(new WorkerCore.Identity("w1", "i1", details), clusterId);
+        this.core = new WorkerCore(
+                new WorkerCore.Identity("w1", "i1", details),
+                clusterId,
+                new ResourcePool(Map.of(), List.of(), Map.of()));
     }
 
     WorkerCore core() {

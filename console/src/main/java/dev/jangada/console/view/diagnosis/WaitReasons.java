@@ -1,6 +1,7 @@
 package dev.jangada.console.view.diagnosis;
 
 import dev.jangada.api.Priority;
+import dev.jangada.api.Resources;
 import dev.jangada.console.view.AttemptsView;
 import dev.jangada.console.view.Phrases;
 import dev.jangada.console.view.Problems;
@@ -10,9 +11,11 @@ import dev.jangada.core.lifecycle.TaskState;
 import dev.jangada.core.lifecycle.WorkerState;
 import dev.jangada.core.policy.DiskSpace;
 import dev.jangada.core.policy.OutputWait;
+import dev.jangada.core.resource.ResourceLedger;
 import dev.jangada.core.state.Attempt;
 import dev.jangada.core.state.ClusterState;
 import dev.jangada.core.state.Job;
+import dev.jangada.core.state.Stage;
 import dev.jangada.core.state.Step;
 import dev.jangada.core.state.Worker;
 import dev.jangada.master.leader.SoftState;
@@ -24,6 +27,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 
 /**
@@ -78,7 +82,7 @@ public final class WaitReasons {
         }
         List<String> reasons = new ArrayList<>();
         reasons.add("The job has " + Phrases.count(ready, "task") + " waiting to run: "
-                + diskShortage(job).orElseGet(this::reason) + ".");
+                + diskShortage(job).orElseGet(() -> reason(job)) + ".");
         if (!others(job).isEmpty()) {
             reasons.add(heldBy(others(job)));
         }
@@ -124,7 +128,7 @@ public final class WaitReasons {
             return Optional.of(Problems.of(
                     EventKind.JOB_WAITING,
                     "job/" + job,
-                    Phrases.job(job) + " has tasks that are ready, but none is running: " + reason() + ".",
+                    Phrases.job(job) + " has tasks that are ready, but none is running: " + reason(job) + ".",
                     "More workers may not help. Check whether workers are excluded and why attempts failed:",
                     "jangada jobs explain " + job));
         }
@@ -145,6 +149,19 @@ public final class WaitReasons {
         return isPreemptible && FairShares.priority(job) != Priority.URGENT
                 ? "jangada jobs priority " + job + " urgent"
                 : "jangada jobs cancel " + holder + (holder.state().isStopping() ? " --force" : "");
+    }
+
+    private String reason(Job job) {
+        for (Stage stage : job.stages()) {
+            Resources needs = stage.count(TaskState.READY) > 0 ? state.needs(stage.id(0)) : Resources.NONE;
+            if (needs.maxTasks() > 0 && new ResourceLedger(state, nowMillis, Map.of(), Set.of()).isAtLimit(stage)) {
+                return "its operator allows at most " + Phrases.count(needs.maxTasks(), "task") + " at once";
+            } else if (!needs.amounts().isEmpty()) {
+                return ResourceLedger.unmet(needs, state.workers().stream().filter(soft.availability()::getsTasks))
+                        .orElse("each needs a free slot and " + needs + " on one worker");
+            }
+        }
+        return reason();
     }
 
     /** Returns a clause if disk space keeps the job's tasks from every worker that has a free slot. */

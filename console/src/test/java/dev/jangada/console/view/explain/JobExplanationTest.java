@@ -2,6 +2,7 @@ package dev.jangada.console.view.explain;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.jangada.api.Resources;
 import dev.jangada.core.Blob;
 import dev.jangada.core.CounterSet;
 import dev.jangada.core.EntryPosition;
@@ -74,7 +75,11 @@ class JobExplanationTest {
 
     private static Command register(String worker) {
         return new Command.RegisterWorker(
-                new WorkerId(worker), worker + "-a", new WorkerProfile("h:1", "h", "/d", 2, "0", false), 0, List.of());
+                new WorkerId(worker),
+                worker + "-a",
+                new WorkerProfile("h:1", "h", "/d", 2, "0", false, Resources.NONE),
+                0,
+                List.of());
     }
 
     /** Map tasks 0 and 1 are committed on different workers. Map task 2 runs on the first worker. */

@@ -2,6 +2,7 @@ package dev.jangada.console.view.explain;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.jangada.api.Resources;
 import dev.jangada.console.view.LogView;
 import dev.jangada.core.Blob;
 import dev.jangada.core.CounterSet;
@@ -127,7 +128,11 @@ class StepsViewTest {
 
     private static Command register(String worker) {
         return new Command.RegisterWorker(
-                new WorkerId(worker), worker + "-a", new WorkerProfile("h:1", "h", "/d", 2, "0", false), 0, List.of());
+                new WorkerId(worker),
+                worker + "-a",
+                new WorkerProfile("h:1", "h", "/d", 2, "0", false, Resources.NONE),
+                0,
+                List.of());
     }
 
     private Job job() {
@@ -170,7 +175,7 @@ class StepsViewTest {
     void outstandingUploadsAndLostReduceOutputsAreExplained() {
         WorkerRef spot = new WorkerRef(new WorkerId("spot"), 1);
         after(new Command.RegisterWorker(
-                spot.worker(), "a", new WorkerProfile("h:1", "h", "/d", 2, "0", true), 0, List.of()));
+                spot.worker(), "a", new WorkerProfile("h:1", "h", "/d", 2, "0", true, Resources.NONE), 0, List.of()));
         plan(SECOND, true);
         run(map(SECOND), spot, new AttemptResult.Mapped(words(5), 10, Optional.empty(), ShuffleSize.NONE, 0));
         assertThat(explained().getFindingsList())

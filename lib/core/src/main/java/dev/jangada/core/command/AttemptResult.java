@@ -1,5 +1,6 @@
 package dev.jangada.core.command;
 
+import dev.jangada.api.Resources;
 import dev.jangada.core.Blob;
 import dev.jangada.core.CounterSet;
 import java.util.List;
@@ -71,8 +72,10 @@ public sealed interface AttemptResult {
      * @param inputs describes the code and the inputs of the job from now on; only workers interpret it
      * @param freshInputs takes the place of {@code inputs} if the job starts again
      * @param changes the differences from what the finished work has used
+     * @param needs replaces the needs in the plan of the current step
      */
-    record Checked(Blob inputs, Blob freshInputs, List<Change> changes) implements AttemptResult {
+    record Checked(Blob inputs, Blob freshInputs, List<Change> changes, List<Resources> needs)
+            implements AttemptResult {
         /** The maximum number of changes in a result. */
         public static final int MAX_CHANGES = 16;
 

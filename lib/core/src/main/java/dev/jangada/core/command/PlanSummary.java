@@ -1,6 +1,8 @@
 package dev.jangada.core.command;
 
+import dev.jangada.api.Resources;
 import dev.jangada.core.Blob;
+import java.util.List;
 import java.util.Optional;
 
 /**
@@ -19,6 +21,7 @@ import java.util.Optional;
  * @param sizing present if the core chooses the reduce tasks
  * @param isTentative whether one reduce task runs the whole job, and may ask for ordinary steps instead
  * @param outline the place of the step in the job's graph
+ * @param needs the needs of its map tasks, of its reduce tasks, and of tasks in later steps; may be empty
  */
 public record PlanSummary(
         int maps,
@@ -32,7 +35,8 @@ public record PlanSummary(
         Optional<StepLabel> label,
         Optional<ReduceSizing> sizing,
         boolean isTentative,
-        PlanOutline outline) {
+        PlanOutline outline,
+        List<Resources> needs) {
 
     /** Creates the plan of a single-step job. */
     public PlanSummary(
@@ -55,27 +59,33 @@ public record PlanSummary(
                 Optional.empty(),
                 Optional.empty(),
                 false,
-                PlanOutline.NONE);
+                PlanOutline.NONE,
+                List.of());
     }
 
     /** Returns a copy with a different label. */
     public PlanSummary withLabel(Optional<StepLabel> other) {
-        return with(shared, other, sizing, isTentative, outline);
+        return with(shared, other, sizing, isTentative, outline, needs);
     }
 
     /** Returns a copy with a different outline. */
     public PlanSummary withOutline(PlanOutline other) {
-        return with(shared, label, sizing, isTentative, other);
+        return with(shared, label, sizing, isTentative, other, needs);
+    }
+
+    /** Returns a copy with different needs. */
+    public PlanSummary withNeeds(List<Resources> other) {
+        return with(shared, label, sizing, isTentative, outline, other);
     }
 
     /** Returns a copy without the shared data, for use once no task needs it. */
     public PlanSummary withoutShared() {
-        return with(Blob.EMPTY, label, sizing, isTentative, outline);
+        return with(Blob.EMPTY, label, sizing, isTentative, outline, needs);
     }
 
     /** Returns a copy that adapts to the size of the data in the given ways. */
     public PlanSummary adapting(Optional<ReduceSizing> other, boolean tentative) {
-        return with(shared, label, other, tentative, outline);
+        return with(shared, label, other, tentative, outline, needs);
     }
 
     private PlanSummary with(
@@ -83,7 +93,8 @@ public record PlanSummary(
             Optional<StepLabel> label,
             Optional<ReduceSizing> sizing,
             boolean isTentative,
-            PlanOutline outline) {
+            PlanOutline outline,
+            List<Resources> needs) {
         return new PlanSummary(
                 maps,
                 reduces,
@@ -96,7 +107,8 @@ public record PlanSummary(
                 label,
                 sizing,
                 isTentative,
-                outline);
+                outline,
+                List.copyOf(needs));
     }
 
     /** Returns the largest number of reduce tasks that the step can get. */

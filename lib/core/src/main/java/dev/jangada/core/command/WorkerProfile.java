@@ -1,5 +1,7 @@
 package dev.jangada.core.command;
 
+import dev.jangada.api.Resources;
+
 /**
  * The properties that a worker reports when it registers.
  *
@@ -9,9 +11,16 @@ package dev.jangada.core.command;
  * @param slots the number of attempts that it runs concurrently; at least 1
  * @param version its Jangada version
  * @param isPreemptible whether it may disappear without notice, so that it stores each output at once
+ * @param resources the amounts that its attempts share
  */
 public record WorkerProfile(
-        String address, String hostId, String directory, int slots, String version, boolean isPreemptible) {
+        String address,
+        String hostId,
+        String directory,
+        int slots,
+        String version,
+        boolean isPreemptible,
+        Resources resources) {
 
     public WorkerProfile {
         if (slots < 1) {

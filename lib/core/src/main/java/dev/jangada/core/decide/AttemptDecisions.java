@@ -19,6 +19,7 @@ import dev.jangada.core.lifecycle.JobState;
 import dev.jangada.core.lifecycle.StepState;
 import dev.jangada.core.lifecycle.TaskState;
 import dev.jangada.core.lifecycle.WorkerState;
+import dev.jangada.core.resource.ResourceLedger;
 import dev.jangada.core.state.Attempt;
 import dev.jangada.core.state.CleanupPlacement;
 import dev.jangada.core.state.Job;
@@ -27,7 +28,9 @@ import dev.jangada.core.state.Step;
 import dev.jangada.core.state.Task;
 import dev.jangada.core.state.Worker;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Function;
 
 /** Decides the commands that assign, start, fail, time out and release attempts. */
@@ -61,7 +64,7 @@ final class AttemptDecisions {
         Optional<Reply> refusal = command.isSpeculative()
                 ? checkSpeculation(job, stage.get(), command)
                 : checkReady(task, stage.get().state(task.index()));
-        refusal = refusal.isPresent() ? refusal : checkCapacity(context, command);
+        refusal = refusal.isPresent() ? refusal : checkCapacity(context, stage.get(), command);
         refusal = refusal.isPresent() ? refusal : PreemptionDecisions.check(context, job, command);
         refusal = refusal.isPresent() ? refusal : checkCleanupWorker(context, job, command);
         if (refusal.isPresent()) {
@@ -130,7 +133,7 @@ final class AttemptDecisions {
                 : Optional.empty();
     }
 
-    private static Optional<Reply> checkCapacity(CommandContext context, Command.AssignAttempt command) {
+    private static Optional<Reply> checkCapacity(CommandContext context, Stage stage, Command.AssignAttempt command) {
         WorkerRef ref = command.worker();
         if (context.state().worker(ref.worker()).isEmpty()) {
             return Optional.of(WorkerDecisions.unknown(ref.worker()));
@@ -141,6 +144,11 @@ final class AttemptDecisions {
         }
         if (worker.get().state() == WorkerState.DRAINING) {
             return Optional.of(CommandContext.refused(Refusal.NO_CAPACITY, ref + " is DRAINING"));
+        }
+        var ledger = new ResourceLedger(context.state(), context.position().timeMillis(), Map.of(), Set.of());
+        if (ledger.isAtLimit(stage) || !ledger.fits(command.task(), ref, command.preempted())) {
+            String why = ledger.isAtLimit(stage) ? "its stage is at maxTasks" : ref + " lacks free resources";
+            return Optional.of(CommandContext.refused(Refusal.NO_CAPACITY, command.task() + " must wait: " + why));
         }
         int live = worker.get().live().size();
         return live - command.preempted().size() < worker.get().capacity()

@@ -1,5 +1,6 @@
 package dev.jangada.core.decide;
 
+import dev.jangada.api.Resources;
 import dev.jangada.core.AttemptId;
 import dev.jangada.core.Blob;
 import dev.jangada.core.Limits;
@@ -12,16 +13,20 @@ import dev.jangada.core.command.Refusal;
 import dev.jangada.core.command.Reply;
 import dev.jangada.core.command.StepLabel;
 import dev.jangada.core.command.TaskUsage;
+import dev.jangada.core.command.WorkerProfile;
 import dev.jangada.core.event.Event;
 import dev.jangada.core.event.StopCause;
 import dev.jangada.core.lifecycle.AttemptState;
 import dev.jangada.core.lifecycle.JobState;
 import dev.jangada.core.lifecycle.StepState;
 import dev.jangada.core.lifecycle.TaskState;
+import dev.jangada.core.resource.ResourceLedger;
 import dev.jangada.core.state.Attempt;
 import dev.jangada.core.state.Job;
 import dev.jangada.core.state.Stage;
 import dev.jangada.core.state.Step;
+import dev.jangada.core.state.Worker;
+import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 
@@ -91,7 +96,8 @@ final class CommitDecisions {
             Step step = context.step(command.attempt().task());
             AttemptResult result = normalize(command.result());
             Optional<String> problem = AttemptResultValidator.validate(step, command.attempt(), result)
-                    .or(() -> SizingDecisions.validate(step, result));
+                    .or(() -> SizingDecisions.validate(step, result))
+                    .or(() -> validateNeeds(context, result));
             if (problem.isPresent()) {
                 return CommandContext.refused(Refusal.INVALID, problem.get());
             }
@@ -116,6 +122,20 @@ final class CommitDecisions {
             advanceJob(context, step, command.attempt().task().kind(), result);
             return CommandContext.accepted();
         });
+    }
+
+    /** Workers that are away count, because they may be restarting. A pool of preemptible workers may still grow. */
+    private static Optional<String> validateNeeds(CommandContext context, AttemptResult result) {
+        List<Resources> needs = result instanceof AttemptResult.Checked checked ? checked.needs() : List.of();
+        needs = result instanceof AttemptResult.Planned planned ? planned.plan().needs() : needs;
+        Collection<Worker> workers = context.state().workers();
+        if (needs.size() > Limits.NEEDS_PER_PLAN) {
+            return Optional.of("the operators of a job have too many different needs: give several the same resources");
+        }
+        return needs.stream()
+                .flatMap(each -> ResourceLedger.unmet(each, workers.stream()).stream())
+                .findFirst()
+                .filter(problem -> workers.stream().map(Worker::profile).noneMatch(WorkerProfile::isPreemptible));
     }
 
     /** Truncates the label and the outline of a plan. */

@@ -1,5 +1,6 @@
 package dev.jangada.core.decide;
 
+import dev.jangada.core.Blob;
 import dev.jangada.core.Limits;
 import dev.jangada.core.StepId;
 import dev.jangada.core.TaskKind;
@@ -152,7 +153,8 @@ final class ResumeDecisions {
                 context.emit(new Event.StageReady(step.id(), TaskKind.REDUCE));
             }
         }
-        context.emit(new Event.JobRevised(job.id(), point.startsOver(job) ? result.freshInputs() : result.inputs()));
+        Blob inputs = point.startsOver(job) ? result.freshInputs() : result.inputs();
+        context.emit(new Event.JobRevised(job.id(), inputs, result.needs()));
         if (!point.keepsCurrentStep()) {
             discard(context, job, step, point);
         }

@@ -1,6 +1,7 @@
 package dev.jangada.core.event;
 
 import dev.jangada.api.Priority;
+import dev.jangada.api.Resources;
 import dev.jangada.core.AttemptId;
 import dev.jangada.core.Blob;
 import dev.jangada.core.JobId;
@@ -73,7 +74,7 @@ public sealed interface Event {
     record ResumePreviewed(JobId job, String kept) implements OfSuspension {}
 
     /** The pending request passed its check. The job's spec changes, and its unfinished tasks get new budgets. */
-    record JobRevised(JobId job, Blob inputs) implements OfSuspension {}
+    record JobRevised(JobId job, Blob inputs, List<Resources> needs) implements OfSuspension {}
 
     /** The results of all but the first {@code keptSteps} steps were discarded by a resume. */
     record StepsDiscarded(JobId job, int keptSteps) implements OfSuspension {}

@@ -1,5 +1,6 @@
 package dev.jangada.core.policy;
 
+import dev.jangada.api.Resources;
 import dev.jangada.core.TaskId;
 import dev.jangada.core.TaskKind;
 import dev.jangada.core.WorkerId;
@@ -10,6 +11,7 @@ import dev.jangada.core.decide.FairShares;
 import dev.jangada.core.lifecycle.AttemptState;
 import dev.jangada.core.lifecycle.TaskState;
 import dev.jangada.core.lifecycle.WorkerState;
+import dev.jangada.core.resource.ResourceLedger;
 import dev.jangada.core.state.Attempt;
 import dev.jangada.core.state.CleanupPlacement;
 import dev.jangada.core.state.ClusterState;
@@ -27,6 +29,7 @@ import java.util.Optional;
 import java.util.PriorityQueue;
 import java.util.Set;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -42,6 +45,8 @@ import org.jspecify.annotations.Nullable;
  * {@link DiskSpace} keeps large tasks from workers with little free space, and {@link CleanupPlacement} restricts where
  * a cleanup runs.
  *
+ * <p>A job that has no attempt for lack of resources goes first within its tier and priority.
+ *
  * <p>A call takes O((jobs + assignments + waiting tasks) log (jobs + workers)) time, plus a scan of the job's tasks for
  * each task that cannot be speculated.
  */
@@ -50,6 +55,7 @@ public final class Placement {
             List.of(TaskKind.ABORT, TaskKind.PUBLISH, TaskKind.CHECK, TaskKind.PLAN, TaskKind.REDUCE, TaskKind.MAP);
     private static final long FIRST_BACK_OFF_MILLIS = 100;
     private static final long LONGEST_BACK_OFF_MILLIS = 10_000;
+    private static final long LONGEST_USER_BACK_OFF_MILLIS = 60_000;
     private static final int MAX_DOUBLINGS = 7;
     private static final int MAX_FAILURES_ON_ONE_WORKER = 2;
 
@@ -58,11 +64,13 @@ public final class Placement {
     private final long nowMillis;
     private final Exclusion exclusion;
     private final ShareTracker tracker;
+    private final ResourceLedger ledger;
     private final PriorityQueue<Candidate> candidates =
             new PriorityQueue<>(Comparator.comparingInt((Candidate candidate) -> -candidate.free)
                     .thenComparing(candidate -> candidate.worker));
     private final PriorityQueue<SubmitterQueue> submitters = new PriorityQueue<>(
             Comparator.comparing((SubmitterQueue share) -> share.key.tier(), Comparator.reverseOrder())
+                    .thenComparingLong(share -> share.jobs.element().starvingSince)
                     .thenComparingInt(share -> share.live)
                     .thenComparingLong(share -> share.lastTurn)
                     .thenComparingInt(share -> share.jobs.element().order));
@@ -72,6 +80,7 @@ public final class Placement {
     private Placement(
             ClusterState state, Set<TaskId> inFlight, long nowMillis, Exclusion exclusion, ShareTracker tracker) {
         this.tracker = tracker;
+        this.ledger = tracker.ledger(state, nowMillis);
         this.state = state;
         this.inFlight = inFlight;
         this.nowMillis = nowMillis;
@@ -80,19 +89,6 @@ public final class Placement {
 
     /** The number of additional attempts that a worker can take now. */
     public record FreeCapacity(WorkerRef worker, int free) {}
-
-    /** Returns the assignments that a new leader would propose, which knows nothing of earlier rounds. */
-    public static List<Command.AssignAttempt> assign(
-            ClusterState state,
-            List<FreeCapacity> open,
-            Set<TaskId> inFlight,
-            int limit,
-            long nowMillis,
-            Exclusion exclusion) {
-        ShareTracker tracker = new ShareTracker();
-        tracker.update(state, inFlight, Set.of(), 0);
-        return assign(state, open, inFlight, limit, nowMillis, exclusion, tracker);
-    }
 
     /**
      * Returns the assignments to propose.
@@ -146,7 +142,8 @@ public final class Placement {
 
     /**
      * Returns the earliest time at which a task may be retried. The back-off is 100 ms after the first failure and
-     * doubles up to 10 s. There is none if the last attempt ended without failing.
+     * doubles up to 10 s. After a failure of user code, which may call a service that is down, it quadruples up to a
+     * minute. There is none if the last attempt ended without failing.
      */
     public static long notBefore(Task task) {
         List<Attempt> attempts = task.attempts();
@@ -158,6 +155,10 @@ public final class Placement {
         }
         if (last.state() != AttemptState.FAILED) {
             return 0;
+        }
+        if (last.failure().equals(Optional.of(Failure.Kind.USER_CODE))) {
+            int steps = Math.min(Math.max(0, task.failures() - 1), MAX_DOUBLINGS);
+            return last.endedMillis() + Math.min(FIRST_BACK_OFF_MILLIS << (2 * steps), LONGEST_USER_BACK_OFF_MILLIS);
         }
         long delay = FIRST_BACK_OFF_MILLIS << Math.min(failures - 1, MAX_DOUBLINGS);
         return last.endedMillis() + Math.min(delay, LONGEST_BACK_OFF_MILLIS);
@@ -194,7 +195,8 @@ public final class Placement {
             SubmitterQueue share = bySubmitter.computeIfAbsent(
                     FairShares.Share.of(job), key -> new SubmitterQueue(key, tracker.lastTurn(key.submitter())));
             share.live += queue.live;
-            if (queue.hasReady() || queue.live < tracker.reservedSlots(job)) {
+            queue.starvingSince = tracker.starvingSince(job);
+            if (queue.stagesWithReadyTasks().findAny().isPresent() || queue.live < tracker.reservedSlots(job)) {
                 share.jobs.add(queue);
             }
         }
@@ -206,11 +208,12 @@ public final class Placement {
         while (assigned.size() < limit && !candidates.isEmpty() && !submitters.isEmpty()) {
             SubmitterQueue share = submitters.remove();
             JobQueue queue = share.jobs.remove();
-            if (takesSlot.test(queue)) {
-                tracker.recordTurn(share.key.submitter());
+            if (queue.stagesWithReadyTasks().noneMatch(ledger::isAtLimit) && takesSlot.test(queue)) {
+                tracker.recordTurn(queue.job.id(), share.key.submitter());
                 share.lastTurn = tracker.lastTurn(share.key.submitter());
                 share.live++;
                 queue.live++;
+                queue.starvingSince = Long.MAX_VALUE;
                 share.jobs.add(queue);
             }
             if (!share.jobs.isEmpty()) {
@@ -232,9 +235,13 @@ public final class Placement {
         TaskId task = next(queue);
         Optional<Command.AssignAttempt> found = task == null
                 ? Optional.empty()
-                : preemption.makeRoom(queue.job, task, worker -> canRun(queue.job, task, worker));
-        found.ifPresent(assigned::add);
+                : preemption.makeRoom(queue.job, task, victim -> canReplace(queue.job, task, victim));
+        found.ifPresent(this::propose);
         return found.isPresent();
+    }
+
+    private boolean canReplace(Job job, TaskId task, Attempt victim) {
+        return canRun(job, task, victim.worker()) && ledger.fits(task, victim.worker(), List.of(victim.id()));
     }
 
     /** Returns whether {@link #place} could choose a worker if it had a free slot. */
@@ -251,6 +258,23 @@ public final class Placement {
     private boolean placeNext(JobQueue queue) {
         TaskId task = next(queue);
         return task != null && place(queue.job, task);
+    }
+
+    /**
+     * Keeps the rest of this round from taking what a starving job needs on one worker. Otherwise tasks that need one
+     * GPU would take each that becomes free, and a task that needs four would never run.
+     */
+    private void claim(Job job, TaskId task) {
+        Resources needs = state.needs(task);
+        boolean isIdle = tracker.slots(job) == 0
+                && ledger.proposed().keySet().stream().map(TaskId::job).noneMatch(job.id()::equals);
+        if (!needs.amounts().isEmpty() && isIdle && tracker.recordStarving(job)) {
+            state.workers().stream()
+                    .filter(worker -> worker.state() == WorkerState.ACTIVE && canRun(job, task, worker.ref()))
+                    .filter(worker -> ResourceLedger.fits(needs, worker, Stream.empty()))
+                    .findFirst()
+                    .ifPresent(worker -> ledger.proposed().put(task, worker.ref()));
+        }
     }
 
     /**
@@ -349,6 +373,7 @@ public final class Placement {
             reason = "no better worker has a free slot";
         }
         if (chosen == null) {
+            claim(job, task);
             return false;
         }
         assign(task, chosen, reason);
@@ -357,7 +382,8 @@ public final class Placement {
 
     private boolean isSuitable(Candidate candidate, TaskId task) {
         WorkerId worker = candidate.worker.worker();
-        return exclusion.diskSpace().fits(state, task, worker, candidate.free);
+        return ledger.fits(task, candidate.worker, List.of())
+                && exclusion.diskSpace().fits(state, task, worker, candidate.free);
     }
 
     /** Returns whether a worker may get a task when no better worker has free capacity. */
@@ -398,8 +424,15 @@ public final class Placement {
     }
 
     private void assign(TaskId task, Candidate chosen, String reason) {
-        assigned.add(new Command.AssignAttempt(task, chosen.worker, reason));
+        propose(new Command.AssignAttempt(task, chosen.worker, reason));
         useSlot(chosen);
+    }
+
+    private void propose(Command.AssignAttempt assignment) {
+        assigned.add(assignment);
+        if (!state.needs(assignment.task()).equals(Resources.NONE)) {
+            ledger.proposed().put(assignment.task(), assignment.worker());
+        }
     }
 
     private void useSlot(Candidate chosen) {
@@ -428,14 +461,9 @@ public final class Placement {
     }
 
     private static boolean failedOn(Task task, WorkerId worker) {
-        for (Attempt attempt : task.attempts()) {
-            boolean wasUnsuccessful =
-                    attempt.state() == AttemptState.FAILED || attempt.state() == AttemptState.OUTPUT_LOST;
-            if (wasUnsuccessful && attempt.worker().worker().equals(worker)) {
-                return true;
-            }
-        }
-        return false;
+        return task.attempts().stream()
+                .filter(attempt -> attempt.worker().worker().equals(worker))
+                .anyMatch(each -> each.state() == AttemptState.FAILED || each.state() == AttemptState.OUTPUT_LOST);
     }
 
     private static final class Candidate {
@@ -453,6 +481,7 @@ public final class Placement {
         private final PriorityQueue<JobQueue> jobs =
                 new PriorityQueue<>(Comparator.comparing((JobQueue queue) -> !FairShares.isEnding(queue.job))
                         .thenComparing(queue -> FairShares.priority(queue.job), Comparator.reverseOrder())
+                        .thenComparingLong(queue -> queue.starvingSince)
                         .thenComparingInt(queue -> queue.live)
                         .thenComparingInt(queue -> queue.order));
         private final FairShares.Share key;
@@ -472,6 +501,7 @@ public final class Placement {
         private final Map<TaskId, WorkerRef> preferred;
         private final Set<TaskId> placedEarly = new LinkedHashSet<>();
         private int live;
+        private long starvingSince;
         private int kind;
         private int index;
 
@@ -488,13 +518,8 @@ public final class Placement {
             return task;
         }
 
-        boolean hasReady() {
-            for (Stage stage : job.stages()) {
-                if (stage.count(TaskState.READY) > 0) {
-                    return true;
-                }
-            }
-            return false;
+        Stream<Stage> stagesWithReadyTasks() {
+            return job.stages().stream().filter(stage -> stage.count(TaskState.READY) > 0);
         }
 
         @Nullable

@@ -33,6 +33,7 @@ final class Preemption {
     /** Planning goes last: a whole job waits for it, and a stopped planner restricts where the job is cleaned up. */
     private static final Comparator<Victim> BY_LOST_WORK = Comparator.comparing((Victim victim) ->
                     !Speculation.supportsSpeculation(victim.attempt.task().kind()))
+            .thenComparing(Victim::hasNeeds) // It may have waited long for its resources.
             .thenComparing(victim -> victim.attempt.startedMillis() > 0)
             .thenComparingLong(victim -> -victim.attempt.startedMillis())
             .thenComparingLong(victim -> -victim.attempt.assignedMillis())
@@ -55,7 +56,7 @@ final class Preemption {
         }
     }
 
-    private record Victim(Attempt attempt, Job job) {
+    private record Victim(Attempt attempt, Job job, boolean hasNeeds) {
         boolean isOnlyAttempt() {
             return !attempt.isSpeculative() || attempt.task().liveAttempts().size() == 1;
         }
@@ -77,8 +78,8 @@ final class Preemption {
     }
 
     /** Returns the assignment of a task in the place of other attempts, or empty if the task has to wait. */
-    Optional<Command.AssignAttempt> makeRoom(Job job, TaskId task, Predicate<WorkerRef> canRunOn) {
-        Optional<Victim> first = cheapest(job, canRunOn);
+    Optional<Command.AssignAttempt> makeRoom(Job job, TaskId task, Predicate<Attempt> makesRoom) {
+        Optional<Victim> first = cheapest(job, makesRoom);
         if (first.isEmpty() || !tracker.requestPreemption(job)) {
             return Optional.empty();
         }
@@ -86,7 +87,7 @@ final class Preemption {
         List<AttemptId> stopped = new ArrayList<>(List.of(take(first.get())));
         // A queued attempt would take the freed slot before the new attempt does, so the queue is emptied too.
         while (queued.getOrDefault(worker, 0) > 0) {
-            Optional<Victim> next = cheapest(job, worker::equals);
+            Optional<Victim> next = cheapest(job, other -> other.worker().equals(worker));
             if (next.isEmpty()) {
                 break;
             }
@@ -97,11 +98,11 @@ final class Preemption {
         return Optional.of(new Command.AssignAttempt(task, worker, "it preempted " + stopped.get(0), false, stopped));
     }
 
-    private Optional<Victim> cheapest(Job waiting, Predicate<WorkerRef> canRunOn) {
+    private Optional<Victim> cheapest(Job waiting, Predicate<Attempt> makesRoom) {
         return holders.values().stream()
                 .filter(holder -> shares.mayTake(waiting, holder))
                 .flatMap(holder -> victimsOf(holder).stream()
-                        .filter(victim -> canRunOn.test(victim.attempt.worker())
+                        .filter(victim -> makesRoom.test(victim.attempt)
                                 && FairShares.protection(victim.attempt, victim.job, waiting)
                                         .isEmpty())
                         .findFirst()
@@ -128,7 +129,8 @@ final class Preemption {
         for (Attempt attempt : worker.live()) {
             if (!tracker.isEnding(attempt)) {
                 Job job = state.job(attempt.id().task().job()).orElseThrow();
-                group(job).add(new Victim(attempt, job));
+                boolean hasNeeds = !state.needs(attempt.id().task()).amounts().isEmpty();
+                group(job).add(new Victim(attempt, job, hasNeeds));
                 queued.merge(worker.ref(), 1, Integer::sum);
             }
         }

@@ -4,6 +4,8 @@ import dev.jangada.core.AttemptId;
 import dev.jangada.core.JobId;
 import dev.jangada.core.Limits;
 import dev.jangada.core.TaskId;
+import dev.jangada.core.WorkerRef;
+import dev.jangada.core.resource.ResourceLedger;
 import dev.jangada.core.state.Attempt;
 import dev.jangada.core.state.ClusterState;
 import dev.jangada.core.state.Job;
@@ -14,7 +16,7 @@ import java.util.Set;
 
 /**
  * What a leader remembers between rounds of {@link Placement}: whose turn it is, how long jobs have waited to preempt,
- * and which slots are reserved. It has at most one entry of each kind for each live job.
+ * and which slots are reserved. It has at most one entry of each kind for each live job or proposal.
  *
  * <p>Not replicated and not thread-safe. A new leader starts without this knowledge, which only delays a preemption.
  */
@@ -28,9 +30,14 @@ public final class ShareTracker {
      */
     static final long RESERVATION_MILLIS = 2_000;
 
+    /** A job without attempts waits this long for resources before it keeps other jobs from taking them. */
+    static final long STARVATION_MILLIS = 5_000;
+
     private final Map<String, Long> lastTurns = new LinkedHashMap<>();
     private final Map<JobId, Reservation> reservations = new LinkedHashMap<>();
     private final Map<JobId, Integer> slotsInFlight = new LinkedHashMap<>();
+    private final Map<TaskId, WorkerRef> proposed = new LinkedHashMap<>();
+    private final Map<JobId, Long> starvingSince = new LinkedHashMap<>();
     private Map<JobId, Long> waitingSince = new LinkedHashMap<>();
     private Map<JobId, Long> waitedBefore = Map.of();
     private Set<AttemptId> ending = Set.of();
@@ -50,9 +57,12 @@ public final class ShareTracker {
         nowMillis = monotonicMillis;
         ending = endingAttempts;
         slotsInFlight.clear();
+        proposed.keySet().retainAll(assigning);
         for (TaskId task : assigning) {
             if (state.task(task).filter(Task::hasLiveAttempt).isEmpty()) {
                 slotsInFlight.merge(task.job(), 1, Integer::sum);
+            } else {
+                proposed.remove(task);
             }
         }
         for (AttemptId attempt : ending) {
@@ -60,6 +70,7 @@ public final class ShareTracker {
                 slotsInFlight.merge(attempt.task().job(), -1, Integer::sum);
             }
         }
+        starvingSince.keySet().removeIf(id -> state.job(id).map(Job::isEnded).orElse(true));
         reservations.keySet().removeIf(id -> state.job(id).map(Job::isEnded).orElse(true));
         reservations.replaceAll((id, old) -> {
             int slots = slots(state.job(id).orElseThrow());
@@ -72,6 +83,21 @@ public final class ShareTracker {
     /** Returns how many live attempts a job will have if all commands in flight are accepted. */
     int slots(Job job) {
         return job.counts().live() + slotsInFlight.getOrDefault(job.id(), 0);
+    }
+
+    /** Returns the use of resources with the commands in flight. The caller adds its own proposals to the ledger. */
+    ResourceLedger ledger(ClusterState state, long logMillis) {
+        return new ResourceLedger(state, logMillis, proposed, ending);
+    }
+
+    /** Records that a job without attempts found no free resources. Returns whether it may claim some. */
+    boolean recordStarving(Job job) {
+        return nowMillis - starvingSince.computeIfAbsent(job.id(), first -> nowMillis) >= STARVATION_MILLIS;
+    }
+
+    /** Returns since when a job has found no free resources, or the maximum if it is not waiting for any. */
+    long starvingSince(Job job) {
+        return starvingSince.getOrDefault(job.id(), Long.MAX_VALUE);
     }
 
     boolean isEnding(Attempt attempt) {
@@ -89,7 +115,8 @@ public final class ShareTracker {
         return lastTurns.getOrDefault(submitter, 0L);
     }
 
-    void recordTurn(String submitter) {
+    void recordTurn(JobId job, String submitter) {
+        starvingSince.remove(job);
         lastTurns.remove(submitter);
         lastTurns.put(submitter, ++turns);
         if (lastTurns.size() > Limits.LIVE_JOBS) {

@@ -6,6 +6,7 @@ import dev.jangada.core.WorkerId;
 import dev.jangada.core.WorkerRef;
 import dev.jangada.core.command.Command;
 import dev.jangada.core.lifecycle.StepState;
+import dev.jangada.core.resource.ResourceLedger;
 import dev.jangada.core.state.Attempt;
 import dev.jangada.core.state.ClusterState;
 import dev.jangada.core.state.Stage;
@@ -172,6 +173,8 @@ public final class Speculation {
      * failed.
      */
     private @Nullable Candidate candidateFor(Attempt attempt) {
+        // The core also counts the attempts that are proposed or still stopping, and may refuse this one.
+        ResourceLedger ledger = new ResourceLedger(state, Long.MAX_VALUE, Map.of(), Set.of());
         Candidate best = null;
         for (Candidate candidate : candidates) {
             WorkerId worker = candidate.worker.worker();
@@ -179,13 +182,14 @@ public final class Speculation {
             boolean isGood = isElsewhere
                     && !suspects.contains(worker)
                     && exclusion.diskSpace().fits(state, attempt.task().id(), worker, candidate.free)
+                    && ledger.fits(attempt.task().id(), candidate.worker, List.of())
                     && !attempt.task().hasFailedOn(worker)
                     && exclusion.from(attempt.task().id().job(), worker).isEmpty();
             if (isGood && candidate.free > 0 && (best == null || candidate.free > best.free)) {
                 best = candidate;
             }
         }
-        return best;
+        return stageOf(attempt.task().id()).filter(ledger::isAtLimit).isPresent() ? null : best;
     }
 
     private static final class Candidate {

@@ -1,5 +1,6 @@
 package dev.jangada.core.state;
 
+import dev.jangada.api.Resources;
 import dev.jangada.core.AttemptId;
 import dev.jangada.core.EntryPosition;
 import dev.jangada.core.JobId;
@@ -11,6 +12,7 @@ import dev.jangada.core.TaskKind;
 import dev.jangada.core.WorkerId;
 import dev.jangada.core.WorkerRef;
 import dev.jangada.core.command.JobSpec;
+import dev.jangada.core.command.PlanSummary;
 import dev.jangada.core.event.Event;
 import dev.jangada.core.lifecycle.TransitionListener;
 import dev.jangada.core.value.DateOffsets;
@@ -219,6 +221,14 @@ public final class ClusterState {
         }
         return (kind != TaskKind.PLAN || predecessor(job).isEmpty())
                 && awaitedWorker(job, kind).isEmpty();
+    }
+
+    /** Returns what a task needs besides a slot. */
+    public Resources needs(TaskId task) {
+        int index = List.of(TaskKind.MAP, TaskKind.REDUCE).indexOf(task.kind());
+        List<Resources> needs =
+                step(task.step()).flatMap(Step::plan).map(PlanSummary::needs).orElse(List.of());
+        return index >= 0 && index < needs.size() ? needs.get(index) : Resources.NONE;
     }
 
     /** Returns a suspected worker that has the only copy of something that the job's tasks of this kind may read. */

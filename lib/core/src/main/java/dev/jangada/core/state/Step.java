@@ -1,5 +1,6 @@
 package dev.jangada.core.state;
 
+import dev.jangada.api.Resources;
 import dev.jangada.core.Blob;
 import dev.jangada.core.CounterSet;
 import dev.jangada.core.Limits;
@@ -377,6 +378,10 @@ public final class Step {
         if (startedMillis == 0) {
             startedMillis = millis;
         }
+    }
+
+    void setNeeds(List<Resources> needs) {
+        plan = plan == null ? null : plan.withNeeds(needs);
     }
 
     void planned(PlanSummary found, @Nullable NextStep following) {

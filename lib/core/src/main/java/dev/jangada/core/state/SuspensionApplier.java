@@ -47,6 +47,7 @@ record SuspensionApplier(ClusterState cluster, Job job, EntryPosition now, Trans
             setPending(Optional.empty());
         } else if (event instanceof Event.JobRevised revised) {
             revise(revised.inputs());
+            job.currentStep().setNeeds(revised.needs());
         } else if (event instanceof Event.StepsDiscarded discarded) {
             job.keepSteps(discarded.keptSteps());
         } else if (event instanceof Event.JobResumed resumed) {

@@ -83,7 +83,7 @@ class AffinityTest {
         Map<TaskId, WorkerRef> own = preferred(world, List.of(free, world.worker("w2")));
         own.values().retainAll(List.of(free));
 
-        List<TaskId> assigned = Placement.assign(
+        List<TaskId> assigned = NewLeader.assign(
                         world.state(),
                         List.of(new Placement.FreeCapacity(free, 2 * MAPS)),
                         Set.of(),

@@ -44,7 +44,7 @@ class AvailabilityTest {
         List<Placement.FreeCapacity> open =
                 List.of(new Placement.FreeCapacity(w1, 9), new Placement.FreeCapacity(w2, 1));
         Exclusion exclusion = Exclusion.of(world.state(), 60_000, availability);
-        return Placement.assign(world.state(), open, Set.of(), 10, 60_000, exclusion).stream()
+        return NewLeader.assign(world.state(), open, Set.of(), 10, 60_000, exclusion).stream()
                 .map(each -> each.task().kind() + " " + each.worker())
                 .toList();
     }

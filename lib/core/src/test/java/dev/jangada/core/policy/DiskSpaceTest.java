@@ -42,7 +42,7 @@ class DiskSpaceTest {
     private List<WorkerRef> place(long freeOnFirst, long freeOnSecond) {
         DiskSpace space = DiskSpace.of(world.state(), Map.of(w1.worker(), freeOnFirst, w2.worker(), freeOnSecond));
         Exclusion exclusion = Exclusion.of(world.state(), 60_000, Availability.ALL.with(space));
-        return Placement.assign(world.state(), List.of(capacity(w1), capacity(w2)), Set.of(), 10, 60_000, exclusion)
+        return NewLeader.assign(world.state(), List.of(capacity(w1), capacity(w2)), Set.of(), 10, 60_000, exclusion)
                 .stream()
                 .map(Command.AssignAttempt::worker)
                 .sorted()

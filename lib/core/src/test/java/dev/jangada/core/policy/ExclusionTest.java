@@ -100,7 +100,7 @@ class ExclusionTest {
         JobId other = world.planned(w2, 2, 1);
         List<Placement.FreeCapacity> open =
                 List.of(new Placement.FreeCapacity(w1, 9), new Placement.FreeCapacity(w2, 1));
-        assertThat(Placement.assign(world.state(), open, Set.of(), 10, NOW, exclusion()))
+        assertThat(NewLeader.assign(world.state(), open, Set.of(), 10, NOW, exclusion()))
                 .extracting(each -> each.task() + " " + each.worker())
                 .containsExactly("job-1/map/2 w2@1", "job-2/map/0 w1@1", "job-2/map/1 w1@1");
         assertThat(other).isNotEqualTo(job);

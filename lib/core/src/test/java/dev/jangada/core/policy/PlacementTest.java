@@ -22,7 +22,7 @@ class PlacementTest {
     private final WorkerRef w2 = world.worker("w2");
 
     private List<String> assign(List<FreeCapacity> open, Set<TaskId> inFlight, int limit, long now) {
-        return Placement.assign(world.state(), open, inFlight, limit, now, Exclusion.NONE).stream()
+        return NewLeader.assign(world.state(), open, inFlight, limit, now, Exclusion.NONE).stream()
                 .map(command -> command.task() + " " + command.worker())
                 .toList();
     }
@@ -105,8 +105,8 @@ class PlacementTest {
                 .containsExactly("job-1/map/0 w1@1");
         world.assign(map, w2);
         world.fail(map.attempt(1), w2);
-        assertThat(assign(open, Set.of(), 5, NOW + 199)).isEmpty();
-        assertThat(assign(open, Set.of(), 5, NOW + 200)).containsExactly("job-1/map/0 w1@1");
+        assertThat(assign(open, Set.of(), 5, NOW + 399)).isEmpty();
+        assertThat(assign(open, Set.of(), 5, NOW + 400)).containsExactly("job-1/map/0 w1@1");
     }
 
     @Test

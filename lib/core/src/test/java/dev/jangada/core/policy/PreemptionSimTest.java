@@ -2,6 +2,7 @@ package dev.jangada.core.policy;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.jangada.api.Resources;
 import dev.jangada.core.AttemptId;
 import dev.jangada.core.Blob;
 import dev.jangada.core.CounterSet;
@@ -79,7 +80,11 @@ class PreemptionSimTest {
 
     private Worker start(String id) {
         cluster.apply(new Command.RegisterWorker(
-                new WorkerId(id), id, new WorkerProfile(id + ":1", id, "/tmp", 1, "test", true), 0, List.of()));
+                new WorkerId(id),
+                id,
+                new WorkerProfile(id + ":1", id, "/tmp", 1, "test", true, Resources.NONE),
+                0,
+                List.of()));
         return cluster.state().worker(new WorkerId(id)).orElseThrow();
     }
 

@@ -1,6 +1,7 @@
 package dev.jangada.core.policy;
 
 import dev.jangada.api.Priority;
+import dev.jangada.api.Resources;
 import dev.jangada.core.AttemptId;
 import dev.jangada.core.Blob;
 import dev.jangada.core.CounterSet;
@@ -34,6 +35,7 @@ import java.util.TreeMap;
 final class TestCluster {
     private final Coordinator coordinator = new Coordinator(new ClusterState());
     private JobOrigin origin = JobOrigin.NONE;
+    private List<Resources> needs = List.of();
     private long index;
     private long millis = 1_000;
 
@@ -55,7 +57,11 @@ final class TestCluster {
     }
 
     WorkerRef worker(String id) {
-        WorkerProfile profile = new WorkerProfile(id + ":1", "machine", "/tmp", 2, "test", false);
+        return worker(id, 2, Resources.NONE);
+    }
+
+    WorkerRef worker(String id, int slots, Resources resources) {
+        WorkerProfile profile = new WorkerProfile(id + ":1", "machine", "/tmp", slots, "test", false, resources);
         apply(new Command.RegisterWorker(new WorkerId(id), id, profile, 0, List.of()));
         return state().worker(new WorkerId(id)).orElseThrow().ref();
     }
@@ -95,7 +101,7 @@ final class TestCluster {
         AttemptId plan = new TaskId(job, TaskKind.PLAN, 0).attempt(0);
         assign(plan.task(), worker);
         apply(new Command.AddSplits(plan, worker, 0, splits));
-        PlanSummary summary = new PlanSummary(splits.size(), reduces, true, false, Blob.EMPTY, 1, 1);
+        PlanSummary summary = new PlanSummary(splits.size(), reduces, true, false, Blob.EMPTY, 1, 1).withNeeds(needs);
         apply(new Command.CommitAttempt(
                 plan, worker, new AttemptResult.Planned(summary, Optional.empty(), CounterSet.EMPTY)));
         return job;
@@ -143,6 +149,11 @@ final class TestCluster {
     /** Sets what the client of later jobs has found out about their paths. */
     void submitWith(JobOrigin.Paths paths) {
         origin = new JobOrigin("", new TreeMap<>(), "", false, 0, Priority.NORMAL, paths);
+    }
+
+    /** Sets the needs of the map tasks of later jobs. */
+    void planWith(Resources ofMaps) {
+        needs = List.of(ofMaps);
     }
 
     void submitAs(String submitter) {

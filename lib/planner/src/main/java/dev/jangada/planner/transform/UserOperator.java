@@ -4,6 +4,7 @@ import dev.jangada.api.function.Collector;
 import dev.jangada.api.function.Operator;
 import dev.jangada.api.function.TaskContext;
 import dev.jangada.pipe.CommandException;
+import dev.jangada.pipe.CommandScope;
 import java.util.Locale;
 import java.util.Objects;
 import java.util.Optional;
@@ -174,6 +175,11 @@ final class UserOperator implements Operator<Object, Object> {
         @Override
         public void count(String name, long n) {
             context.count(name, n);
+        }
+
+        @Override
+        public String gpus() {
+            return CommandScope.current().variables().getOrDefault(CommandScope.GPUS_VARIABLE, "");
         }
 
         private TaskContext duringAccept(String method) {

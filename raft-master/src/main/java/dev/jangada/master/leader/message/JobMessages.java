@@ -77,6 +77,7 @@ public final class JobMessages {
                 // An abort task needs only the step description.
             }
         }
+        assignment.putAllResources(state.needs(attempt.id().task()).amounts());
         RetryRestrictions restrictions = attempt.task().restrictions();
         assignment.setAlone(restrictions.runsAlone());
         restrictions.skips().forEach(record -> assignment.addSkip(record.position()));

@@ -2,6 +2,7 @@ package dev.jangada.master.leader.message;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.jangada.api.Resources;
 import dev.jangada.core.AttemptId;
 import dev.jangada.core.Blob;
 import dev.jangada.core.CounterSet;
@@ -48,7 +49,8 @@ class MapOutputListsTest {
     /** Sets up a job whose map tasks are all committed. Worker {@code i % HOLDERS} ran task {@code i}. */
     MapOutputListsTest() {
         for (int i = 0; i < HOLDERS; i++) {
-            WorkerProfile profile = new WorkerProfile("host-" + i + ":1", "host-" + i, "/tmp", 2, "test", false);
+            WorkerProfile profile =
+                    new WorkerProfile("host-" + i + ":1", "host-" + i, "/tmp", 2, "test", false, Resources.NONE);
             apply(new Command.RegisterWorker(worker(i).worker(), "process-" + i, profile, 0, List.of()));
         }
         apply(new Command.SubmitJob(

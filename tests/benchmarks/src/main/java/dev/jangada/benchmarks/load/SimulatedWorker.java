@@ -11,6 +11,7 @@ import dev.jangada.protocol.v1.TaskStage;
 import dev.jangada.protocol.v1.WorkerMessage;
 import dev.jangada.security.Security;
 import dev.jangada.worker.session.Instruction;
+import dev.jangada.worker.session.ResourcePool;
 import dev.jangada.worker.session.WorkerCore;
 import io.grpc.stub.ClientCallStreamObserver;
 import io.grpc.stub.ClientResponseObserver;
@@ -39,7 +40,7 @@ final class SimulatedWorker {
     SimulatedWorker(int number, WorkerCore.Identity self, Security security, Fleet fleet) {
         this.number = number;
         this.security = security;
-        this.core = new WorkerCore(self, "");
+        this.core = new WorkerCore(self, "", new ResourcePool(Map.of(), List.of(), Map.of()));
         this.fleet = fleet;
     }
 

@@ -73,6 +73,8 @@ class UnreachableShuffleServerIT {
                 "machine of " + id,
                 false,
                 0,
+                false,
+                "",
                 false)));
     }
 

@@ -117,6 +117,12 @@ public final class Sandbox {
         return new Sandbox(wrapper, warning, isEnabled, hidden, new Storage.Access(reads, writes, List.of()));
     }
 
+    /** Returns the device files of NVIDIA's driver that exist now. */
+    public static List<String> gpuDevices() {
+        File[] devices = new File("/dev").listFiles((in, name) -> name.startsWith("nvidia"));
+        return Stream.ofNullable(devices).flatMap(Stream::of).map(File::getPath).toList();
+    }
+
     /** Returns what the operator allows every job. */
     Storage.Access allowed() {
         return allowed;
@@ -245,7 +251,9 @@ public final class Sandbox {
             words.addAll(List.of("--unshare-pid", "--proc", "/proc"));
         }
         if (System.getProperty("user.name").equals("root")) { // Root owns the disk devices.
-            words.addAll(List.of("--dev", "/dev", "--bind-try", "/dev/shm", "/dev/shm", "--remount-ro", "/dev"));
+            words.addAll(List.of("--dev", "/dev", "--bind-try", "/dev/shm", "/dev/shm"));
+            gpuDevices().forEach(device -> words.addAll(List.of("--dev-bind-try", device, device)));
+            words.addAll(List.of("--remount-ro", "/dev"));
         }
         List<String> sealing = new ArrayList<>();
         mounts(hidden, view).forEach((path, how) -> {
