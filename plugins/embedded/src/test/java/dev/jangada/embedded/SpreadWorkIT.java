@@ -14,6 +14,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Locale;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
@@ -71,7 +72,7 @@ class SpreadWorkIT {
 
     private static List<String> lines(int count) {
         return IntStream.range(0, count)
-                .mapToObj(n -> ("%0" + LINE_BYTES + "d").formatted(n))
+                .mapToObj(n -> String.format(Locale.ROOT, "%027d", n))
                 .toList();
     }
 

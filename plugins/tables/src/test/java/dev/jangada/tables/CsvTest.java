@@ -7,6 +7,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.jangada.api.format.BadRecordException;
 import dev.jangada.api.format.FormatException;
 import dev.jangada.api.format.ReadFormat;
+import dev.jangada.testing.LocalResult;
+import dev.jangada.testing.LocalRun;
 import java.io.IOException;
 import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
@@ -212,6 +214,20 @@ class CsvTest {
                         (row, message) -> assertThatThrownBy(() -> TableFiles.read(ROWS, "id,name,note\n" + row + "\n"))
                                 .isInstanceOf(BadRecordException.class)
                                 .hasMessageContaining(message));
+    }
+
+    record Amount(long n) {}
+
+    @Test
+    void rejectsMayStandBesideAnUnnamedOutput() {
+        LocalResult result = LocalRun.of(job ->
+                        job.read(Csv.of(Amount.class).rejects("_rejects")).writeText())
+                .file("in.csv", "n\n1\noops\n2\n")
+                .run();
+
+        assertThat(result.output()).containsExactly("1", "2");
+        assertThat(result.outputs().get("_rejects")).singleElement().asString().contains("oops");
+        assertThat(result.counters()).containsEntry("rejected._rejects", 1L);
     }
 
     @Test

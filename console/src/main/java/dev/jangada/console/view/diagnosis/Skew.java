@@ -187,7 +187,7 @@ public final class Skew {
                     + (isDominatedByOneKey(stage)
                             ? "; the key " + hot.hotKey() + " has " + Phrases.number(hot.hotKeyValues()) + " of its "
                                     + Phrases.number(records.max()) + " values."
-                            : ", so the job used only one slot." + REPARTITION);
+                            : ", so that stage used only one slot." + REPARTITION);
         } else if (isLarge) {
             sentence = of.name(outlier) + " read " + Phrases.percent(records.max(), records.sum())
                     + " of the records of " + tasks

@@ -52,6 +52,15 @@ public final class Resizing implements JobDefinition {
                             return 1L;
                         })
                         .writeText();
+            case "repartition" ->
+                numbers(job)
+                        .distinct()
+                        .repartition(6)
+                        .map(number -> {
+                            gate.pass();
+                            return number;
+                        })
+                        .writeText();
             case "merge" ->
                 grown(numbers(job))
                         .mapGroups((key, values) -> 1L)

@@ -147,6 +147,23 @@ class AdaptiveIT {
     }
 
     @Test
+    void repartitionedPartsSurviveTheLossOfAWorker() throws IOException {
+        jangada.run(job("repartition", "calm-turns").splitSize(2_000).reducers(SLOTS));
+        Gate gate = gate("disturbed-turns").close();
+        JobHandle job = jangada.submit(job("repartition", "disturbed-turns")
+                .splitSize(2_000)
+                .reducers(SLOTS)
+                .checkpointEvery(Duration.ZERO));
+        awaitAllSlots(job, gate);
+        cluster().kill("w1");
+        gate.open();
+        job.await(Timeouts.LONG);
+
+        assertThat(parts("disturbed-turns")).hasSize(6).isEqualTo(parts("calm-turns"));
+        assertThat(lines("disturbed-turns")).hasSize(LINES).doesNotHaveDuplicates();
+    }
+
+    @Test
     void jobPlannedOnOneWorkerUsesOneThatJoinsLater() throws IOException {
         cluster().kill("w2");
         await().atMost(Timeouts.LONG)
