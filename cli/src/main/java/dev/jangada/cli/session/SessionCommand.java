@@ -11,6 +11,7 @@ import dev.jangada.cli.terminal.SessionRequest;
 import dev.jangada.cli.terminal.Terminal;
 import dev.jangada.client.internal.rpc.MasterClient;
 import dev.jangada.data.Warehouse;
+import dev.jangada.worker.WorkerConfiguration;
 import java.io.BufferedReader;
 import java.io.ByteArrayOutputStream;
 import java.io.InputStreamReader;
@@ -48,6 +49,9 @@ public final class SessionCommand implements Callable<Integer> {
     @Option(names = "--state-dir", paramLabel = "DIR", description = "keep the state of an embedded session here")
     private @Nullable Path stateDirectory;
 
+    @Option(names = "--resource", paramLabel = "NAME=N", description = "a resource of an embedded session")
+    private @Nullable List<String> resources;
+
     @Mixin
     private ClusterOptions cluster = new ClusterOptions();
 
@@ -68,12 +72,15 @@ public final class SessionCommand implements Callable<Integer> {
             environment.put(Warehouse.VARIABLE, location);
         }
         if (cluster.masters(terminal).isEmpty()) {
+            if (resources != null) {
+                System.setProperty(WorkerConfiguration.RESOURCE_PROPERTY, String.join(",", resources));
+            }
             try (EmbeddedRun run = new EmbeddedRun(terminal, cluster, stateDirectory, location)) {
                 run.attachAll(this::interruptRequests);
                 return serve(run.client(), true);
             }
-        } else if (stateDirectory != null) {
-            throw CommandException.usage("--state-dir is for an embedded session: a cluster keeps its own state");
+        } else if (stateDirectory != null || resources != null) {
+            throw CommandException.usage("--state-dir and --resource are for an embedded session: remove them");
         }
         try (MasterClient client = cluster.client(terminal);
                 AutoCloseable end = this::interruptRequests) {
