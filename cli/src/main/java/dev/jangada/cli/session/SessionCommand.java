@@ -23,10 +23,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
+import java.util.concurrent.SynchronousQueue;
+import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.ToIntBiFunction;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -42,8 +41,8 @@ public final class SessionCommand implements Callable<Integer> {
     private final Terminal terminal;
     private final ToIntBiFunction<Terminal, String[]> commands;
     private final Map<String, String> environment;
-    private final ExecutorService threads = Executors.newCachedThreadPool();
-    private final AtomicInteger running = new AtomicInteger();
+    private final ThreadPoolExecutor threads =
+            new ThreadPoolExecutor(0, Integer.MAX_VALUE, 1, TimeUnit.MINUTES, new SynchronousQueue<>());
     private @Nullable RunConsole console; // Guarded by this.
 
     @Option(names = "--state-dir", paramLabel = "DIR", description = "keep the state of an embedded session here")
@@ -107,8 +106,7 @@ public final class SessionCommand implements Callable<Integer> {
         List<JsonValue> args = members.getOrDefault("args", JsonValue.NULL).elements();
         List<String> words = args.stream().map(JsonValue::text).toList();
         SessionRequest request = new SessionRequest(id, terminal.out(), client, isEmbedded);
-        if (running.get() < (words.indexOf("run") == 0 ? MAX_RUNS : 2 * MAX_RUNS)) {
-            running.incrementAndGet();
+        if (threads.getActiveCount() < (words.indexOf("run") == 0 ? MAX_RUNS : 2 * MAX_RUNS)) {
             threads.execute(() -> answer(request, words));
         } else {
             request.messages().println("jangada: this session has too many open requests: wait for some jobs");
@@ -134,7 +132,6 @@ public final class SessionCommand implements Callable<Integer> {
             own.printMessage("internal error: " + e);
             code = ExitCode.FAILED;
         }
-        running.decrementAndGet();
         request.reply(Map.of("exit", code, "output", output.toString(StandardCharsets.UTF_8)));
     }
 
