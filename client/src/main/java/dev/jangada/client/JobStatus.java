@@ -127,7 +127,7 @@ public record JobStatus(
      * @param heldUntil when a held job will be cleaned up; empty for a paused job
      * @param kept a description of the finished work, such as {@code the results of steps 1 to 3}
      * @param unstoredOutputs the number of needed task outputs that exist only on workers
-     * @param hasJar whether the caller can resume the job with another jar; false for scripts and built-in jobs
+     * @param hasJar whether the job has a jar that the caller may see; a resume can replace it unless the job runs scripts
      */
     public record Suspension(
             Instant since, Optional<Instant> heldUntil, String kept, int unstoredOutputs, boolean hasJar) {

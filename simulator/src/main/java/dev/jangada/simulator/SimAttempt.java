@@ -183,7 +183,7 @@ final class SimAttempt {
     private void check() {
         FinishedWork work = assignment.getFinishedWork();
         CheckOutcome.Builder outcome = CheckOutcome.newBuilder();
-        ResumeChecker.change(work.getArtifactsList(), jars(), work.getStepNumber())
+        ResumeChecker.change(work.getRequest().getArtifactsList(), jars(), work.getStepNumber())
                 .ifPresent(outcome::addChanges);
         commit(AttemptOutcome.newBuilder().setChecked(outcome));
     }

@@ -1,6 +1,7 @@
 package dev.jangada.simulator;
 
 import dev.jangada.api.Priority;
+import dev.jangada.core.Blob;
 import dev.jangada.core.JobId;
 import dev.jangada.core.command.Command;
 import dev.jangada.core.command.HoldPolicy;
@@ -107,7 +108,7 @@ final class SimClient {
         JobSpec spec = plan.spec();
         return fault(SimFault.Kind.BUG_IN_JOB).isEmpty()
                 ? spec
-                : spec.withArtifacts(ResumeChecker.BUGGY_JAR)
+                : spec.withCode(ResumeChecker.BUGGY_JAR, spec.arguments(), spec.workerOptions())
                         .with(spec.options().with(ALWAYS_HOLD));
     }
 
@@ -155,8 +156,8 @@ final class SimClient {
                 : fault(isHeld ? SimFault.Kind.BUG_IN_JOB : SimFault.Kind.PAUSE_JOB)
                         .map(SimFault::other)
                         .orElse(0);
-        ResumeRequest request =
-                new ResumeRequest("resume-" + resumes, jars, Optional.empty(), fromStep, keepsResults, isDryRun);
+        ResumeRequest request = new ResumeRequest(
+                "resume-" + resumes, jars, Optional.empty(), fromStep, keepsResults, isDryRun, List.of(), Blob.EMPTY);
         call(at -> at.submit(new Command.ResumeJob(known, request)), (decided, error) -> {});
     }
 

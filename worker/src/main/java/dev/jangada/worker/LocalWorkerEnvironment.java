@@ -23,6 +23,8 @@ import dev.jangada.worker.executor.process.ChildExecutor;
 import dev.jangada.worker.inspect.HostUsage;
 import dev.jangada.worker.job.ExecutorContext;
 import dev.jangada.worker.job.JobRuntime;
+import dev.jangada.worker.job.PackedEnvironments;
+import dev.jangada.worker.local.UntrustedFiles;
 import dev.jangada.worker.local.WorkerDirectory;
 import dev.jangada.worker.session.WorkerEnvironment;
 import dev.jangada.worker.shuffle.DataPortAuthorizer;
@@ -60,6 +62,7 @@ final class LocalWorkerEnvironment implements WorkerEnvironment, Closeable {
     private final WorkerConfiguration configuration;
     private final WorkerDirectory directory;
     private final ArtifactCache artifacts;
+    private final PackedEnvironments environments;
     private final RefusalCounter refusals = new RefusalCounter();
     private final ShuffleService shuffle;
     private final String hostId;
@@ -77,6 +80,9 @@ final class LocalWorkerEnvironment implements WorkerEnvironment, Closeable {
         this.configuration = configuration;
         this.directory = directory;
         this.artifacts = artifacts;
+        this.environments = new PackedEnvironments(
+                directory.path(),
+                old -> cleaning.execute(() -> clean("an environment", () -> UntrustedFiles.deleteTree(old))));
         this.hostId = hostId;
         this.identity = new ShuffleService.Identity(directory.clusterId(), WorkerToken.getDefaultInstance());
         this.shuffle =
@@ -213,6 +219,7 @@ final class LocalWorkerEnvironment implements WorkerEnvironment, Closeable {
         Set<String> needed = new HashSet<>();
         jobs.forEach(job -> needed.addAll(job.getRequest().getArtifactsList()));
         neededArtifacts = Set.copyOf(needed);
+        environments.keep(jobs.stream().map(JobDescription::getRequest));
         inspections.profiles().accept(jobs);
 
         Set<String> open = new HashSet<>();

@@ -8,12 +8,12 @@ import dev.jangada.cli.terminal.InterruptHook;
 import dev.jangada.cli.terminal.Terminal;
 import dev.jangada.client.JangadaException;
 import dev.jangada.client.Job;
-import dev.jangada.client.JobHandle.ResumeOptions;
 import dev.jangada.client.RefusedException;
 import dev.jangada.client.internal.rpc.ClientTimeouts;
 import dev.jangada.client.internal.rpc.JobWatch;
 import dev.jangada.client.internal.rpc.MasterClient;
 import dev.jangada.client.internal.rpc.StatusDecoder;
+import dev.jangada.client.internal.shipping.JobResumption;
 import dev.jangada.client.internal.shipping.JobSettings;
 import dev.jangada.embedded.EmbeddedCluster;
 import dev.jangada.protocol.v1.JobInfo;
@@ -103,7 +103,7 @@ public final class EmbeddedRun implements AutoCloseable {
     }
 
     /** Resumes a job and returns its waiter. A job whose process was killed is still running. */
-    JobWaiter resume(String id, ResumeOptions changes, boolean isDryRun, OutputOption form) {
+    JobWaiter resume(String id, JobResumption request, OutputOption form) {
         JobInfo info = client.job(id);
         if (StatusDecoder.job(info).isTerminal()) {
             throw new CommandException(
@@ -115,14 +115,14 @@ public final class EmbeddedRun implements AutoCloseable {
         try {
             client.pause(id);
         } catch (RefusedException e) {
-            if (isDryRun || !changes.equals(ResumeOptions.NONE)) {
+            if (!request.equals(JobResumption.UNCHANGED)) {
                 throw e;
             }
             return waiter; // All of its steps have finished.
         }
         isRefused = true;
-        waiter.resume(changes, isDryRun, Optional.empty(), form);
-        isRefused = isDryRun;
+        waiter.resume(request, Optional.empty(), form);
+        isRefused = request.isDryRun();
         return waiter;
     }
 

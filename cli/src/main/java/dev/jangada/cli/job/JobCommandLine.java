@@ -59,9 +59,9 @@ abstract class JobCommandLine {
                 .findFirst()
                 .orElse(null);
         Job job = stream.job(reducers, scripts.variables());
-        return Integer.valueOf(0).equals(reducers)
-                ? complete(job, inputs, stream.commands(), terminal, JobOption.REDUCE_TASKS)
-                : complete(job, inputs, stream.commands(), terminal);
+        boolean isMapOnly = Integer.valueOf(0).equals(reducers);
+        JobOption[] ignored = isMapOnly ? new JobOption[] {JobOption.REDUCE_TASKS} : new JobOption[0];
+        return stream.withHashes(complete(job, inputs, stream.commands(), terminal, ignored));
     }
 
     static int atLeastOne(String option, int number) {

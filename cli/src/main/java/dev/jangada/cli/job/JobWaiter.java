@@ -7,7 +7,6 @@ import dev.jangada.cli.terminal.ExitCode;
 import dev.jangada.cli.terminal.InterruptHook;
 import dev.jangada.cli.terminal.Terminal;
 import dev.jangada.client.JangadaException;
-import dev.jangada.client.JobHandle.ResumeOptions;
 import dev.jangada.client.JobStatus;
 import dev.jangada.client.WaitTimedOutException;
 import dev.jangada.client.internal.rpc.JobWatch;
@@ -71,16 +70,16 @@ final class JobWaiter {
     }
 
     /** Resumes the job, or makes a dry run, and prints which results it keeps and what runs again. */
-    void resume(ResumeOptions changes, boolean isDryRun, Optional<Duration> limit, OutputOption form) {
+    void resume(JobResumption request, Optional<Duration> limit, OutputOption form) {
         isWaiting = true;
         CompletableFuture.delayedExecutor(START_NOTICE_SECONDS, TimeUnit.SECONDS)
                 .execute(this::explainDelayedStart);
         try {
-            String kept = JobResumption.resume(
-                    client, job, changes, isDryRun, new JobWatch.Options(limit, info -> {}, terminal::printMessage));
-            PrintStream to = form.json() ? terminal.err() : terminal.out();
-            to.println(job + (isDryRun ? " is unchanged. If it is resumed, it keeps " : " is resumed and keeps ")
-                    + kept.replace(". ", "." + System.lineSeparator()) + ".");
+            String kept = request.send(client, job, new JobWatch.Options(limit, info -> {}, terminal::printMessage));
+            PrintStream to = form.json() || request.code().isPresent() ? terminal.err() : terminal.out();
+            String result =
+                    request.isDryRun() ? " is unchanged. If it is resumed, it keeps " : " is resumed and keeps ";
+            to.println(job + result + kept.replace(". ", "." + System.lineSeparator()) + ".");
             to.flush();
         } finally {
             isWaiting = false;
@@ -169,14 +168,14 @@ final class JobWaiter {
                             .map(end -> " is held until " + end.truncatedTo(ChronoUnit.SECONDS))
                             .orElse(" is paused")
                     + " and keeps " + suspension.kept() + ".");
-            String options = (suspension.hasJar() ? " [--jar FIXED]" : "") + " [--skip-records N] [--dry-run]";
+            Optional<String> advice =
+                    JobResumption.scriptAdvice(job.id(), job.program().name());
+            String options =
+                    advice.isPresent() ? "" : (suspension.hasJar() ? " [--jar FIXED]" : "") + " [--skip-records N]";
             terminal.err()
                     .println("  Resume it:   jangada jobs resume " + job.id() + suffix
-                            + (suspension.heldUntil().isPresent() ? options : ""));
-            if (suspension.heldUntil().isPresent() && !suspension.hasJar()) {
-                terminal.err()
-                        .println("  A resume runs the code that was submitted. To change a script, run the job again.");
-            }
+                            + (suspension.heldUntil().isPresent() ? options + " [--dry-run]" : ""));
+            advice.ifPresent(text -> terminal.err().println("  " + text));
             terminal.err().println("  Discard it:  jangada jobs cancel " + job.id() + suffix);
             terminal.err().flush();
         });

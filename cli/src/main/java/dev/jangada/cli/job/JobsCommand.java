@@ -14,13 +14,13 @@ import dev.jangada.cli.terminal.ExitCode;
 import dev.jangada.cli.terminal.InterruptHook;
 import dev.jangada.cli.terminal.Terminal;
 import dev.jangada.client.JobExplanation;
-import dev.jangada.client.JobHandle.ResumeOptions;
 import dev.jangada.client.JobStatus;
 import dev.jangada.client.NoLeaderException;
 import dev.jangada.client.WaitTimedOutException;
 import dev.jangada.client.internal.rpc.JobWatch;
 import dev.jangada.client.internal.rpc.MasterClient;
 import dev.jangada.client.internal.rpc.StatusDecoder;
+import dev.jangada.client.internal.shipping.JobResumption;
 import dev.jangada.protocol.ProtoJson;
 import dev.jangada.protocol.v1.ExplainJobResponse;
 import dev.jangada.protocol.v1.JobInfo;
@@ -235,35 +235,32 @@ public final class JobsCommand {
             @Option(names = "--state-dir", paramLabel = "DIR", description = STATE_HELP) @Nullable Path state,
             @Mixin ClusterOptions options,
             @Mixin OutputOption output) {
-        ResumeOptions parsed = changes.options();
+        JobResumption request = changes.request();
         if (state != null) {
             if (detach) {
                 throw CommandException.usage(
                         "--detach requires a cluster: a job with --state-dir runs in this process");
             }
             try (EmbeddedRun run = EmbeddedRun.reopen(terminal, options, state)) {
-                JobWaiter waiter = run.resume(job, parsed, changes.isDryRun(), output);
-                return changes.isDryRun()
+                JobWaiter waiter = run.resume(job, request, output);
+                return request.isDryRun()
                         ? ExitCode.SUCCEEDED
                         : waiter.await(Optional.ofNullable(timeout), output, options.verbose());
             }
         }
         try (MasterClient client = options.client(terminal)) {
             new JobWaiter(terminal, client, job, Optional.empty())
-                    .resume(parsed, changes.isDryRun(), Optional.ofNullable(timeout), output);
-            if (changes.isDryRun()) {
-                output.print(terminal, client.job(job), () -> {});
-                return ExitCode.SUCCEEDED;
-            }
+                    .resume(request, Optional.ofNullable(timeout), output);
             try {
-                if (detach) {
+                if (detach || request.isDryRun()) {
                     output.print(terminal, client.job(job), () -> {});
                     return ExitCode.SUCCEEDED;
                 }
                 return follow(client, job, timeout, options, output);
             } catch (NoLeaderException e) {
+                String outcome = request.isDryRun() ? " is unchanged" : " was resumed";
                 throw new NoLeaderException(
-                        e, job + " was resumed. To get its result, run jangada jobs watch " + job, null);
+                        e, job + outcome + ". To get its result, run jangada jobs watch " + job, null);
             }
         }
     }

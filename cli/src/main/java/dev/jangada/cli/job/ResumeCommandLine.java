@@ -4,6 +4,7 @@ import dev.jangada.cli.terminal.CommandException;
 import dev.jangada.cli.terminal.ExitCode;
 import dev.jangada.client.JobHandle.ResumeOptions;
 import dev.jangada.client.internal.LibraryJars;
+import dev.jangada.client.internal.shipping.JobResumption;
 import dev.jangada.client.internal.shipping.JobSettings;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -18,7 +19,7 @@ final class ResumeCommandLine {
     @Option(
             names = "--jar",
             paramLabel = "FILE",
-            description = "a jar or Java source file with fixed code; not for jobs of scripts")
+            description = "a jar or Java source file with fixed code; for scripts, see --resume")
     private @Nullable Path jar;
 
     @Option(
@@ -48,11 +49,7 @@ final class ResumeCommandLine {
     @Option(names = "--dry-run", description = "only print what would be kept and what would run again")
     private boolean isDryRun;
 
-    boolean isDryRun() {
-        return isDryRun;
-    }
-
-    ResumeOptions options() {
+    JobResumption request() {
         try {
             List<Path> libraries = libraryPaths.stream()
                     .flatMap(value -> LibraryJars.of(value).stream())
@@ -61,13 +58,16 @@ final class ResumeCommandLine {
                     .flatMap(file -> file.toString().endsWith(".java")
                             ? JobSettings.of(SourceJob.of(file, libraries)).jar()
                             : Optional.of(file));
-            return new ResumeOptions(code, libraries, optional(skippableRecords), optional(fromStep), keepsResults);
+            return new JobResumption(
+                    new ResumeOptions(code, libraries, optional(skippableRecords), optional(fromStep), keepsResults),
+                    Optional.empty(),
+                    isDryRun);
         } catch (IllegalArgumentException e) {
             throw new CommandException(ExitCode.USAGE, String.valueOf(e.getMessage()), e);
         }
     }
 
-    private static OptionalInt optional(@Nullable Integer number) {
+    static OptionalInt optional(@Nullable Integer number) {
         return number == null ? OptionalInt.empty() : OptionalInt.of(number);
     }
 }

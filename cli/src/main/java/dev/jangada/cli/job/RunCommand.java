@@ -1,5 +1,7 @@
 package dev.jangada.cli.job;
 
+import static dev.jangada.cli.job.ResumeCommandLine.optional;
+
 import dev.jangada.api.internal.ElementTypes;
 import dev.jangada.api.text.Utf8;
 import dev.jangada.api.type.Type;
@@ -15,10 +17,12 @@ import dev.jangada.cli.terminal.InterruptHook;
 import dev.jangada.cli.terminal.Terminal;
 import dev.jangada.client.InvalidJobException;
 import dev.jangada.client.Job;
+import dev.jangada.client.JobHandle.ResumeOptions;
 import dev.jangada.client.NoLeaderException;
 import dev.jangada.client.address.MasterAddresses;
 import dev.jangada.client.internal.JobOption;
 import dev.jangada.client.internal.rpc.MasterClient;
+import dev.jangada.client.internal.shipping.JobResumption;
 import dev.jangada.client.internal.shipping.JobSubmission;
 import dev.jangada.client.internal.shipping.ReturnedOutput;
 import dev.jangada.client.internal.shipping.SharedPathCheck;
@@ -121,6 +125,15 @@ public class RunCommand implements Callable<Integer> {
             paramLabel = "DIR",
             description = "keep the state of an embedded run here, so that it can be resumed after a failure or Ctrl-C")
     private @Nullable Path stateDirectory;
+
+    @Option(names = "--resume", paramLabel = "JOB", description = "continue this held or paused job with this code")
+    private @Nullable String resumed;
+
+    @Option(names = "--from-step", paramLabel = "N", description = "with --resume: discard step N and all later steps")
+    private @Nullable Integer fromStep;
+
+    @Option(names = "--keep-results", description = "with --resume: keep the results of changed code or inputs")
+    private boolean keepsResults;
 
     @Option(
             names = "--skip-records",
@@ -247,12 +260,16 @@ public class RunCommand implements Callable<Integer> {
             JobInspection.checkWritable(report);
         }
         Supplier<Warehouse> storage = () -> warehouse.find(terminal, cluster);
-        if (collected != null && shown == null) {
+        if (resumed == null ? fromStep != null || keepsResults : collected != null) {
+            throw CommandException.usage("--from-step and --keep-results need --resume, which excludes --collect");
+        } else if (collected != null && shown == null) {
             return collect(job, collected, masters, storage);
         }
         if (stateDirectory != null && masters.isPresent()) {
             throw CommandException.usage(
                     "--state-dir is for a run in this process: on a cluster, the masters keep the state");
+        } else if (resumed != null) {
+            return resume(resumed, JobSubmission.ofResume(job, masters.isEmpty(), storage), masters);
         }
         boolean canResume = stateDirectory != null || terminal.isInEmbeddedSession();
         if (masters.isEmpty() && !canResume && (holdAfter != null || (holdFor != null && !holdFor.isZero()))) {
@@ -277,6 +294,32 @@ public class RunCommand implements Callable<Integer> {
             }
         }
         return masters.isPresent() ? runOnCluster(masters.get(), job, submission) : runEmbedded(submission);
+    }
+
+    private int resume(String id, JobSubmission code, Optional<MasterAddresses> masters) throws Exception {
+        optional(fromStep).ifPresent(step -> JobCommandLine.atLeastOne("--from-step", step));
+        ResumeOptions options = new ResumeOptions(
+                Optional.empty(), List.of(), optional(skippableRecords), optional(fromStep), keepsResults);
+        JobResumption request = new JobResumption(options, Optional.of(code), false);
+        if (stateDirectory != null) {
+            try (EmbeddedRun run = EmbeddedRun.reopen(terminal, cluster, stateDirectory)) {
+                return follow(run.resume(id, request, form), run.client(), id);
+            }
+        }
+        try (MasterClient client = cluster.client(terminal)) {
+            JobWaiter waiter = new JobWaiter(terminal, client, id, masters.map(all -> " --masters " + all));
+            waiter.resume(request, Optional.ofNullable(timeout), form);
+            return follow(waiter, client, id);
+        }
+    }
+
+    private int follow(JobWaiter waiter, MasterClient client, String id) throws Exception {
+        if (detach) {
+            terminal.out().println(id);
+            return ExitCode.SUCCEEDED;
+        }
+        announce(id);
+        return await(waiter.requireConvergence(requireConvergence), client, id, () -> {});
     }
 
     private int collect(Job job, Path file, Optional<MasterAddresses> masters, Supplier<Warehouse> storage)
@@ -368,9 +411,7 @@ public class RunCommand implements Callable<Integer> {
     private int submitAndWait(MasterClient client, JobSubmission submission, Function<String, JobWaiter> attach)
             throws Exception {
         String id = client.submit(UUID.randomUUID().toString(), submission.request(), submission.artifacts());
-        JobWaiter waiter = attach.apply(id).requireConvergence(requireConvergence);
-        announce(id);
-        return await(showingResult(waiter, client, submission), client, id, () -> {});
+        return follow(showingResult(attach.apply(id), client, submission), client, id);
     }
 
     /**

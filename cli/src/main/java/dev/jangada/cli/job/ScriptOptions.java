@@ -20,6 +20,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
 /** The options of {@code run}, {@code stream} and {@code plan} for jobs that run external commands. */
@@ -35,6 +36,9 @@ final class ScriptOptions {
             paramLabel = "NAME[=VALUE]",
             description = "an environment variable for scripts; without a value, that of the worker; may be repeated")
     private List<String> variables = new ArrayList<>();
+
+    @Option(names = "--environment", paramLabel = "FILE", description = "a conda-pack or venv-pack archive")
+    private @Nullable String environment;
 
     List<String> variables() {
         return variables;
@@ -60,10 +64,10 @@ final class ScriptOptions {
 
     /**
      * Removes what differs between two submissions of one plan. The first job may create a data set, whose schemas the
-     * second then finds. An upload named PLAN.input is a temporary file, and the package puts its hash in a shipped file.
+     * second then finds. The plan has hashes that stand for the shipped files, and for a temporary upload named PLAN.input.
      */
     static JobRequest stablePart(Path plan, Job job, JobRequest request) {
-        JobRequest.Builder stable = request.toBuilder().clearArguments();
+        JobRequest.Builder stable = request.toBuilder().clearArguments().clearArtifacts();
         request.getArgumentsList().stream()
                 .filter(argument -> !argument.getKey().startsWith(ScriptPlan.SCHEMAS))
                 .forEach(stable::addArguments);
@@ -73,9 +77,9 @@ final class ScriptOptions {
         return stable.build();
     }
 
-    /** Adds the shipped files to a job, and checks the commands against them. */
+    /** Adds the environment and the shipped files to a job, and checks the commands against these files. */
     Job ship(Job job, List<String> commands, Consumer<String> warnings) {
-        Job result = job;
+        Job result = environment == null ? job : JobSettings.of(job).environment(environment);
         for (String file : files) {
             int hash = file.lastIndexOf('#');
             result = hash < 0 || Files.exists(Path.of(file))

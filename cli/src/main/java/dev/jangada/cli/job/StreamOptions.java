@@ -2,14 +2,19 @@ package dev.jangada.cli.job;
 
 import dev.jangada.cli.terminal.CommandException;
 import dev.jangada.client.Job;
+import dev.jangada.client.internal.shipping.JobSettings;
+import dev.jangada.pipe.ShippedFiles;
 import dev.jangada.scripts.streaming.BuiltInReducers;
 import dev.jangada.scripts.streaming.StreamingJob;
 import dev.jangada.scripts.streaming.StreamingOptions;
+import java.io.IOException;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
+import java.util.UUID;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -85,6 +90,27 @@ final class StreamOptions {
 
     List<String> commands() {
         return Stream.of(mapper, combiner, reducer).filter(Objects::nonNull).toList();
+    }
+
+    /** Adds hashes of the shipped files to a job. A file that only the reducer names counts for no other command. */
+    Job withHashes(Job job) {
+        Map<String, Path> all = JobSettings.of(job).files();
+        Map<String, Path> shared = new TreeMap<>(all);
+        shared.keySet().removeIf(file -> names(reducer, file) && !names(mapper, file) && !names(combiner, file));
+        Job hashed = job.arg(StreamingOptions.PREFIX + "files", hash(shared));
+        return shared.equals(all) ? hashed : hashed.arg(StreamingOptions.PREFIX + "all-files", hash(all));
+    }
+
+    private static String hash(Map<String, Path> files) {
+        try {
+            return UUID.nameUUIDFromBytes(ShippedFiles.pack(files)).toString();
+        } catch (IOException e) {
+            throw CommandException.usage(String.valueOf(e.getMessage()));
+        }
+    }
+
+    private static boolean names(@Nullable String command, String file) {
+        return command != null && List.of(command.split("[^\\w.-]+", -1)).contains(file);
     }
 
     /** Refuses any of these options, for a job of another kind. */

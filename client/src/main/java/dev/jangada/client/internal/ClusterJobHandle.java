@@ -87,8 +87,8 @@ final class ClusterJobHandle implements JobHandle {
     }
 
     private String resume(ResumeOptions options, boolean isDryRun) {
-        return JobResumption.resume(
-                masters, id, options, isDryRun, new JobWatch.Options(Optional.empty(), info -> {}, notice -> {}));
+        return new JobResumption(options, Optional.empty(), isDryRun)
+                .send(masters, id, new JobWatch.Options(Optional.empty(), info -> {}, notice -> {}));
     }
 
     @Override

@@ -140,7 +140,9 @@ final class RandomCommands {
                                 Optional.of(random.nextInt(9)).filter(records -> records < 3),
                                 Math.max(0, random.nextInt(7) - 3),
                                 random.nextInt(4) == 0,
-                                random.nextInt(6) == 0)));
+                                random.nextInt(6) == 0,
+                                List.of(new JobSpec.Argument("script", "fixed")),
+                                Blob.copyOf(new byte[random.nextInt(2)]))));
     }
 
     /** Returns an assignment that Placement would propose, if there is one. */

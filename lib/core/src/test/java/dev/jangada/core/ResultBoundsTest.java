@@ -136,6 +136,20 @@ class ResultBoundsTest {
     }
 
     @Test
+    void argumentsOfAResumeCountAgainstTheState() {
+        planning("");
+        int left = (int) (Limits.STATE_BYTES - coordinator.state().stateBytes());
+        assertAccepted(splits(0, List.of(Blob.copyOf(new byte[left - 100_000]))));
+        assertAccepted(plan(withReduces(1, 1)));
+        apply("pause job-1");
+        long before = coordinator.state().stateBytes();
+
+        assertRefused(apply("resume-job job-1 r1 replace arguments=2"), "a resume needs");
+        assertAccepted(apply("resume-job job-1 r2 replace arguments=1"));
+        assertThat(coordinator.state().stateBytes()).isGreaterThan(before + 60_000);
+    }
+
+    @Test
     void logTailsAreDroppedWhenTheStateIsFull() {
         planning("");
         int left = (int) (Limits.STATE_BYTES - coordinator.state().stateBytes());

@@ -97,7 +97,10 @@ final class TranscriptCommands {
                         Optional.of(number(words, "skip", -1)).filter(records -> records >= 0),
                         number(words, "from", 0),
                         words.contains("keep"),
-                        words.contains("dry")));
+                        words.contains("dry"),
+                        Collections.nCopies(
+                                number(words, "arguments", 0), new JobSpec.Argument("a", "x".repeat(60_000))),
+                        words.contains("replace") ? Blob.copyOf(new byte[] {8, 1}) : Blob.EMPTY));
     }
 
     /** Parses a change as {@code changed=STEP [reduces] [incompatible]}. Only the inputs of a fresh start have bytes. */

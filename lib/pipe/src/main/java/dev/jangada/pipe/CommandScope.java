@@ -12,6 +12,8 @@ import org.jspecify.annotations.Nullable;
  * between the attempt and the operator cannot pass it on. The defaults describe a run outside a worker.
  */
 public abstract class CommandScope implements AutoCloseable {
+    /** The variable with the root of the job's packed environment, whose programs come first in the PATH. */
+    public static final String ENVIRONMENT_VARIABLE = "JANGADA_PACKED_ENVIRONMENT";
     /** The variable that lists the GPUs of an attempt. A job cannot change it. */
     public static final String GPUS_VARIABLE = "CUDA_VISIBLE_DEVICES";
     /** The variable with the bytes of memory that an attempt has reserved, or 0. It limits each of its commands. */

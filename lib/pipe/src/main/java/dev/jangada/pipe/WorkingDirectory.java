@@ -104,7 +104,9 @@ record WorkingDirectory(Path path) {
                                         + " is not set on " + host + ": give it a value, or set it there;"
                                         + " a worker of a cluster must also list it in --executor-environment"))));
         environment.compute(CommandScope.GPUS_VARIABLE, granted::getOrDefault);
-        environment.put("PATH", path + File.pathSeparator + environment.get("PATH"));
+        String packed = granted.get(CommandScope.ENVIRONMENT_VARIABLE);
+        String first = packed == null ? "" : packed + "/bin:";
+        environment.put("PATH", first + path + File.pathSeparator + environment.get("PATH"));
         String preload = path.resolve(NODE_PRELOAD).toString().replaceAll("[\"\\\\]", "\\\\$0");
         environment.merge("NODE_OPTIONS", "--require \"" + preload + "\"", (given, ours) -> given + " " + ours);
         environment.merge(

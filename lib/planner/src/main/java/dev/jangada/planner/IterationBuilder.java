@@ -107,6 +107,7 @@ final class IterationBuilder implements Iteration {
                             + " longer available: compute it from the result of that loop");
         }
         job.captures().check(condition, CallSite.current());
-        conditions.add(new Node.StopCondition(Erasure.erase(value), Erasure.erase(condition)));
+        String code = CallSite.current().code() + (known instanceof BroadcastValue.JobCounter sum ? sum.name() : "");
+        conditions.add(new Node.StopCondition(Erasure.erase(value), Erasure.erase(condition), code));
     }
 }

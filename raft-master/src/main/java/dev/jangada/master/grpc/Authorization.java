@@ -173,7 +173,7 @@ public final class Authorization implements ServerInterceptor {
         JobInfo.Builder shown =
                 job.toBuilder().clearArguments().clearFailureLogTail().clearFailureException();
         if (job.hasSuspension()) {
-            shown.getSuspensionBuilder().clearArtifacts().clearJars();
+            shown.getSuspensionBuilder().clearArtifacts().clearWorkerOptions();
         }
         return shown.build();
     }

@@ -1,6 +1,5 @@
 package dev.jangada.master.view;
 
-import com.google.protobuf.ByteString;
 import com.google.protobuf.InvalidProtocolBufferException;
 import dev.jangada.core.Blob;
 import dev.jangada.core.TaskKind;
@@ -31,7 +30,6 @@ import dev.jangada.protocol.v1.ExceptionChain;
 import dev.jangada.protocol.v1.FindJobResponse;
 import dev.jangada.protocol.v1.JobInfo;
 import dev.jangada.protocol.v1.JobPhase;
-import dev.jangada.protocol.v1.JobProgram;
 import dev.jangada.protocol.v1.ListJobsRequest;
 import dev.jangada.protocol.v1.ListJobsResponse;
 import dev.jangada.protocol.v1.StageInfo;
@@ -146,7 +144,7 @@ public final class JobView {
                         .setFinishedWork(ResumePoint.describeKept(job))
                         .setUnstoredOutputs(StoredOutputs.unstored(job))
                         .addAllArtifacts(job.spec().artifacts())
-                        .setJars(replaceableJars(job.spec()))));
+                        .setWorkerOptions(BlobCodec.encode(job.spec().workerOptions()))));
         job.failureCause().or(job.resume()::heldFailure).ifPresent(failureCause -> addFailure(info, failureCause));
         job.summarized()
                 .ifPresent(output -> info.clearStages()
@@ -209,16 +207,6 @@ public final class JobView {
             return job.resume().heldFailure().isPresent() ? JobPhase.HELD : JobPhase.PAUSED;
         }
         return JobPhase.valueOf(job.state().name());
-    }
-
-    /** Returns the number of jars that a resume can replace. The code of a script or a built-in job is in none of them. */
-    public static int replaceableJars(JobSpec spec) {
-        JobProgram program = SpecCodec.encode(spec.program());
-        if (!program.hasClassName() || program.getClassName().startsWith("dev.jangada.scripts.")) {
-            return 0;
-        }
-        ByteString options = ByteString.copyFrom(spec.workerOptions().toByteArray());
-        return JobRequests.jarCount(spec.artifacts().size(), JobRequests.workerOptions(options));
     }
 
     private static void addSpec(JobSpec spec, JobInfo.Builder info) {

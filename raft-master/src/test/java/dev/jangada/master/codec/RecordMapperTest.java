@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.jangada.api.Priority;
+import dev.jangada.core.Blob;
 import dev.jangada.core.command.JobSpec;
 import dev.jangada.core.command.ResumeRequest;
 import dev.jangada.protocol.v1.DataSetOutput;
@@ -56,7 +57,7 @@ class RecordMapperTest {
     @Test
     void optionalZeroDiffersFromAbsence() throws Exception {
         for (Optional<Integer> skips : List.of(Optional.of(0), Optional.<Integer>empty())) {
-            ResumeRequest request = new ResumeRequest("t", List.of(), skips, 0, false, false);
+            ResumeRequest request = new ResumeRequest("t", List.of(), skips, 0, false, false, List.of(), Blob.EMPTY);
             assertThat(Codecs.RESUME_REQUEST.decode(Codecs.RESUME_REQUEST.encode(request)))
                     .isEqualTo(request);
         }

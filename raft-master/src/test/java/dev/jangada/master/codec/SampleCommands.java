@@ -124,7 +124,16 @@ public final class SampleCommands {
                 new Command.SetPriority(JOB, Priority.HIGH),
                 new Command.PauseJob(JOB),
                 new Command.ResumeJob(
-                        JOB, new ResumeRequest("token", List.of("ef".repeat(32)), Optional.of(3), 2, true, true)),
+                        JOB,
+                        new ResumeRequest(
+                                "token",
+                                List.of("ef".repeat(32)),
+                                Optional.of(3),
+                                2,
+                                true,
+                                true,
+                                List.of(new JobSpec.Argument("script", "fixed")),
+                                Blob.copyOf(new byte[] {8, 1}))),
                 new Command.AssignAttempt(MAP_ATTEMPT.task(), REF, "slow", true, List.of(REDUCE_ATTEMPT)),
                 new Command.StartAttempt(MAP_ATTEMPT, REF),
                 new Command.RequestCommit(MAP_ATTEMPT, REF),

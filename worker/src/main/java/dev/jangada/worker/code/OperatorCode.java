@@ -7,8 +7,10 @@ import dev.jangada.planner.graph.SinkNode;
 import dev.jangada.planner.loader.UserClassLoader;
 import dev.jangada.planner.shuffle.Partitioning;
 import dev.jangada.planner.transform.Transform;
+import dev.jangada.protocol.JobRequests;
 import dev.jangada.protocol.v1.JobCode;
 import dev.jangada.worker.code.JarClasses.Call;
+import java.util.Arrays;
 import java.util.BitSet;
 import java.util.HashMap;
 import java.util.List;
@@ -36,28 +38,43 @@ public final class OperatorCode {
 
     private OperatorCode() {}
 
-    /** Hashes the code of a graph. The hashes are empty if its definition is not in the job's jars. */
+    /** Hashes the code of a graph: what its definition {@linkplain CallSite#withCode states}, or else what is in its jars. */
     public static JobCode of(JobGraph graph, Class<?> definition) {
-        if (!(definition.getClassLoader() instanceof UserClassLoader loader)) {
-            return JobCode.getDefaultInstance();
-        }
-        JarClasses classes = new JarClasses(loader);
-        List<Optional<Call>> calls =
-                callSites(graph).stream().map(site -> call(classes, site)).toList();
-        JobHashes job = new JobHashes(
-                classes, definition, calls.stream().flatMap(Optional::stream).toList());
-        Map<Call, Long> known = new HashMap<>();
-        Function<Call, Long> hash = call -> known.computeIfAbsent(call, job::ofArguments);
-        JobCode.Builder code = JobCode.newBuilder().setSetup(job.ofSetup());
-        for (int i = 0; i < calls.size(); i++) {
-            long operator = calls.get(i).map(hash).orElse(0L);
-            if (i < MAX_OPERATORS) {
-                code.addOperators(operator);
-            } else {
-                code.setOperators(MAX_OPERATORS - 1, 31 * code.getOperators(MAX_OPERATORS - 1) + operator);
+        List<CallSite> sites = callSites(graph);
+        long[] hashes = new long[sites.size()];
+        JobCode.Builder code = JobCode.newBuilder();
+        if (isStated(graph)) {
+            Arrays.setAll(hashes, i -> JobRequests.fingerprint(sites.get(i).code()));
+            StringBuilder setup = new StringBuilder();
+            for (Node node : graph.nodes()) {
+                if (node instanceof Node.Loop loop) { // As in Java, the end of a loop belongs to the setup code.
+                    loop.conditions().forEach(end -> setup.append(end.code()).append(loop.mustConverge()));
+                }
             }
+            code.setSetup(JobRequests.fingerprint(setup.toString()));
+        } else if (definition.getClassLoader() instanceof UserClassLoader loader) {
+            JarClasses classes = new JarClasses(loader);
+            List<Optional<Call>> calls =
+                    sites.stream().map(site -> call(classes, site)).toList();
+            JobHashes job = new JobHashes(
+                    classes,
+                    definition,
+                    calls.stream().flatMap(Optional::stream).toList());
+            Map<Call, Long> known = new HashMap<>();
+            Function<Call, Long> hash = call -> known.computeIfAbsent(call, job::ofArguments);
+            code.setSetup(job.ofSetup());
+            Arrays.setAll(hashes, i -> calls.get(i).map(hash).orElse(0L));
         }
+        for (int i = MAX_OPERATORS; i < hashes.length; i++) {
+            hashes[MAX_OPERATORS - 1] = 31 * hashes[MAX_OPERATORS - 1] + hashes[i];
+        }
+        Arrays.stream(hashes).limit(MAX_OPERATORS).forEach(code::addOperators);
         return code.build();
+    }
+
+    /** Returns whether a definition states the code of its operators. That code then covers its shipped files. */
+    public static boolean isStated(JobGraph graph) {
+        return callSites(graph).stream().anyMatch(site -> !site.code().isEmpty());
     }
 
     /** Returns the call that gives an operator its arguments. If it is not known, they are part of the setup code. */
@@ -91,7 +108,7 @@ public final class OperatorCode {
         Node node = graph.nodes().get(operator);
         boolean computesKeys = node instanceof Node.Transformed step
                 && (step.transform() instanceof Transform.ToPairs || step.transform() instanceof Transform.KeyBy)
-                && !graph.callSite(node).method().equals("flatMapToPairs");
+                && !graph.callSite(node).method().matches("flatMapToPairs|flat_map_to_pairs");
         boolean computesPartitions = node instanceof Node.Grouping grouping
                 && grouping.spec().partitioning() instanceof Partitioning.ByFunction;
         return computesKeys || computesPartitions || !graph.sortKey(node).isEmpty();

@@ -11,6 +11,7 @@ import dev.jangada.worker.attempt.AttemptControl;
 import dev.jangada.worker.local.UntrustedFiles;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -52,7 +53,9 @@ public final class AttemptCommands extends CommandScope {
 
     @Override
     public Map<String, String> variables() {
-        return variables;
+        Map<String, String> all = new HashMap<>(variables);
+        PackedEnvironments.files(job).ifPresent(root -> all.put(ENVIRONMENT_VARIABLE, root.toString()));
+        return all;
     }
 
     @Override

@@ -108,8 +108,7 @@ public final class JobClasses implements Closeable {
 
     /** Hashes the code of a graph that {@link #graph} has built, so that a resume can tell what has changed. */
     public JobCode code(JobGraph graph, JobRequest request) {
-        JobCode code = JobPaths.jarCount(request) > 0 ? OperatorCode.of(graph, loaded()) : JobCode.getDefaultInstance();
-        return code.toBuilder()
+        return OperatorCode.of(graph, loaded()).toBuilder()
                 .setCommandFiles(CommandFiles.hash(request.getArgumentsList()))
                 .build();
     }

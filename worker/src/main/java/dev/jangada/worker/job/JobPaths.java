@@ -35,7 +35,7 @@ public final class JobPaths {
     }
 
     /** Returns how many of a job's artifacts are jars. Its shipped files follow, and then its uploaded inputs. */
-    static int jarCount(JobRequest request) {
+    public static int jarCount(JobRequest request) {
         return Math.max(0, JobRequests.jarCount(request.getArtifactsCount(), JobRequests.workerOptions(request)));
     }
 

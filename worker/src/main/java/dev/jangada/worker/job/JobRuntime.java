@@ -271,7 +271,7 @@ public final class JobRuntime implements Closeable {
         if (!JobRequests.workerOptions(request).getShipsFiles()) {
             return Optional.empty();
         }
-        Path files = directory.shippedFiles();
+        Path files = directory.shippedFiles(description.getVersion());
         synchronized (unpacking) {
             if (!Files.isDirectory(files)) {
                 Path archive =
@@ -293,7 +293,7 @@ public final class JobRuntime implements Closeable {
                 open = JobLoader.runtime(request())
                         .open(new TaskRuntime.JobFiles(
                                 artifacts.subList(0, JobPaths.jarCount(request())),
-                                shippedFiles().orElse(directory.shippedFiles()),
+                                shippedFiles().orElse(directory.shippedFiles(0)),
                                 directory.makeRuntime(),
                                 "worker " + context().worker().getWorker()));
                 runtime = open;

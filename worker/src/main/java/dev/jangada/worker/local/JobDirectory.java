@@ -43,9 +43,9 @@ public record JobDirectory(Path path) {
         return Files.createDirectories(path.resolve("work").resolve(AttemptNames.fileName(attempt)));
     }
 
-    /** Returns the directory into which the job's shipped files are unpacked. */
-    public Path shippedFiles() {
-        return path.resolve("files");
+    /** Returns the directory into which the job's shipped files are unpacked. Each resume has a new version. */
+    public Path shippedFiles(int version) {
+        return path.resolve("files-" + version);
     }
 
     /** Creates the directory in which a plugin that runs the job's tasks keeps its files. */

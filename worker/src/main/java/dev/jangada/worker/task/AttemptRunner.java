@@ -41,6 +41,7 @@ import dev.jangada.worker.job.JobClasses;
 import dev.jangada.worker.job.JobInputs;
 import dev.jangada.worker.job.JobLoader;
 import dev.jangada.worker.job.JobRuntime;
+import dev.jangada.worker.job.PackedEnvironments;
 import dev.jangada.worker.job.StagingAttemptNumbers;
 import dev.jangada.worker.job.UnsharedPathException;
 import dev.jangada.worker.local.UntrustedFiles;
@@ -208,13 +209,14 @@ public final class AttemptRunner {
         }
     }
 
-    private AttemptOutcome runStep(Supplier<JobGraph> graphs) throws TaskException, IOException {
+    private AttemptOutcome runStep(Supplier<JobGraph> graphs) throws TaskException, IOException, InterruptedException {
         JobGraph graph = graphs.get();
         control.check();
         boolean needsFiles = !graph.isMapOnly() && (!graph.isOneStep() || attempt.getStage() != TaskStage.PLAN);
         Path work = needsFiles ? job.makeWork(attempt) : job.directory().makeIdleWork();
         try (RecordSkipping skips = RecordSkipping.of(job, assignment);
                 CommandScope unused = commands.enter()) {
+            PackedEnvironments.prepare(job, commands);
             TaskEnvironment environment = new TaskEnvironment(
                     work,
                     job.context().attemptMemoryBytes(),

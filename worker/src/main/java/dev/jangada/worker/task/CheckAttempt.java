@@ -17,15 +17,17 @@ import dev.jangada.protocol.v1.CheckedInputs;
 import dev.jangada.protocol.v1.FinishedWork;
 import dev.jangada.protocol.v1.InputState;
 import dev.jangada.protocol.v1.JobCode;
+import dev.jangada.protocol.v1.JobRequest;
 import dev.jangada.protocol.v1.PlannerPaths;
 import dev.jangada.protocol.v1.RepairedFile;
 import dev.jangada.protocol.v1.WorkChange;
-import dev.jangada.protocol.v1.WorkerOptions;
 import dev.jangada.storage.FileVersion;
 import dev.jangada.storage.InputFile;
 import dev.jangada.storage.OutputArea;
 import dev.jangada.worker.attempt.AttemptControl;
+import dev.jangada.worker.code.OperatorCode;
 import dev.jangada.worker.job.JobInputs;
+import dev.jangada.worker.job.JobPaths;
 import dev.jangada.worker.job.JobRuntime;
 import dev.jangada.worker.job.PathFingerprints;
 import dev.jangada.worker.job.StepPlan;
@@ -38,6 +40,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -49,6 +52,10 @@ import java.util.stream.Stream;
 final class CheckAttempt {
     /** The result must fit into the replicated state. */
     private static final int MAX_REPAIRED_BYTES = 512 << 10;
+
+    /** The arguments from which the jobs of scripts take their graph and their stated code. */
+    private static final String STATED_ARGUMENTS =
+            "script\\.(plan|schemas)\\..*|streaming\\.(mapper|combiner|reducer|files|all-files)";
 
     private final JobRuntime job;
     private final FinishedWork kept;
@@ -71,8 +78,9 @@ final class CheckAttempt {
     }
 
     AttemptOutcome run(JobGraph graph) throws IOException, TaskException {
-        checkArtifacts();
-        if (!kept.getArtifactsList().equals(job.request().getArtifactsList())) {
+        List<String> artifacts = job.request().getArtifactsList();
+        boolean hasNewFiles = !artifacts.equals(kept.getRequest().getArtifactsList());
+        if (hasNewFiles) {
             job.classes().checkHostIndependence();
         }
         if (job.description().hasPlan() && !job.output().area().isPrepared()) {
@@ -82,7 +90,8 @@ final class CheckAttempt {
                     null);
         }
         JobCode code = job.classes().code(graph, job.request());
-        compareCode(graph, code);
+        compareRequest(OperatorCode.isStated(graph));
+        compareCode(graph, code, hasNewFiles || !changes.isEmpty());
         JobInputs inputs = JobInputs.of(
                 job.request(), graph.inputNames(), PlanCursor.START, job.paths().storage());
         CheckOutcome.Builder outcome = CheckOutcome.newBuilder()
@@ -102,25 +111,30 @@ final class CheckAttempt {
         return AttemptOutcome.newBuilder().setChecked(outcome).build();
     }
 
-    /** Nothing compares the contents of shipped files or uploaded inputs, so a request may replace only jars. */
-    private void checkArtifacts() {
-        WorkerOptions options = JobRequests.workerOptions(job.request());
-        List<String> old = kept.getArtifactsList();
-        List<String> now = job.request().getArtifactsList();
-        int oldJars = JobRequests.jarCount(old.size(), options);
-        int jars = JobRequests.jarCount(now.size(), options);
-        if (!old.equals(now)
-                && (oldJars < 1
-                        || jars < 1
-                        || !old.subList(oldJars, old.size()).equals(now.subList(jars, now.size())))) {
-            throw new JobDefinitionException(
-                    "a resume can replace only jars, and not scripts, shipped files or uploaded inputs: run the job again");
+    /** Compares what no hash of the code covers. Any operator may depend on it. */
+    private void compareRequest(boolean statesCode) {
+        compare("the environment", request -> JobRequests.workerOptions(request).getEnvironmentVersion());
+        compare(
+                "an option or argument",
+                request -> request.getArgumentsList().stream()
+                        .filter(argument -> !(statesCode && argument.getKey().matches(STATED_ARGUMENTS)))
+                        .toList());
+        compare(
+                "a shipped file",
+                request -> request.getArtifactsList().stream()
+                        .skip(statesCode ? Long.MAX_VALUE : JobPaths.jarCount(request))
+                        .toList());
+    }
+
+    private void compare(String name, Function<JobRequest, Object> part) {
+        if (!part.apply(kept.getRequest()).equals(part.apply(job.request()))) {
+            changes.add(ChangedCode.change(1, false, name + " has changed"));
         }
     }
 
-    private void compareCode(JobGraph graph, JobCode code) {
+    private void compareCode(JobGraph graph, JobCode code, boolean isReplaced) {
         if (planned.getOperatorsCount() == 0) {
-            if (!kept.getArtifactsList().equals(job.request().getArtifactsList())) {
+            if (isReplaced) {
                 // A data set is prepared with the types of the old code, even if no work is kept.
                 refuseIf(job.request().getOutput().hasDataSet(), "the job has no record of its old types");
                 changes.add(ChangedCode.change(1, true, "the job has no record of its old code"));

@@ -106,7 +106,7 @@ public final class StatusDecoder {
                 instant(info.getHeldUntilMillis()),
                 info.getFinishedWork(),
                 info.getUnstoredOutputs(),
-                info.getJars() > 0);
+                JobRequests.jarCount(info.getArtifactsCount(), JobRequests.workerOptions(info.getWorkerOptions())) > 0);
     }
 
     private static JobStatus.Steps steps(StepsInfo info) {

@@ -1,35 +1,46 @@
 package dev.jangada.client.internal.shipping;
 
+import static dev.jangada.protocol.JobRequests.location;
+
 import dev.jangada.client.InvalidJobException;
 import dev.jangada.client.JobHandle.ResumeOptions;
 import dev.jangada.client.NoLeaderException;
 import dev.jangada.client.RefusedException;
 import dev.jangada.client.internal.rpc.JobWatch;
 import dev.jangada.client.internal.rpc.MasterClient;
+import dev.jangada.protocol.JobRequests;
+import dev.jangada.protocol.v1.InputPath;
 import dev.jangada.protocol.v1.JobInfo;
 import dev.jangada.protocol.v1.JobPhase;
+import dev.jangada.protocol.v1.JobRequest;
 import dev.jangada.protocol.v1.ResumeChanges;
 import dev.jangada.protocol.v1.ResumeOutcome;
+import dev.jangada.protocol.v1.WorkerOptions;
+import dev.jangada.storage.upload.InputUpload;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.UUID;
 
-/** Resumes a paused or held job, with new jars if it gets any. */
-public final class JobResumption {
-    private JobResumption() {}
+/**
+ * A request to resume a paused or held job.
+ *
+ * @param code the result of {@link JobSubmission#ofResume}, which replaces the job's code
+ * @param isDryRun whether only to ask what the job would keep
+ */
+public record JobResumption(ResumeOptions options, Optional<JobSubmission> code, boolean isDryRun) {
+    public static final JobResumption UNCHANGED = new JobResumption(ResumeOptions.NONE, Optional.empty(), false);
 
     /**
      * Sends the request and waits for its answer.
      *
-     * @param isDryRun whether only to ask what the job would keep
      * @return a description of the results that are kept
      * @throws RefusedException if the job is not resumed
      */
-    public static String resume(
-            MasterClient masters, String job, ResumeOptions options, boolean isDryRun, JobWatch.Options wait) {
+    public String send(MasterClient masters, String job, JobWatch.Options wait) {
         String token = UUID.randomUUID().toString();
         ResumeChanges.Builder changes = ResumeChanges.newBuilder()
                 .setToken(token)
@@ -38,8 +49,22 @@ public final class JobResumption {
         options.skippableRecords().ifPresent(changes::setSkippableRecords);
         options.fromStep().ifPresent(changes::setFromStep);
         Map<String, byte[]> uploads = new LinkedHashMap<>();
-        if (options.jar().isPresent() || !options.libraries().isEmpty()) {
-            changes.addAllArtifacts(artifacts(masters.job(job), options, uploads));
+        JobInfo before = masters.job(job);
+        boolean hasJars = options.jar().isPresent() || !options.libraries().isEmpty();
+        Optional<String> advice = scriptAdvice(job, before.getProgram().getClassName());
+        refuseIf(
+                advice.isPresent() && (hasJars || options.skippableRecords().isPresent()),
+                job + " runs scripts, so it has no jar and cannot use --skip-records. " + advice.orElse(""));
+        if ((hasJars || code.isPresent()) && !before.hasSuspension()) {
+            throw new RefusedException(
+                    RefusedException.Reason.WRONG_STATE,
+                    job + " is " + before.getState() + ": only a paused or held job can be resumed",
+                    null);
+        } else if (code.isPresent()) {
+            replace(before, code.get().request(), changes);
+            uploads.putAll(code.get().artifacts());
+        } else if (hasJars) {
+            changes.addAllArtifacts(artifacts(before, uploads));
         }
         masters.resume(job, changes.build(), uploads);
         JobInfo info;
@@ -69,38 +94,68 @@ public final class JobResumption {
         return outcome.getMessage();
     }
 
-    private static Map<String, byte[]> read(List<Path> jars) {
-        Map<String, byte[]> contents = new LinkedHashMap<>();
-        for (Path jar : jars) {
-            JobSubmission.checkJar(jar);
-            JobSubmission.put(contents, jar);
+    /** Says how to resume a job with new code, if its program runs scripts. */
+    public static Optional<String> scriptAdvice(String job, String program) {
+        String advice = "To change a script, repeat the command that submitted the job with --resume " + job
+                + ". To skip bad records, catch the error in the script; in Python, pass on_error=\"skip\".";
+        return program.startsWith("dev.jangada.scripts.") ? Optional.of(advice) : Optional.empty();
+    }
+
+    private static void refuseIf(boolean isRefused, String message) {
+        if (isRefused) {
+            throw new InvalidJobException(InvalidJobException.Fault.REQUEST, message, null);
         }
-        return contents;
+    }
+
+    /** Takes the arguments, jars, shipped files and environment from a request that describes the same job. */
+    private static void replace(JobInfo job, JobRequest code, ResumeChanges.Builder changes) {
+        WorkerOptions old = JobRequests.workerOptions(job.getSuspension().getWorkerOptions());
+        WorkerOptions now = JobRequests.workerOptions(code);
+        List<String> inputs = paths(code.getInputsList());
+        refuseIf(
+                !code.getProgram().equals(job.getProgram())
+                        || !(inputs.isEmpty() || inputs.equals(paths(job.getInputsList())))
+                        || (code.hasOutput() && !location(code.getOutput()).equals(location(job.getOutput())))
+                        || now.getReducers() != old.getReducers()
+                        || now.getSplitBytes() != old.getSplitBytes()
+                        || now.getCompression() != old.getCompression(),
+                job.getId() + " has another program, other inputs, or another --output, --reduce-tasks, --split-size"
+                        + " or --compress: repeat the command that submitted it, or omit --resume to start a new job");
+        List<String> artifacts = job.getSuspension().getArtifactsList();
+        changes.addAllArguments(code.getArgumentsList())
+                .addAllArtifacts(code.getArtifactsList())
+                .addAllArtifacts(artifacts.subList(artifacts.size() - old.getUploadArtifacts(), artifacts.size()))
+                .setWorkerOptions(now.toBuilder()
+                        .setUploadArtifacts(old.getUploadArtifacts())
+                        .setDefaults(old.getDefaults())
+                        .addAllSchemas(old.getSchemasList())
+                        .build()
+                        .toByteString());
+    }
+
+    private static List<String> paths(List<InputPath> inputs) {
+        return inputs.stream()
+                .map(input -> input.getName() + "=" + location(input).replace(InputUpload.PREFIX, ""))
+                .toList();
+    }
+
+    /** Returns the digests of new jars, or the old digests if there are none. */
+    private static List<String> read(List<Path> jars, List<String> old, Map<String, byte[]> uploads) {
+        Map<String, byte[]> contents = new LinkedHashMap<>();
+        jars.forEach(JobSubmission::checkJar);
+        jars.forEach(jar -> JobSubmission.put(contents, jar));
+        uploads.putAll(contents);
+        return jars.isEmpty() ? old : List.copyOf(contents.keySet());
     }
 
     /** Returns the new artifacts of a job: its jar, its libraries, its shipped files, and its uploaded inputs. Adds the new jars to {@code uploads}. */
-    private static List<String> artifacts(JobInfo job, ResumeOptions options, Map<String, byte[]> uploads) {
-        if (!job.hasSuspension()) {
-            throw new RefusedException(
-                    RefusedException.Reason.WRONG_STATE,
-                    job.getId() + " is " + job.getState() + ": only a paused or held job can be resumed",
-                    null);
-        }
+    private List<String> artifacts(JobInfo job, Map<String, byte[]> uploads) {
         List<String> old = job.getSuspension().getArtifactsList();
-        int jars = job.getSuspension().getJars();
-        if (jars < 1) {
-            throw new InvalidJobException(
-                    InvalidJobException.Fault.REQUEST,
-                    job.getId() + " has no jar that you can replace: it was submitted without one, or by another user."
-                            + " A resume cannot change a script or a shipped file: to change one, run the job again",
-                    null);
-        }
-        Map<String, byte[]> jar = read(options.jar().stream().toList());
-        Map<String, byte[]> libraries = read(options.libraries());
-        uploads.putAll(jar);
-        uploads.putAll(libraries);
-        List<String> artifacts = new ArrayList<>(jar.isEmpty() ? old.subList(0, 1) : jar.keySet());
-        artifacts.addAll(libraries.isEmpty() ? old.subList(1, jars) : libraries.keySet());
+        int jars = JobRequests.jarCount(
+                old.size(), JobRequests.workerOptions(job.getSuspension().getWorkerOptions()));
+        refuseIf(jars < 1, job.getId() + " has no jar that you can replace: it has none, or belongs to another user");
+        List<String> artifacts = new ArrayList<>(read(options.jar().stream().toList(), old.subList(0, 1), uploads));
+        artifacts.addAll(read(options.libraries(), old.subList(1, jars), uploads));
         artifacts.addAll(old.subList(jars, old.size()));
         return artifacts;
     }

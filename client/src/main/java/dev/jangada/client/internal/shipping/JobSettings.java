@@ -13,6 +13,10 @@ import dev.jangada.protocol.JobRequests;
 import dev.jangada.protocol.v1.Compression;
 import dev.jangada.protocol.v1.JobOptions;
 import dev.jangada.protocol.v1.WorkerOptions;
+import dev.jangada.storage.AbsolutePaths;
+import dev.jangada.storage.InputFile;
+import dev.jangada.storage.StorageException;
+import dev.jangada.storage.routing.Storages;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -35,6 +39,8 @@ public final class JobSettings implements Job, Cloneable {
     private String name;
     private List<Path> libraries = List.of();
     private Map<String, Path> files = Map.of();
+    private String environment = "";
+    private long environmentVersion;
     private List<String> inputs = List.of();
     private List<String> inputNames = List.of();
     private @Nullable String output;
@@ -269,6 +275,17 @@ public final class JobSettings implements Job, Cloneable {
         return with(job -> job.files = ShippedFiles.with(files, shippedName, path));
     }
 
+    /** Gives the job's commands a packed environment, in the version that the storage has now. */
+    public JobSettings environment(String archive) {
+        JobSettings job = with(copy -> copy.environment = AbsolutePaths.of(checkNotEmpty("environment", archive)));
+        try {
+            job.environmentVersion = InputFile.versionSum(Storages.byPath().list(job.environment, archive));
+        } catch (StorageException e) {
+            throw new IllegalArgumentException("cannot use the environment " + archive + ": " + e.getMessage(), e);
+        }
+        return job;
+    }
+
     public Map<String, Path> files() {
         return files;
     }
@@ -448,6 +465,9 @@ public final class JobSettings implements Job, Cloneable {
     WorkerOptions workerOptions() {
         WorkerOptions.Builder options = WorkerOptions.newBuilder()
                 .setDefaults(JobRequests.defaultsOfThisJvm())
+                .setEnvironment(environment)
+                .addAllSideInputs(environment.isEmpty() ? List.of() : List.of(environment))
+                .setEnvironmentVersion(environmentVersion)
                 .setReducers(reducers)
                 .setSplitBytes(splitSize)
                 .setReuseExecutors(reusesExecutors)

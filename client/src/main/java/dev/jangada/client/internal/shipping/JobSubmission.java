@@ -2,6 +2,7 @@ package dev.jangada.client.internal.shipping;
 
 import dev.jangada.api.Arguments;
 import dev.jangada.api.error.JobDefinitionException;
+import dev.jangada.api.internal.DataSetNames;
 import dev.jangada.api.internal.ElementTypes;
 import dev.jangada.client.InvalidJobException;
 import dev.jangada.client.InvalidJobException.Fault;
@@ -22,6 +23,7 @@ import dev.jangada.protocol.JobRequests;
 import dev.jangada.protocol.v1.Argument;
 import dev.jangada.protocol.v1.JobProgram;
 import dev.jangada.protocol.v1.JobRequest;
+import dev.jangada.storage.AbsolutePaths;
 import dev.jangada.storage.Checksums;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -98,7 +100,6 @@ public record JobSubmission(JobRequest request, Map<String, byte[]> artifacts, O
         checkFiles(files);
         Map<String, byte[]> artifacts = artifacts(files, false);
         addShippedFiles(files, request.addAllArtifacts(artifacts.keySet()), artifacts);
-
         return new JobSubmission(request.build(), artifacts, Optional.empty());
     }
 
@@ -115,6 +116,22 @@ public record JobSubmission(JobRequest request, Map<String, byte[]> artifacts, O
         PhysicalStep plan = plan(job, artifacts, true, OptionalLong.empty());
 
         return new Preview(plan.graph(), withPlaces(request(job, artifacts, true), job, plan, warehouse, places -> {}));
+    }
+
+    /** Packs the code with which a job resumes. The job may lack inputs and an output, and a worker validates it. */
+    public static JobSubmission ofResume(Job given, boolean embedded, Supplier<Warehouse> warehouse) {
+        JobSettings job = JobSettings.of(given);
+        JobRequest.Builder request = request(job, Map.of(), embedded);
+        if (!job.inputs().isEmpty()) {
+            request.addAllInputs(preview(job, warehouse).request().getInputsList());
+            ClassLoaderHandoff.clear();
+        }
+        job.outputPath()
+                .map(path -> path.startsWith(DataSetNames.PREFIX)
+                        ? warehouse.get().location() + "/" + path.substring(DataSetNames.PREFIX.length())
+                        : AbsolutePaths.of(path))
+                .ifPresent(location -> request.setOutput(JobRequests.files(location, false)));
+        return ofRuntimeJob(request, job);
     }
 
     /** The graph of a job and the request that would be submitted. */

@@ -1,6 +1,5 @@
 package dev.jangada.client.internal.shipping;
 
-import dev.jangada.client.JobHandle.ResumeOptions;
 import dev.jangada.client.NoLeaderException;
 import dev.jangada.client.RefusedException;
 import dev.jangada.client.internal.rpc.JobWatch;
@@ -115,8 +114,7 @@ public record Token(String text, boolean isGiven, boolean retriesFailed, boolean
             awaiting(id, () -> new EarlierResult(masters, job, masters.find(text), uploadsInputs).requireCurrent());
         } else if (state == JobPhase.HELD) {
             JobWatch.Options wait = new JobWatch.Options(Optional.empty(), info -> {}, notices);
-            notices.accept(
-                    id + " is resumed and keeps " + JobResumption.resume(masters, id, ResumeOptions.NONE, false, wait));
+            notices.accept(id + " is resumed and keeps " + JobResumption.UNCHANGED.send(masters, id, wait));
         }
         return id;
     }

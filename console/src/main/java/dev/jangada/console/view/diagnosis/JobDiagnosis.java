@@ -11,7 +11,6 @@ import dev.jangada.core.state.ResumePoint;
 import dev.jangada.core.value.FailureCause;
 import dev.jangada.core.value.JobCounts;
 import dev.jangada.master.leader.SoftState;
-import dev.jangada.master.view.JobView;
 import dev.jangada.master.view.StepViews;
 import dev.jangada.protocol.v1.Problem;
 import java.util.Optional;
@@ -65,10 +64,8 @@ public final class JobDiagnosis {
                     "job/" + job,
                     Phrases.job(job) + " failed and is held: "
                             + Limits.truncate(job.resume().heldFailure().get().describe(), Limits.REASON_LENGTH) + ".",
-                    JobView.replaceableJars(job.spec()) > 0
-                            ? "Its finished work is kept. Fix the cause and resume it, with --jar or --skip-records if needed:"
-                            : "Its code cannot be replaced: to change a script, run the job again. Otherwise fix the cause and"
-                                    + " resume it, with --skip-records if needed:",
+                    "Its finished work is kept. To change its code, repeat the command that submitted it with --resume "
+                            + job + ". Otherwise fix the cause and resume it:",
                     "jangada jobs resume " + job));
         }
         return job.failureCause()

@@ -76,9 +76,9 @@ public record JobSpec(
         return new JobSpec(name, program, artifacts, arguments, inputs, output, other, workerOptions, origin);
     }
 
-    /** Returns a copy with different artifacts. */
-    public JobSpec withArtifacts(List<String> other) {
-        return new JobSpec(name, program, other, arguments, inputs, output, options, workerOptions, origin);
+    /** Returns a copy with different artifacts, arguments and options for workers. */
+    public JobSpec withCode(List<String> digests, List<Argument> given, Blob forWorkers) {
+        return new JobSpec(name, program, digests, given, inputs, output, options, forWorkers, origin);
     }
 
     /** A job argument, given as {@code --arg key=value}. */

@@ -1,5 +1,6 @@
 package dev.jangada.core.command;
 
+import dev.jangada.core.Blob;
 import java.util.List;
 import java.util.Optional;
 
@@ -12,6 +13,7 @@ import java.util.Optional;
  * @param fromStep the first step whose results are discarded, counted from 1 as users see it; 0 for none
  * @param keepsResults whether to keep results although the code or the inputs have changed
  * @param isDryRun whether only to report what the request would keep
+ * @param workerOptions the new options for workers; unless they are empty, the arguments and artifacts are replaced too
  */
 public record ResumeRequest(
         String token,
@@ -19,19 +21,30 @@ public record ResumeRequest(
         Optional<Integer> skippableRecords,
         int fromStep,
         boolean keepsResults,
-        boolean isDryRun) {
+        boolean isDryRun,
+        List<JobSpec.Argument> arguments,
+        Blob workerOptions) {
     public ResumeRequest {
         artifacts = List.copyOf(artifacts);
+        arguments = List.copyOf(arguments);
+    }
+
+    public boolean replacesArguments() {
+        return workerOptions.size() > 0;
     }
 
     /** Returns whether the request does more than let the job continue. */
     public boolean changesJob() {
-        return !artifacts.isEmpty() || skippableRecords.isPresent() || fromStep != 0;
+        return !artifacts.isEmpty() || skippableRecords.isPresent() || fromStep != 0 || replacesArguments();
     }
 
     /** Returns {@code spec} with the requested changes. */
     public JobSpec applyTo(JobSpec spec) {
-        return spec.withArtifacts(artifacts.isEmpty() ? spec.artifacts() : artifacts)
-                .with(skippableRecords.map(spec.options()::withSkippableRecords).orElse(spec.options()));
+        List<String> jars = artifacts.isEmpty() ? spec.artifacts() : artifacts;
+        JobSpec changed = replacesArguments()
+                ? spec.withCode(artifacts, arguments, workerOptions)
+                : spec.withCode(jars, spec.arguments(), spec.workerOptions());
+        return changed.with(
+                skippableRecords.map(spec.options()::withSkippableRecords).orElse(spec.options()));
     }
 }

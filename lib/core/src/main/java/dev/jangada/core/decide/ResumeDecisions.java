@@ -19,6 +19,7 @@ import dev.jangada.core.state.Stage;
 import dev.jangada.core.state.Step;
 import dev.jangada.core.value.Checkpoint;
 import dev.jangada.core.value.ResumeState;
+import dev.jangada.core.value.StateBytes;
 import dev.jangada.core.value.Suspension;
 import java.util.List;
 import java.util.Optional;
@@ -64,6 +65,12 @@ final class ResumeDecisions {
                     .or(() -> needsCheck ? validate(job, request) : Optional.empty());
             if (problem.isPresent()) {
                 return CommandContext.refused(Refusal.INVALID, problem.get());
+            }
+            long bytes = StateBytes.of(request.applyTo(job.spec()));
+            Optional<Reply> tooLarge =
+                    StateQuota.checkBytes(context, job.spec(), "a resume", bytes, "shorten its plan");
+            if (request.replacesArguments() && tooLarge.isPresent()) {
+                return tooLarge.get();
             }
             context.emit(needsCheck ? new Event.CheckQueued(job.id(), request) : continued(job, request));
             return CommandContext.accepted();

@@ -212,6 +212,9 @@ public final class Job {
         long bytes = specBytes
                 + failureBytes
                 + resume.bytes()
+                + resume.pending()
+                        .map(next -> StateBytes.of(next.request().applyTo(spec)))
+                        .orElse(0L)
                 + (undone == null ? 0 : undone.stateBytes())
                 + checkpoints.latest().map(Checkpoint::bytes).orElse(0L);
         for (Step step : steps.values()) {

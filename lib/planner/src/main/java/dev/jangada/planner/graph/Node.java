@@ -121,6 +121,6 @@ public sealed interface Node {
         }
     }
 
-    /** A condition that ends a loop, and the value that it tests. */
-    record StopCondition(BroadcastValue<Object> value, FilterFunction<Object> condition) {}
+    /** A condition that ends a loop, the value that it tests, and what {@link CallSite#withCode} says about both. */
+    record StopCondition(BroadcastValue<Object> value, FilterFunction<Object> condition, String code) {}
 }

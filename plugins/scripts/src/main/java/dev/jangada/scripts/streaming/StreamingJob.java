@@ -61,6 +61,7 @@ public final class StreamingJob implements JobDefinition {
                 options.flag("rows-as-json") ? JsonRows.of("table", CsvDialect.DEFAULT) : JsonRows.TEXT_OR_BINARY);
         DataSet<Utf8> mapped = labelled(
                 "mapper",
+                options.code("mapper", "files"),
                 () -> options.text("mapper")
                         .map(commands)
                         .map(mapper -> input.transform(Type.TEXT, () -> new MapperOperator(mapper)))
@@ -80,6 +81,8 @@ public final class StreamingJob implements JobDefinition {
     private static DataSet<Utf8> reduce(
             DataSet<Utf8> mapped, StreamingOptions options, Function<String, Command> commands) {
         KeyFields fields = new KeyFields(options);
+        String keys = options.code("key-fields", "separator", "partition-fields", "sort");
+        String code = options.code("reducer", "files", "all-files");
         Optional<String> reducer = options.text("reducer");
         Optional<String> combiner = options.text("combiner");
         if (combiner.filter(BuiltInReducers.NAMES::contains).isPresent()) {
@@ -90,19 +93,20 @@ public final class StreamingJob implements JobDefinition {
                 throw new JobDefinitionException("--reducer " + reducer.get() + " combines and orders its keys itself:"
                         + " remove --combiner, --sort and --partition-fields");
             }
-            return labelled(reducer.get(), () -> BuiltInReducers.reduce(reducer.get(), mapped, fields));
+            return labelled(reducer.get(), keys, () -> BuiltInReducers.reduce(reducer.get(), mapped, fields));
         }
         boolean isChecked = combiner.equals(reducer) && !options.flag("non-deterministic");
         DataSet<Utf8> combined = labelled(
                 "combiner",
+                options.code("combiner", "files"),
                 () -> combiner.map(commands)
                         .map(command -> mapped.transform(
                                 Type.TEXT, () -> new CombinerOperator(command, new KeyFields(options), isChecked)))
                         .orElse(mapped));
-        return labelled(reducer.isPresent() ? "reducer" : "sort", () -> {
+        return labelled(reducer.isPresent() ? "reducer" : "sort", keys, () -> {
             DataSet<Pair> sorted = fields.split(combined).sortWithinPartitions().map(Pair::new);
             return reducer.map(commands)
-                    .map(command -> pipe(sorted, command, fields))
+                    .map(command -> CallSite.withCode(code, () -> pipe(sorted, command, fields)))
                     .orElseGet(() -> lines(sorted, fields));
         });
     }
@@ -136,7 +140,7 @@ public final class StreamingJob implements JobDefinition {
     }
 
     /** Names the operators after the option that they implement, and not after a line of this class. */
-    private static DataSet<Utf8> labelled(String label, Supplier<DataSet<Utf8>> operators) {
-        return CallSite.as(label, "", operators);
+    private static DataSet<Utf8> labelled(String label, String code, Supplier<DataSet<Utf8>> operators) {
+        return CallSite.withCode(code, () -> CallSite.as(label, "", operators));
     }
 }

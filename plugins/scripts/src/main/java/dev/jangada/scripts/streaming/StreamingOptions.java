@@ -4,6 +4,7 @@ import dev.jangada.api.Arguments;
 import dev.jangada.api.Command;
 import dev.jangada.api.error.JobDefinitionException;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -33,6 +34,11 @@ public record StreamingOptions(Arguments arguments) {
         return Optional.of(PREFIX + option)
                 .filter(name -> arguments.asMap().containsKey(name))
                 .map(arguments::string);
+    }
+
+    /** Returns the code, for a resume, of an operator that depends on these options. */
+    String code(String... options) {
+        return Arrays.stream(options).map(this::text).toList().toString();
     }
 
     boolean flag(String option) {

@@ -415,9 +415,9 @@ public final class ClientService extends ClientGrpc.ClientImplBase {
             LeaderSession leader = guard.leader(request.getHeader());
             JobId id = ownedJob(leader, request.getJob());
             ResumeRequest changes = Codecs.RESUME_REQUEST.decode(request.getChanges());
-            String submitter =
-                    queries.readApplied(leader, at -> at.job(id).spec().origin().submitter());
-            return requireArtifacts(changes.artifacts(), submitter)
+            JobSpec spec = queries.readApplied(leader, at -> at.job(id).spec());
+            WorkerOptionLimits.check(Codecs.SPEC.encode(changes.applyTo(spec)));
+            return requireArtifacts(changes.artifacts(), spec.origin().submitter())
                     .thenCompose(
                             stored -> change(leader, new Command.ResumeJob(id, changes), at -> at.jobResponse(id)));
         });

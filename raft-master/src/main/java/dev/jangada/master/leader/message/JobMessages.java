@@ -104,9 +104,8 @@ public final class JobMessages {
                 .setStep(step.id().value())
                 .setStepNumber(job.position())
                 .setLatest(BlobCodec.encode(latest))
-                .setFrom(BlobCodec.encode(step.spec().from()))
                 .setHasPlan(step.plan().isPresent())
-                .addAllArtifacts(job.spec().artifacts());
+                .setRequest(Codecs.SPEC.encode(job.spec()));
         for (int i = 0; kept.getHasPlan() && i < step.splits().size(); i++) {
             if (step.stage(TaskKind.MAP).orElseThrow().state(i) == TaskState.COMMITTED) {
                 kept.addCommittedSplits(BlobCodec.encode(split(step, i)));

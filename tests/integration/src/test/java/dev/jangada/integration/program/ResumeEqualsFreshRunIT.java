@@ -160,15 +160,23 @@ class ResumeEqualsFreshRunIT {
     }
 
     @Test
+    void repeatedCommandReplacesTheJar() throws IOException {
+        String code = JOB.formatted("", "sales.keyBy(Sale::net).count().map((net, count) -> check(net, true))");
+        String id = run(1, "resumed", source(code, "$1")).lines().findFirst().orElseThrow();
+
+        assertThat(run(0, "resumed", source(code, "$2"), "--resume=" + id)).contains("6 of 6 map tasks");
+    }
+
+    @Test
     void scriptThatWasNotShippedChanges() throws IOException {
         Path script = Files.writeString(directory.resolve("map.awk"), "/us/ { exit 1 } { print }");
         String[] job = {"--mapper=awk -f " + script, "--reducer=cat"};
         String failure = run(1, "resumed", job);
         String id = failure.lines().findFirst().orElseThrow();
         assertThat(failure + jangada(0, "jobs", "explain", id))
-                .contains("To change a script, run the job again")
+                .contains("with --resume " + id)
                 .doesNotContain("--jar");
-        assertThat(jangada(2, "jobs", "resume", id, "--jar", script.toString())).contains("cannot change a script");
+        assertThat(jangada(2, "jobs", "resume", id, "--jar", script.toString())).contains("with --resume " + id);
         Files.writeString(script, "{ print toupper($0) }");
 
         assertThat(jangada(0, "jobs", "resume", id)).contains("a file that a command names has changed");

@@ -145,12 +145,13 @@ public record ChildCommandBuilder(
         if (own == null) {
             command = command(context.slots(), List.of(), context.logs().path().resolve("hs_err_%p.log"), List.of());
         } else if (scope == null) {
-            command = command(context.slots(), sandbox.wrapper(own), own.crashReport(), List.of(mounts));
+            List<String> wrapper = sandbox.wrapper(own, List.of(), Optional.empty());
+            command = command(context.slots(), wrapper, own.crashReport(), List.of(mounts));
         } else {
             variables.put("TMPDIR", own.temporary().toString());
             command = command(
                     context.slots(),
-                    sandbox.wrapper(own, scope.mounts(own, classPath, variables)),
+                    sandbox.wrapper(own, scope.mounts(own, classPath, variables), scope.cache()),
                     own.crashReport(),
                     List.of(
                             mounts,

@@ -15,6 +15,7 @@ import dev.jangada.worker.job.ExecutorContext;
 import dev.jangada.worker.job.JobLoader;
 import dev.jangada.worker.job.JobOutput;
 import dev.jangada.worker.job.JobRuntime;
+import dev.jangada.worker.job.PackedEnvironments;
 import dev.jangada.worker.local.SandboxDirectory;
 import java.io.IOException;
 import java.nio.file.FileVisitResult;
@@ -73,6 +74,7 @@ final class JobScope {
     private final MountTable table = new MountTable();
     private final List<Path> hidden;
     private final Storage.Access access;
+    private Optional<Path> cache = Optional.empty();
 
     private JobScope(List<Path> hidden, Storage.Access access) {
         this.hidden = hidden;
@@ -172,6 +174,10 @@ final class JobScope {
         scope.add(granted.reads(), Kind.READ);
         scope.add(granted.writes(), Kind.WRITE);
         scope.add(List.of(JobRequests.location(request.getOutput())), Kind.DIRECTORY);
+        scope.cache = PackedEnvironments.directory(Sandbox.real(context.directory()), request);
+        if (scope.cache.isPresent()) {
+            scope.table.add(Files.createDirectories(scope.cache.get()), Kind.WRITE);
+        }
         return scope;
     }
 
@@ -249,6 +255,11 @@ final class JobScope {
     /** Returns the locations in all storages that the job may use. */
     Storage.Access access() {
         return access;
+    }
+
+    /** Returns the directory of the job's packed environment, if it has one. */
+    Optional<Path> cache() {
+        return cache;
     }
 
     /** Returns the bubblewrap options for an executor with this class path and environment. */

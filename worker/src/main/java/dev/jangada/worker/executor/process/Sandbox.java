@@ -50,10 +50,11 @@ public final class Sandbox {
         static final View ALL = new View(List.of(), List.of(), List.of());
         static final View TRIAL = new View(List.of(), List.of(), List.of("--ro-bind", "/", "/", "--dev", "/dev"));
 
-        static View of(SandboxDirectory own, List<String> inner) {
+        static View of(SandboxDirectory own, List<String> inner, Optional<Path> cache) {
             List<String> mounts = new ArrayList<>(bind("--bind", own.writable()));
             // A path on a broken disk cannot be mounted, and a job cannot reach it either.
             own.otherRoots().stream().filter(Files::isDirectory).forEach(root -> mounts.addAll(bind("--bind", root)));
+            cache.ifPresent(path -> mounts.addAll(bind("--bind", path)));
             mounts.addAll(bind("--ro-bind", own.jars()));
             mounts.addAll(bind("--ro-bind", own.warmUpSignals()));
             mounts.addAll(bind(
@@ -102,14 +103,12 @@ public final class Sandbox {
         return wrapper.apply(View.ALL);
     }
 
-    /** Returns the command prefix for an executor that sees only {@code own} of the worker's directory and memory. */
-    List<String> wrapper(SandboxDirectory own) {
-        return wrapper(own, List.of());
-    }
-
-    /** Returns the command prefix for an executor that sees only the given mounts. */
-    List<String> wrapper(SandboxDirectory own, List<String> mounts) {
-        return wrapper.apply(View.of(own, mounts));
+    /**
+     * Returns the command prefix for an executor that sees only {@code own} and {@code cache} of the worker's directory
+     * and memory. If there are {@code mounts}, it sees only those.
+     */
+    List<String> wrapper(SandboxDirectory own, List<String> mounts, Optional<Path> cache) {
+        return wrapper.apply(View.of(own, mounts, cache));
     }
 
     /** Returns a copy in which every job may also read and write the given paths and S3 prefixes. */
