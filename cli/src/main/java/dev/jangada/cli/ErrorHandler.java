@@ -1,7 +1,5 @@
 package dev.jangada.cli;
 
-import dev.jangada.cli.cluster.LocalClusterException;
-import dev.jangada.cli.config.SettingsException;
 import dev.jangada.cli.job.StreamCommand;
 import dev.jangada.cli.terminal.CommandException;
 import dev.jangada.cli.terminal.ExitCode;
@@ -79,18 +77,12 @@ record ErrorHandler(Terminal terminal) implements IExecutionExceptionHandler, IP
     }
 
     private static boolean hasUserMessage(Exception e) {
-        return e instanceof CommandException
-                || e instanceof JangadaException
-                || e instanceof StorageException
-                || e instanceof LocalClusterException
-                || e instanceof SettingsException;
+        return e instanceof CommandException || e instanceof JangadaException || e instanceof StorageException;
     }
 
     static int exitCode(Exception e) {
         if (e instanceof CommandException known) {
             return known.exitCode();
-        } else if (e instanceof SettingsException) {
-            return ExitCode.USAGE;
         } else if (e instanceof NoLeaderException lost) {
             return lost.isOutcomeUnknown() ? ExitCode.OUTCOME_UNKNOWN : ExitCode.NO_LEADER;
         } else if (e instanceof JobCancelledException) {

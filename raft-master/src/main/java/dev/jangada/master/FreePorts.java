@@ -8,6 +8,7 @@ import java.net.ServerSocket;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.IntStream;
 
 /** Finds free ports on this machine. The ports are not reserved, so another process may take one first. */
 public final class FreePorts {
@@ -33,11 +34,7 @@ public final class FreePorts {
         for (int tried = 0; tried < blocks; tried++) {
             int first = FIRST + (start + tried) % blocks * step;
             if (areFree(first, count)) {
-                List<Integer> ports = new ArrayList<>();
-                for (int port = first; port < first + count; port++) {
-                    ports.add(port);
-                }
-                return ports;
+                return IntStream.range(first, first + count).boxed().toList();
             }
         }
         throw new IllegalStateException("no " + count + " consecutive ports between " + FIRST + " and " + LAST

@@ -23,6 +23,7 @@ import dev.jangada.master.leader.LeaderContext;
 import dev.jangada.master.ratis.RatisNode;
 import dev.jangada.master.ratis.config.RatisConfiguration;
 import dev.jangada.master.replication.Leadership.MasterAddress;
+import dev.jangada.master.replication.LogClock;
 import dev.jangada.master.replication.MasterStartException;
 import dev.jangada.master.replication.MasterStartException.Reason;
 import dev.jangada.protocol.RefusalCounter;
@@ -213,7 +214,7 @@ public final class Master implements AutoCloseable {
                 replica.clusterId(),
                 HexFormat.of().toHexDigits(new SecureRandom().nextLong()),
                 configuration.leader(),
-                LeaderContext::monotonicMillis,
+                LogClock::monotonicMillis,
                 replica::logMillis,
                 jobs,
                 configuration.fatal());

@@ -2,6 +2,7 @@ package dev.jangada.master;
 
 import dev.jangada.core.state.ClusterState;
 import dev.jangada.master.artifact.UploadSpace;
+import dev.jangada.master.ratis.RaftMetrics;
 import dev.jangada.master.ratis.RatisNode;
 import dev.jangada.master.replication.Leadership;
 import dev.jangada.master.replication.Leadership.MasterAddress;
@@ -12,10 +13,7 @@ import dev.jangada.protocol.Transport;
 import dev.jangada.protocol.v1.DescribeRequest;
 import dev.jangada.protocol.v1.MasterInfo;
 import java.util.List;
-import java.util.Map;
-import java.util.function.DoubleSupplier;
 import java.util.function.Function;
-import java.util.function.ToDoubleFunction;
 
 /**
  * Builds this master's description of itself. The state hash is expensive, so it is cached for a fraction of a second.
@@ -49,9 +47,7 @@ final class MasterInfoSource implements Function<DescribeRequest, MasterInfo> {
     public MasterInfo apply(DescribeRequest request) {
         MasterAddress self = configuration.self();
         Leadership here = replica.leadership();
-        Map<String, DoubleSupplier> raft = replica.metrics().all();
-        ToDoubleFunction<String> measured =
-                name -> raft.getOrDefault(name, () -> 0).getAsDouble();
+        RaftMetrics raft = replica.metrics();
         MasterInfo.Builder info = MasterInfo.newBuilder()
                 .setId(self.id())
                 .setMemberId(replica.memberId())
@@ -71,9 +67,9 @@ final class MasterInfoSource implements Function<DescribeRequest, MasterInfo> {
                 .setAgreedFormat(replica.read(ClusterState::format))
                 .setResources(ResourceUse.of(configuration.directory()))
                 .setUploadShortage(uploads.shortage())
-                .setSyncP50Seconds(measured.applyAsDouble("ratis.log_worker.syncTime.p50.seconds"))
-                .setSyncP99Seconds(measured.applyAsDouble("ratis.log_worker.syncTime.p99.seconds"))
-                .setElections((long) measured.applyAsDouble("ratis.leader_election.electionCount"))
+                .setSyncP50Seconds(raft.syncSeconds(0.5))
+                .setSyncP99Seconds(raft.syncSeconds(0.99))
+                .setElections(raft.elections())
                 .setSnapshotIndex(replica.snapshotIndex())
                 .setLeaderSilentMillis(here.silentMillis())
                 .setClockMillis(System.currentTimeMillis())

@@ -22,7 +22,6 @@ import dev.jangada.simulator.SimStorage.Winner;
 import dev.jangada.simulator.check.Coverage;
 import dev.jangada.simulator.check.SimCheck;
 import dev.jangada.simulator.check.Violation;
-import dev.jangada.simulator.event.SimProcess;
 import dev.jangada.simulator.model.DataPlane;
 import dev.jangada.simulator.model.DataPlane.Pair;
 import dev.jangada.simulator.model.RaftEntry;
@@ -310,11 +309,7 @@ final class Checker {
             return;
         }
         replay();
-        SimMaster ahead = sim.masters().stream()
-                .filter(SimProcess::isAlive)
-                .max((one, other) ->
-                        Long.compare(one.core().appliedIndex(), other.core().appliedIndex()))
-                .orElse(null);
+        SimMaster ahead = sim.furthestMaster().orElse(null);
         if (ahead == null || ahead.core().appliedIndex() < log.size()) {
             return;
         }

@@ -9,7 +9,6 @@ import dev.jangada.core.lifecycle.WorkerState;
 import dev.jangada.simulator.event.EventQueue;
 import dev.jangada.simulator.event.SimProcess;
 import dev.jangada.simulator.schedule.SimFault;
-import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -63,10 +62,7 @@ record FaultInjector(Simulation sim) {
             return true;
         }
         boolean isAttached = session != null && session.core().isAttached();
-        return sim.masters().stream()
-                .filter(SimProcess::isAlive)
-                .max((one, other) ->
-                        Long.compare(one.core().appliedIndex(), other.core().appliedIndex()))
+        return sim.furthestMaster()
                 .map(ahead -> ahead.core()
                         .read(state -> state.worker(new WorkerId(worker.id()))
                                 .filter(known -> known.state() == WorkerState.DRAINING
@@ -119,8 +115,7 @@ record FaultInjector(Simulation sim) {
                 int leader = leader(fault).node();
                 for (int node = sim.masters().size(); node < sim.network().nodes(); node++) {
                     if (node != sim.masters().size() + sim.firstWorkers().size()) { // Except the clients' node.
-                        cut(leader, node, FOR_GOOD);
-                        cut(node, leader, FOR_GOOD);
+                        cutBothWays(leader, node, FOR_GOOD);
                     }
                 }
             }
@@ -183,8 +178,7 @@ record FaultInjector(Simulation sim) {
     private void isolate(int target, long length) {
         sim.costs().isolated(target);
         for (int node = 0; node < sim.network().nodes(); node++) {
-            cut(target, node, length);
-            cut(node, target, length);
+            cutBothWays(target, node, length);
         }
     }
 
@@ -211,10 +205,7 @@ record FaultInjector(Simulation sim) {
             case SPLIT_MASTERS -> split(fault.target(), length);
             case FLAP -> {
                 for (long at = 0; at < length; at += 2 * FLAP) {
-                    sim.events().schedule(at, "flap", () -> {
-                        cut(fault.target(), fault.other(), FLAP);
-                        cut(fault.other(), fault.target(), FLAP);
-                    });
+                    sim.events().schedule(at, "flap", () -> cutBothWays(fault.target(), fault.other(), FLAP));
                 }
             }
             default -> throw new IllegalArgumentException(fault + " is not a network fault");
@@ -222,17 +213,16 @@ record FaultInjector(Simulation sim) {
     }
 
     private void split(int first, long length) {
-        List<SimMaster> masters = sim.masters();
-        List<int[]> links = new ArrayList<>();
-        for (int one = 0; one < Math.min(first, masters.size()); one++) {
-            for (int other = first; other < masters.size(); other++) {
-                links.add(new int[] {one, other});
+        for (int one = 0; one < first; one++) {
+            for (int other = first; other < sim.masters().size(); other++) {
+                cutBothWays(one, other, length);
             }
         }
-        links.forEach(link -> {
-            cut(link[0], link[1], length);
-            cut(link[1], link[0], length);
-        });
+    }
+
+    private void cutBothWays(int one, int other, long length) {
+        cut(one, other, length);
+        cut(other, one, length);
     }
 
     private void cut(int from, int to, long length) {

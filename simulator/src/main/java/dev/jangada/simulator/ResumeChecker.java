@@ -13,7 +13,6 @@ import dev.jangada.protocol.v1.TaskStage;
 import dev.jangada.protocol.v1.WorkChange;
 import dev.jangada.simulator.check.Coverage;
 import dev.jangada.simulator.check.SimCheck;
-import java.nio.charset.StandardCharsets;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
@@ -88,8 +87,7 @@ final class ResumeChecker {
         if (event instanceof Event.JobSubmitted submitted) {
             jars.put(submitted.job(), submitted.spec().artifacts());
         } else if (event instanceof Event.StepBegan began) {
-            String from = new String(began.step().from().toByteArray(), StandardCharsets.UTF_8);
-            positions.put(began.step().id().job(), from.isEmpty() ? 1 : Integer.parseInt(from));
+            positions.put(began.step().id().job(), StepChecker.position(began.step()));
         } else if (event instanceof Event.UndoneStepsKept kept) {
             keptPositions.put(kept.job(), positions.getOrDefault(kept.job(), 1));
         } else if (event instanceof Event.RolledForward forward) {

@@ -6,11 +6,16 @@ import dev.jangada.protocol.v1.Directive;
 import dev.jangada.protocol.v1.ErrorCode;
 import dev.jangada.protocol.v1.ErrorDetail;
 import dev.jangada.protocol.v1.LeaderMessage;
+import dev.jangada.protocol.v1.ProbeRequest;
+import dev.jangada.protocol.v1.ProbeResults;
+import dev.jangada.protocol.v1.ProbeTarget;
+import dev.jangada.protocol.v1.Report;
 import dev.jangada.protocol.v1.WorkerMessage;
 import dev.jangada.simulator.check.Coverage;
 import dev.jangada.simulator.check.SimCheck;
 import dev.jangada.simulator.check.Violation;
 import dev.jangada.simulator.event.EventQueue;
+import dev.jangada.simulator.event.SimProcess;
 import dev.jangada.simulator.schedule.RandomFault;
 import dev.jangada.worker.session.Instruction;
 import dev.jangada.worker.session.LeaderConnection;
@@ -18,6 +23,7 @@ import dev.jangada.worker.session.WorkerCore;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -50,6 +56,7 @@ final class SimSession implements SimStream.Caller {
 
     private static final long LEAVE = 200 * EventQueue.MILLI;
     private static final long NEVER = Long.MAX_VALUE / 4;
+    private static final long PROBE_TIMEOUT = 2_000 * EventQueue.MILLI;
 
     private final SimWorker self;
     private final WorkerCore core;
@@ -173,7 +180,7 @@ final class SimSession implements SimStream.Caller {
     @Override
     public void received(SimStream from, LeaderMessage message) {
         if (message.hasProbeRequest()) {
-            SimProbes.answer(sim, self, message.getProbeRequest(), from::send);
+            answerProbes(message.getProbeRequest(), from::send);
         } else if (connection.listensTo(from)) {
             receive(message, () -> connection.received(from, message, nanos()));
             runOnce();
@@ -272,5 +279,26 @@ final class SimSession implements SimStream.Caller {
     /** Returns the worker's current epoch, or 0 if it has none. */
     long epoch() {
         return core.token().getEpoch();
+    }
+
+    /** Answers the leader's requests to probe links, with the same connect timeout as a real worker. */
+    private void answerProbes(ProbeRequest request, Consumer<WorkerMessage> reply) {
+        ProbeResults.Builder results = ProbeResults.newBuilder().setId(request.getId());
+        long duration = EventQueue.MILLI;
+        for (ProbeTarget target : request.getTargetsList()) {
+            SimProcess other = target.getWorker().isEmpty()
+                    ? sim.master(target.getAddress())
+                    : sim.workerAt(Integer.parseInt(target.getAddress()));
+            if (other.isPaused() || !sim.network().isConnected(self.node(), other.node())) {
+                duration = PROBE_TIMEOUT;
+                results.addErrors("no answer");
+            } else {
+                results.addErrors(other.isAlive() ? "" : "connection refused");
+            }
+        }
+        WorkerMessage answer = WorkerMessage.newBuilder()
+                .setReport(Report.newBuilder().setProbeResults(results))
+                .build();
+        sim.events().schedule(duration, self, "probed", () -> reply.accept(answer));
     }
 }

@@ -4,12 +4,14 @@ import dev.jangada.simulator.check.Coverage;
 import dev.jangada.simulator.check.SimCheck;
 import dev.jangada.simulator.check.Violation;
 import dev.jangada.simulator.event.EventQueue;
+import dev.jangada.simulator.event.SimProcess;
 import dev.jangada.simulator.model.SeededRandom;
 import dev.jangada.simulator.model.SimNetwork;
 import dev.jangada.simulator.schedule.RandomFault;
 import dev.jangada.simulator.schedule.Schedule;
 import dev.jangada.simulator.schedule.SimJobPlan;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -226,6 +228,13 @@ public final class Simulation {
 
     List<SimMaster> masters() {
         return masters;
+    }
+
+    /** Returns the live master that has applied the most entries. */
+    Optional<SimMaster> furthestMaster() {
+        return masters.stream()
+                .filter(SimProcess::isAlive)
+                .max(Comparator.comparingLong(master -> master.core().appliedIndex()));
     }
 
     /** Returns the workers that the schedule defines. */

@@ -149,7 +149,7 @@ final class StepChecker {
                 job + " repeats steps although their results are back");
     }
 
-    private static int position(StepSpec step) {
+    static int position(StepSpec step) {
         String from = new String(step.from().toByteArray(), StandardCharsets.UTF_8);
         return from.isEmpty() ? 1 : Integer.parseInt(from);
     }

@@ -1,5 +1,6 @@
 package dev.jangada.worker;
 
+import dev.jangada.worker.local.WorkerStartException;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.util.List;

@@ -1,5 +1,6 @@
 package dev.jangada.worker;
 
+import dev.jangada.worker.local.WorkerStartException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.util.Comparator;

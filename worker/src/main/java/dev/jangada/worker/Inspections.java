@@ -1,12 +1,10 @@
 package dev.jangada.worker;
 
-import dev.jangada.protocol.v1.AttemptProfile;
 import dev.jangada.protocol.v1.ErrorCode;
 import dev.jangada.protocol.v1.Inspection;
 import dev.jangada.protocol.v1.InspectionAnswer;
 import dev.jangada.worker.attempt.AttemptListener;
 import dev.jangada.worker.executor.Executor;
-import dev.jangada.worker.executor.ForwardingListener;
 import dev.jangada.worker.inspect.DataPreview;
 import dev.jangada.worker.inspect.ProfileStore;
 import java.util.concurrent.CompletableFuture;
@@ -32,10 +30,11 @@ final class Inspections {
 
     /** Returns a listener that stores profiles and passes all other events on. */
     AttemptListener storingProfiles(AttemptListener listener) {
-        return new ForwardingListener(listener) {
-            @Override
-            public void profiled(AttemptProfile profile) {
-                profiles.add(profile);
+        return event -> {
+            if (event.hasProfile()) {
+                profiles.add(event.getProfile());
+            } else {
+                listener.accept(event);
             }
         };
     }

@@ -39,7 +39,6 @@ import java.util.LongSummaryStatistics;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ScheduledExecutorService;
@@ -67,8 +66,7 @@ final class LocalWorkerEnvironment implements WorkerEnvironment, Closeable {
     private final ShuffleService shuffle;
     private final String hostId;
     private final Inspections inspections = new Inspections();
-    private final ScheduledExecutorService cleaning =
-            Executors.newSingleThreadScheduledExecutor(DaemonThreads.named("worker-cleaning"));
+    private final ScheduledExecutorService cleaning = DaemonThreads.scheduler("worker-cleaning");
     private volatile ShuffleService.Identity identity;
     private volatile @Nullable InProcessExecutor inProcess;
     private volatile @Nullable LogTailWatcher logWatcher;

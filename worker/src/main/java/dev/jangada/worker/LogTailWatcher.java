@@ -1,10 +1,10 @@
 package dev.jangada.worker;
 
 import dev.jangada.protocol.v1.AttemptRef;
+import dev.jangada.protocol.v1.ExecutorEvent;
 import dev.jangada.protocol.v1.Outcome;
 import dev.jangada.worker.attempt.AttemptListener;
 import dev.jangada.worker.attempt.Outcomes;
-import dev.jangada.worker.executor.ForwardingListener;
 import dev.jangada.worker.local.LogDirectory;
 import dev.jangada.worker.task.AttemptLog;
 import java.nio.file.Path;
@@ -17,7 +17,7 @@ import java.util.function.Consumer;
  * Polls the logs of running attempts and reports their tails, so that the leader still has them if the worker dies.
  * Reads a log only when its length has changed. Thread-safe.
  */
-final class LogTailWatcher extends ForwardingListener {
+final class LogTailWatcher implements AttemptListener {
 
     /** The number of characters reported from the end of each log. */
     static final int REPORTED_LENGTH = 2_000;
@@ -30,25 +30,23 @@ final class LogTailWatcher extends ForwardingListener {
 
     /** {@code onFailure} receives the step of each attempt that fails, and must not block. */
     LogTailWatcher(AttemptListener listener, LogDirectory logs, Consumer<String> onFailure) {
-        super(listener);
         this.listener = listener;
         this.logs = logs;
         this.onFailure = onFailure;
     }
 
     @Override
-    public void started(AttemptRef attempt) {
-        running.put(attempt, 0L);
-        super.started(attempt);
-    }
-
-    @Override
-    public void finished(Outcome outcome) {
-        running.remove(outcome.getAttempt());
-        if (outcome.hasFailed()) {
-            onFailure.accept(outcome.getAttempt().getJob());
+    public void accept(ExecutorEvent event) {
+        if (event.hasStarted()) {
+            running.put(event.getStarted(), 0L);
+        } else if (event.hasFinished()) {
+            Outcome outcome = event.getFinished();
+            running.remove(outcome.getAttempt());
+            if (outcome.hasFailed()) {
+                onFailure.accept(outcome.getAttempt().getJob());
+            }
         }
-        super.finished(outcome);
+        listener.accept(event);
     }
 
     /** Reports the logs that have changed. Makes at least one file access per running attempt. */

@@ -1,7 +1,6 @@
 package dev.jangada.worker;
 
-import com.codahale.metrics.Gauge;
-import com.codahale.metrics.MetricRegistry;
+import dev.jangada.api.internal.Causes;
 import dev.jangada.api.internal.DaemonThreads;
 import dev.jangada.protocol.v1.Amounts;
 import dev.jangada.protocol.v1.WorkerDetails;
@@ -11,7 +10,7 @@ import dev.jangada.worker.attempt.AttemptNames;
 import dev.jangada.worker.local.HostId;
 import dev.jangada.worker.local.KeptOutputs;
 import dev.jangada.worker.local.WorkerDirectory;
-import dev.jangada.worker.local.WorkerDirectoryException;
+import dev.jangada.worker.local.WorkerStartException;
 import dev.jangada.worker.session.MasterArtifacts;
 import dev.jangada.worker.session.ResourcePool;
 import dev.jangada.worker.session.Session;
@@ -33,7 +32,6 @@ import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutionException;
-import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
@@ -57,28 +55,61 @@ public final class Worker implements AutoCloseable {
     private final Session session;
     private final Telemetry telemetry;
     private volatile DataPortAddress address;
-    private final ScheduledExecutorService addressChecks =
-            Executors.newSingleThreadScheduledExecutor(DaemonThreads.named("address-check"));
+    private final ScheduledExecutorService addressChecks = DaemonThreads.scheduler("address-check");
     private final AtomicBoolean isClosed = new AtomicBoolean();
     private final CountDownLatch closed = new CountDownLatch(1);
 
-    /** The components of a worker. */
-    private record Parts(
-            WorkerDirectory directory,
-            LocalWorkerEnvironment workplace,
-            ShuffleServer shuffle,
-            Session session,
-            Telemetry telemetry,
-            DataPortAddress address) {}
-
-    private Worker(WorkerConfiguration configuration, Parts parts) {
+    /** Assembles a worker. Pushes onto {@code undo} what the caller must close if this fails. */
+    private Worker(
+            WorkerConfiguration configuration, WorkerDirectory directory, DataPortAddress address, Deque<Runnable> undo)
+            throws WorkerStartException {
         this.configuration = configuration;
-        this.directory = parts.directory();
-        this.environment = parts.workplace();
-        this.shuffle = parts.shuffle();
-        this.session = parts.session();
-        this.telemetry = parts.telemetry();
-        this.address = parts.address();
+        this.directory = directory;
+        this.address = address;
+        KeptOutputs kept = directory.recoverOutputs();
+        MasterArtifacts source = new MasterArtifacts(
+                configuration.masters(),
+                directory::clusterId,
+                configuration.dataPort().security());
+        ArtifactCache artifacts = new ArtifactCache(directory.artifacts(), source);
+        String hostId = configuration.hostId().isEmpty() ? HostId.name() : configuration.hostId();
+        environment = new LocalWorkerEnvironment(configuration, directory, artifacts, hostId);
+        undo.push(environment::close);
+        environment.serve(WorkerToken.newBuilder()
+                .setWorker(configuration.id())
+                .setEpoch(kept.epoch())
+                .build());
+        shuffle = listen(address.bind(), environment);
+        undo.push(shuffle::close);
+        OfferedResources offered = OfferedResources.of(configuration, System.getenv());
+        WorkerDetails details = WorkerDetails.newBuilder()
+                .setAddress(address.advertised(shuffle.port()))
+                .setHostId(hostId)
+                .setDirectory(directory.path().toString())
+                .setSlots(configuration.slots())
+                .setVersion(version())
+                .setPreemptible(configuration.isPreemptible())
+                .setResources(Amounts.newBuilder().putAllAmounts(offered.amounts()))
+                .build();
+        if (configuration.executors().kind() == ExecutorKind.IN_PROCESS) {
+            OutputCapture.install(System.out, System.err);
+        }
+        WorkerCore core = new WorkerCore(
+                new WorkerCore.Identity(configuration.id(), UUID.randomUUID().toString(), details),
+                directory.clusterId(),
+                new ResourcePool(offered.amounts(), offered.gpus(), offered.variables()));
+        core.offer(kept.epoch(), kept.outputs());
+        telemetry = new Telemetry(directory, environment::measure, environment.refusals(), environment.security());
+        undo.push(telemetry::close);
+        session = new Session(core, environment, configuration.masters(), telemetry);
+        source.follow(session);
+        LOG.info(
+                "worker {} starts in {}: {} slots, shuffle at {}, masters {}",
+                configuration.id(),
+                directory.path(),
+                configuration.slots(),
+                details.getAddress(),
+                configuration.masters());
     }
 
     /**
@@ -93,20 +124,13 @@ public final class Worker implements AutoCloseable {
         }
         DataPortAddress address =
                 DataPortAddress.choose(configuration.dataPort(), configuration.masters(), HostNetwork.SYSTEM);
-        WorkerDirectory directory;
-        try {
-            directory = WorkerDirectory.open(configuration.directory(), configuration.id());
-        } catch (WorkerDirectoryException e) {
-            throw new WorkerStartException(String.valueOf(e.getMessage()), e);
-        }
+        WorkerDirectory directory = WorkerDirectory.open(configuration.directory(), configuration.id());
         Worker worker = null;
         Deque<Runnable> undo = new ArrayDeque<>();
         try {
             offerMemory(configuration, directory);
             directory.useDisks(configuration.executors().disks());
-            worker = assemble(configuration, directory, address, directory.recoverOutputs(), undo);
-        } catch (WorkerDirectoryException e) {
-            throw new WorkerStartException(String.valueOf(e.getMessage()), e);
+            worker = new Worker(configuration, directory, address, undo);
         } finally {
             if (worker == null) {
                 undo.forEach(Runnable::run);
@@ -143,77 +167,16 @@ public final class Worker implements AutoCloseable {
      * memory.
      */
     private static void offerMemory(WorkerConfiguration configuration, WorkerDirectory directory)
-            throws WorkerDirectoryException {
+            throws WorkerStartException {
         if (configuration.keepsOutputsInMemory()) {
             directory.useMemory(MEMORY_FILE_SYSTEM, true);
         } else if (configuration.executors().kind() == ExecutorKind.CHILD_JVM) {
             try {
                 directory.useMemory(MEMORY_FILE_SYSTEM, false);
-            } catch (WorkerDirectoryException e) {
+            } catch (WorkerStartException e) {
                 LOG.info("jobs that ask for memory use the disk: {}", e.getMessage());
             }
         }
-    }
-
-    private static Worker assemble(
-            WorkerConfiguration configuration,
-            WorkerDirectory directory,
-            DataPortAddress address,
-            KeptOutputs kept,
-            Deque<Runnable> undo)
-            throws WorkerStartException {
-        MasterArtifacts source = new MasterArtifacts(
-                configuration.masters(),
-                directory::clusterId,
-                configuration.dataPort().security());
-        ArtifactCache artifacts = new ArtifactCache(directory.artifacts(), source);
-        String hostId = configuration.hostId().isEmpty() ? HostId.name() : configuration.hostId();
-        LocalWorkerEnvironment workerEnvironment =
-                new LocalWorkerEnvironment(configuration, directory, artifacts, hostId);
-        undo.push(workerEnvironment::close);
-        workerEnvironment.serve(WorkerToken.newBuilder()
-                .setWorker(configuration.id())
-                .setEpoch(kept.epoch())
-                .build());
-        ShuffleServer shuffle = listen(address.bind(), workerEnvironment);
-        undo.push(shuffle::close);
-        OfferedResources offered = OfferedResources.of(configuration, System.getenv());
-        WorkerDetails details = WorkerDetails.newBuilder()
-                .setAddress(address.advertised(shuffle.port()))
-                .setHostId(hostId)
-                .setDirectory(directory.path().toString())
-                .setSlots(configuration.slots())
-                .setVersion(version())
-                .setPreemptible(configuration.isPreemptible())
-                .setResources(Amounts.newBuilder().putAllAmounts(offered.amounts()))
-                .build();
-        if (configuration.executors().kind() == ExecutorKind.IN_PROCESS) {
-            OutputCapture.install(System.out, System.err);
-        }
-        MetricRegistry metrics = new MetricRegistry();
-        metrics.register("worker.shuffle.bytes.served", (Gauge<Long>) workerEnvironment.shuffleService()::bytesServed);
-        WorkerCore core = new WorkerCore(
-                new WorkerCore.Identity(configuration.id(), UUID.randomUUID().toString(), details),
-                directory.clusterId(),
-                new ResourcePool(offered.amounts(), offered.gpus(), offered.variables()));
-        core.offer(kept.epoch(), kept.outputs());
-        Telemetry telemetry = new Telemetry(
-                directory,
-                metrics,
-                workerEnvironment::measure,
-                workerEnvironment.refusals(),
-                workerEnvironment.security());
-        undo.push(telemetry::close);
-        Session session = new Session(core, workerEnvironment, configuration.masters(), telemetry);
-        source.follow(session);
-        LOG.info(
-                "worker {} starts in {}: {} slots, shuffle at {}, masters {}",
-                configuration.id(),
-                directory.path(),
-                configuration.slots(),
-                details.getAddress(),
-                configuration.masters());
-        return new Worker(configuration, new Parts(directory, workerEnvironment, shuffle, session, telemetry, address));
     }
 
     private static ShuffleServer listen(InetSocketAddress address, LocalWorkerEnvironment workerEnvironment)
@@ -223,17 +186,10 @@ public final class Worker implements AutoCloseable {
         } catch (IOException e) {
             throw new WorkerStartException(
                     "The worker cannot listen on " + address.getHostString() + ":" + address.getPort() + " ("
-                            + rootMessage(e) + "): choose another port with --listen-port, or stop what uses it.",
+                            + Causes.root(e).getMessage()
+                            + "): choose another port with --listen-port, or stop what uses it.",
                     e);
         }
-    }
-
-    private static String rootMessage(Throwable thrown) {
-        Throwable root = thrown;
-        while (root.getCause() != null) {
-            root = root.getCause();
-        }
-        return String.valueOf(root.getMessage());
     }
 
     private static String version() {

@@ -77,17 +77,7 @@ public record WorkerConfiguration(
     /** Returns a copy that runs attempts in this process, for embedded use. */
     public WorkerConfiguration inProcess(int slotCount) {
         ExecutorSettings own = ExecutorSettings.ownProcess(slotCount);
-        return with(slotCount, dataPort, own, drainGrace, keepsOutputsInMemory);
-    }
-
-    /** Returns a copy with another grace period for draining. */
-    public WorkerConfiguration drainGrace(Duration grace) {
-        return with(slots, dataPort, executors, grace, keepsOutputsInMemory);
-    }
-
-    /** Returns a copy that keeps map outputs in memory while there is space. */
-    public WorkerConfiguration outputsInMemory() {
-        return with(slots, dataPort, executors, drainGrace, true);
+        return with(slotCount, dataPort, own);
     }
 
     /** Returns the approximate heap that one attempt's buffers may use. The same amount is left for user code. */
@@ -133,15 +123,10 @@ public record WorkerConfiguration(
     public WorkerConfiguration securedBy(Security security) {
         DataPortSettings port =
                 new DataPortSettings(dataPort.host(), dataPort.port(), dataPort.advertisedHost(), security);
-        return with(slots, port, executors, drainGrace, keepsOutputsInMemory);
+        return with(slots, port, executors);
     }
 
-    private WorkerConfiguration with(
-            int slots,
-            DataPortSettings dataPort,
-            ExecutorSettings executors,
-            Duration drainGrace,
-            boolean keepsOutputsInMemory) {
+    private WorkerConfiguration with(int slots, DataPortSettings dataPort, ExecutorSettings executors) {
         return new WorkerConfiguration(
                 id,
                 masters,

@@ -3,6 +3,7 @@ package dev.jangada.worker;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.jangada.security.Security;
+import dev.jangada.worker.local.WorkerStartException;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.util.ArrayList;

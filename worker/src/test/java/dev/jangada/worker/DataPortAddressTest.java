@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.jangada.security.Security;
+import dev.jangada.worker.local.WorkerStartException;
 import java.net.InetAddress;
 import java.util.List;
 import java.util.Map;

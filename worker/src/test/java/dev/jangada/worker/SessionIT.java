@@ -13,6 +13,7 @@ import dev.jangada.protocol.v1.Outcome;
 import dev.jangada.security.Security;
 import dev.jangada.testsupport.Timeouts;
 import dev.jangada.worker.executor.process.Sandbox;
+import dev.jangada.worker.local.WorkerStartException;
 import dev.jangada.worker.session.WorkerRefusedException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -249,7 +250,8 @@ class SessionIT {
                     leader.send(from, settle.addForgetJobs(TestJobs.JOB).build());
                 }
             });
-            Worker drained = Worker.start(configuration(leader.address()).drainGrace(Duration.ofMillis(100)));
+            Worker drained = Worker.start(
+                    WorkerConfigurations.with(configuration(leader.address()), Duration.ofMillis(100), false));
             awaitWorker(leader);
             leader.send(
                     "w1",

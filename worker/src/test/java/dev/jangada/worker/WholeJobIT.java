@@ -23,6 +23,7 @@ import dev.jangada.protocol.v1.WorkerOptions;
 import dev.jangada.protocol.v1.WorkerToken;
 import dev.jangada.testsupport.Timeouts;
 import dev.jangada.worker.attempt.AttemptNames;
+import dev.jangada.worker.local.WorkerStartException;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -47,7 +48,7 @@ class WholeJobIT {
 
     private Worker start(String id, boolean inMemory) throws WorkerStartException {
         WorkerConfiguration usual = WorkerConfiguration.of(id, List.of(leader.address()), root.resolve(id));
-        return Worker.start(inMemory ? usual.outputsInMemory() : usual);
+        return Worker.start(WorkerConfigurations.with(usual, usual.drainGrace(), inMemory));
     }
 
     private AttemptOutcome outcomeOf(AttemptRef attempt) {

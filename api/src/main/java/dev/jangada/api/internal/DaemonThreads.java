@@ -1,5 +1,7 @@
 package dev.jangada.api.internal;
 
+import java.util.concurrent.Executors;
+import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.atomic.AtomicInteger;
 
@@ -31,6 +33,11 @@ public final class DaemonThreads {
         Thread thread = daemon(new Thread(task, name));
         thread.start();
         return thread;
+    }
+
+    /** Returns an executor with one thread, for delayed and periodic work. */
+    public static ScheduledExecutorService scheduler(String name) {
+        return Executors.newSingleThreadScheduledExecutor(named(name));
     }
 
     private static Thread daemon(Thread thread) {

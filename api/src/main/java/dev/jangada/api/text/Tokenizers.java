@@ -163,21 +163,8 @@ final class Tokenizers {
     }
 
     /** Presents ASCII bytes as characters, so that a regular expression can match them without decoding. */
-    static final class AsciiSequence implements CharSequence {
-        private final byte[] bytes;
-        private final int offset;
-        private final int length;
-
-        AsciiSequence(byte[] bytes, int offset, int length) {
-            this.bytes = bytes;
-            this.offset = offset;
-            this.length = length;
-        }
-
-        @Override
-        public int length() {
-            return length;
-        }
+    @SuppressWarnings("ArrayRecordComponent") // It is never compared.
+    record AsciiSequence(byte[] bytes, int offset, int length) implements CharSequence {
 
         @Override
         public char charAt(int index) {

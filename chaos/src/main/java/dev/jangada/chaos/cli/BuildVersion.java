@@ -1,8 +1,8 @@
 package dev.jangada.chaos.cli;
 
+import dev.jangada.chaos.system.CommandResult;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
-import java.util.concurrent.TimeUnit;
+import java.time.Duration;
 
 /** Identifies the tested build by its Git commit, or by its version if it does not run from a Git clone. */
 final class BuildVersion {
@@ -12,17 +12,13 @@ final class BuildVersion {
         String home = System.getProperty("jangada.home", "");
         if (!home.isEmpty()) {
             try {
-                Process git = new ProcessBuilder("git", "-C", home, "describe", "--always", "--dirty", "--abbrev=12")
-                        .redirectError(ProcessBuilder.Redirect.DISCARD)
-                        .start();
-                String commit = new String(git.getInputStream().readAllBytes(), StandardCharsets.UTF_8).strip();
-                if (git.waitFor(10, TimeUnit.SECONDS) && git.exitValue() == 0 && !commit.isEmpty()) {
-                    return commit;
-                }
+                ProcessBuilder describe =
+                        new ProcessBuilder("git", "-C", home, "describe", "--always", "--dirty", "--abbrev=12");
+                return CommandResult.of(describe, Duration.ofSeconds(10))
+                        .orThrow("git")
+                        .strip();
             } catch (IOException e) {
-                return version(); // Git is not installed.
-            } catch (InterruptedException e) {
-                Thread.currentThread().interrupt();
+                return version(); // Git is not installed, or this is not a checkout.
             }
         }
         return version();

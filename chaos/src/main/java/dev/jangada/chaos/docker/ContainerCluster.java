@@ -134,11 +134,10 @@ public final class ContainerCluster extends MultiHostTarget {
 
     private Map<String, String> settings(String node) {
         Map<String, String> environment = environment(node);
+        environment.put("JANGADA_LISTEN_HOST", "0.0.0.0");
         if (masters().contains(node)) {
-            environment.put("JANGADA_LISTEN_HOST", "0.0.0.0");
             environment.put("JANGADA_CLUSTER_ID", network);
         } else {
-            environment.put("JANGADA_LISTEN_HOST", "0.0.0.0");
             environment.put("JANGADA_LISTEN_PORT", String.valueOf(SHUFFLE_PORT));
             environment.put("JANGADA_ADVERTISED_HOST", node);
             environment.put("JANGADA_SLOTS", String.valueOf(SLOTS));

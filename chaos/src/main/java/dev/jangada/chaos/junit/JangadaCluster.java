@@ -56,10 +56,7 @@ public final class JangadaCluster
         implements BeforeAllCallback, BeforeEachCallback, AfterEachCallback, AfterAllCallback {
     private static final Duration TIMEOUT = Duration.ofSeconds(90);
 
-    private final int masters;
-    private final int workers;
-    private final int slots;
-    private final String executor;
+    private final LocalCluster.Size size;
     private final UnaryOperator<NodeOptions> launch;
     private final boolean haveDisks;
     private final boolean isSecured;
@@ -67,18 +64,9 @@ public final class JangadaCluster
     private boolean isShared;
 
     private JangadaCluster(
-            int masters,
-            int workers,
-            int slots,
-            String executor,
-            UnaryOperator<NodeOptions> launch,
-            boolean haveDisks,
-            boolean isSecured) {
+            LocalCluster.Size size, UnaryOperator<NodeOptions> launch, boolean haveDisks, boolean isSecured) {
         this.isSecured = isSecured;
-        this.masters = masters;
-        this.workers = workers;
-        this.slots = slots;
-        this.executor = executor;
+        this.size = size;
         this.launch = launch;
         this.haveDisks = haveDisks;
     }
@@ -91,12 +79,19 @@ public final class JangadaCluster
      */
     public static JangadaCluster of(int masters, int workers) {
         return new JangadaCluster(
-                masters, workers, 2, "process", options -> options.withJvm("-XX:TieredStopAtLevel=1"), false, false);
+                new LocalCluster.Size(masters, workers, 2, "process"),
+                options -> options.withJvm("-XX:TieredStopAtLevel=1"),
+                false,
+                false);
     }
 
     /** Returns a copy with the given number of slots per worker. */
     public JangadaCluster slots(int number) {
-        return new JangadaCluster(masters, workers, number, executor, launch, haveDisks, isSecured);
+        return new JangadaCluster(
+                new LocalCluster.Size(size.masters(), size.workers(), number, size.executor()),
+                launch,
+                haveDisks,
+                isSecured);
     }
 
     /**
@@ -104,31 +99,28 @@ public final class JangadaCluster
      * tested.
      */
     public JangadaCluster inProcess() {
-        return new JangadaCluster(masters, workers, slots, "in-process", launch, haveDisks, isSecured);
+        return new JangadaCluster(
+                new LocalCluster.Size(size.masters(), size.workers(), size.slots(), "in-process"),
+                launch,
+                haveDisks,
+                isSecured);
     }
 
     /** Returns a copy with adjusted launch options, such as additional JVM options. */
     public JangadaCluster launchedWith(UnaryOperator<NodeOptions> change) {
-        return new JangadaCluster(
-                masters,
-                workers,
-                slots,
-                executor,
-                options -> change.apply(launch.apply(options)),
-                haveDisks,
-                isSecured);
+        return new JangadaCluster(size, options -> change.apply(launch.apply(options)), haveDisks, isSecured);
     }
 
     /**
      * Returns a copy in which each node has its own disk, unless {@link NodeDisks#unavailableReason} reports a problem.
      */
     public JangadaCluster ownDisks() {
-        return new JangadaCluster(masters, workers, slots, executor, launch, true, isSecured);
+        return new JangadaCluster(size, launch, true, isSecured);
     }
 
     /** Returns a copy that uses certificates even if {@code JANGADA_SECURITY} is {@code none}. */
     public JangadaCluster secured() {
-        return new JangadaCluster(masters, workers, slots, executor, launch, haveDisks, true);
+        return new JangadaCluster(size, launch, haveDisks, true);
     }
 
     @Override
@@ -138,7 +130,6 @@ public final class JangadaCluster
     }
 
     private void start() throws IOException {
-        LocalCluster.Size size = new LocalCluster.Size(masters, workers, slots, executor);
         running =
                 Optional.of(RunningCluster.start(new ProcessCluster.Config(size, true, launch), haveDisks, isSecured));
     }

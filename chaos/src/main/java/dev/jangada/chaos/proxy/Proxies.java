@@ -58,7 +58,6 @@ public final class Proxies implements AutoCloseable {
     /** Creates an empty set of proxies. */
     public Proxies(Callers callers) {
         this.callers = callers;
-        rules.listen(this::applyRulesAndWait);
     }
 
     /** Returns once the rules apply to all data that is sent afterwards. */
@@ -180,6 +179,7 @@ public final class Proxies implements AutoCloseable {
         isRuleComing = true; // Otherwise the event loop would have to identify the connections that open meanwhile.
         forwarders.forEach(Forwarder::identify);
         rules.set(changes);
+        applyRulesAndWait();
         isRuleComing = false;
     }
 
@@ -199,6 +199,7 @@ public final class Proxies implements AutoCloseable {
     /** Removes all rules. */
     public void heal() {
         rules.clear();
+        applyRulesAndWait();
     }
 
     /** Returns whether any bytes are waiting at a link with the rule {@link LinkRule#HOLD}. */

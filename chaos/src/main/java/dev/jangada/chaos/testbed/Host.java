@@ -1,7 +1,6 @@
 package dev.jangada.chaos.testbed;
 
 import dev.jangada.chaos.system.CommandResult;
-import dev.jangada.chaos.system.Signals;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -137,16 +136,6 @@ public final class Host {
     /** The processes whose parent has ended. */
     List<ProcessHandle> orphans() {
         return init.children().toList();
-    }
-
-    /** Stops all its {@link #processes} with SIGSTOP. The kernel keeps their connections open. */
-    public void stop() {
-        Signals.stop(processes());
-    }
-
-    /** Lets its processes continue. */
-    public void resume() {
-        Signals.resume(processes());
     }
 
     /** Kills all its {@link #processes} with SIGKILL, and waits for those that {@link #start} has started. */

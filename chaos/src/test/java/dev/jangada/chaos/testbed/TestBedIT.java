@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assumptions.abort;
 
+import dev.jangada.chaos.system.Signals;
 import dev.jangada.testsupport.Timeouts;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -122,9 +123,9 @@ class TestBedIT {
         try (TestBed bed = bed(directory, "a")) {
             Host host = bed.host("a");
             Process process = startSleeping(host, directory);
-            host.stop();
+            Signals.stop(host.processes());
             await().atMost(Timeouts.MEDIUM).until(() -> isStopped(host));
-            host.resume();
+            Signals.resume(host.processes());
             await().atMost(Timeouts.MEDIUM).until(() -> !isStopped(host));
             host.kill();
             assertThat(process.isAlive()).isFalse();
@@ -139,7 +140,7 @@ class TestBedIT {
             Path directory = Path.of(arguments[0]);
             Host host = bed(directory, "a").host("a");
             Process unused = startSleeping(host, directory);
-            host.stop();
+            Signals.stop(host.processes());
             Files.createFile(directory.resolve("ready"));
             System.in.transferTo(OutputStream.nullOutputStream());
         }

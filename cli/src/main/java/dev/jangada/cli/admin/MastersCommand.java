@@ -4,13 +4,19 @@ import dev.jangada.cli.options.ClusterOptions;
 import dev.jangada.cli.options.OutputOption;
 import dev.jangada.cli.render.Format;
 import dev.jangada.cli.render.Table;
+import dev.jangada.cli.terminal.CommandException;
+import dev.jangada.cli.terminal.ExitCode;
 import dev.jangada.cli.terminal.Terminal;
 import dev.jangada.client.MastersStatus;
 import dev.jangada.client.internal.rpc.MasterClient;
 import dev.jangada.client.internal.rpc.StatusDecoder;
+import dev.jangada.master.ratis.storage.QuorumRecovery;
+import dev.jangada.master.replication.MasterStartException;
 import dev.jangada.protocol.v1.ListMastersResponse;
 import dev.jangada.protocol.v1.MasterInfo;
 import dev.jangada.protocol.v1.TransferLeadershipResponse;
+import dev.jangada.security.FileErrors;
+import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
@@ -32,12 +38,7 @@ import picocli.CommandLine.Parameters;
             "  jangada masters replace m3 m4=10.0.0.4:7201/10.0.0.4:7101/10.0.0.4:7301",
             "  jangada masters recover --directory /var/lib/jangada/m1"
         })
-public final class MastersCommand {
-    private final Terminal terminal;
-
-    public MastersCommand(Terminal terminal) {
-        this.terminal = terminal;
-    }
+public record MastersCommand(Terminal terminal) {
 
     @Command(
             name = "list",
@@ -158,7 +159,31 @@ public final class MastersCommand {
                             names = "--accept-data-loss",
                             description = "perform the recovery; without this option, only describe it")
                     boolean accepted) {
-        new MasterRecoveryCommand(terminal).run(directory, accepted);
+        try (QuorumRecovery recovery = QuorumRecovery.prepare(directory)) {
+            explain(recovery);
+            if (!accepted) {
+                throw new CommandException(
+                        ExitCode.FAILED,
+                        "nothing was changed: compare the last log entry on all surviving"
+                                + " masters, then run this command with --accept-data-loss on the one with"
+                                + " the highest entry");
+            }
+            recovery.run();
+            terminal.out()
+                    .println(recovery.master() + " is now the only master of cluster " + recovery.cluster()
+                            + ", in generation "
+                            + recovery.generation() + ": start it as before, and add new masters with"
+                            + " jangada masters add");
+            terminal.out().flush();
+        } catch (MasterStartException e) {
+            throw new CommandException(ExitCode.FAILED, String.valueOf(e.getMessage()), e);
+        } catch (IOException e) {
+            throw new CommandException(
+                    ExitCode.FAILED,
+                    "the recovery in " + directory + " did not complete (" + FileErrors.reason(e)
+                            + "): the master will not start until you repeat the recovery successfully",
+                    e);
+        }
     }
 
     @Command(
@@ -176,5 +201,15 @@ public final class MastersCommand {
         try (MasterClient client = options.client(terminal)) {
             new MembershipChange(client, terminal).replace(old, MembershipChange.newMaster(master));
         }
+    }
+
+    private void explain(QuorumRecovery recovery) {
+        String others = recovery.others().isEmpty() ? "none" : String.join(", ", recovery.others());
+        terminal.printMessage("the log of master " + recovery.master() + " of cluster " + recovery.cluster()
+                + " ends with entry " + recovery.lastIndex() + " of term " + recovery.lastTerm());
+        terminal.printMessage("all changes acknowledged after that entry will be LOST: later jobs are"
+                + " forgotten, and later work is repeated");
+        terminal.printMessage(
+                "the other masters (" + others + ") are removed permanently: stop them, and delete their directories");
     }
 }

@@ -4,6 +4,7 @@ import static java.nio.file.StandardOpenOption.CREATE;
 import static java.nio.file.StandardOpenOption.SYNC;
 import static java.nio.file.StandardOpenOption.TRUNCATE_EXISTING;
 
+import dev.jangada.cli.terminal.CommandException;
 import dev.jangada.security.FileErrors;
 import dev.jangada.storage.StorageException;
 import dev.jangada.storage.support.JsonFile;
@@ -30,9 +31,9 @@ final class ClusterFile {
         } catch (NoSuchFileException e) {
             return Optional.empty();
         } catch (StorageException e) {
-            throw new LocalClusterException(String.valueOf(e.getMessage()), e);
+            throw CommandException.failed(String.valueOf(e.getMessage()), e);
         } catch (IOException e) {
-            throw new LocalClusterException(
+            throw CommandException.failed(
                     file + " cannot be read (" + e.getMessage() + "): fix the file, or choose another --dir", e);
         }
     }
@@ -44,7 +45,7 @@ final class ClusterFile {
             Files.write(temporary, FILE.encode(layout), CREATE, TRUNCATE_EXISTING, SYNC);
             Files.move(temporary, directory.resolve(NAME), StandardCopyOption.ATOMIC_MOVE);
         } catch (IOException e) {
-            throw new LocalClusterException("cannot write " + directory.resolve(NAME) + ": " + FileErrors.reason(e), e);
+            throw CommandException.failed("cannot write " + directory.resolve(NAME) + ": " + FileErrors.reason(e), e);
         }
     }
 }

@@ -1,6 +1,7 @@
 package dev.jangada.cli.cluster;
 
 import dev.jangada.cli.cluster.ClusterLayout.MasterNode;
+import dev.jangada.cli.terminal.CommandException;
 import dev.jangada.client.JangadaException;
 import dev.jangada.client.address.MasterAddresses;
 import dev.jangada.client.internal.rpc.MasterClient;
@@ -74,7 +75,7 @@ public final class LocalCluster {
         return new LocalCluster(
                 absolute,
                 ClusterFile.read(absolute)
-                        .orElseThrow(() -> new LocalClusterException("there is no cluster in " + absolute
+                        .orElseThrow(() -> CommandException.failed("there is no cluster in " + absolute
                                 + ": start one with jangada cluster start --dir " + absolute)),
                 progress);
     }
@@ -92,7 +93,7 @@ public final class LocalCluster {
         ClusterLayout layout = existing.get();
         Size actual = new Size(layout.masters().size(), layout.workers().size(), layout.slots(), layout.executor());
         if (sizeIsGiven && !actual.equals(size)) {
-            throw new LocalClusterException("the cluster in " + absolute + " has " + describe(actual) + ", not "
+            throw CommandException.failed("the cluster in " + absolute + " has " + describe(actual) + ", not "
                     + describe(size) + ": start it without these options, or choose another --dir");
         }
         return new LocalCluster(absolute, layout, progress);
@@ -109,18 +110,18 @@ public final class LocalCluster {
             PrivateDirectories.create(directory);
             try (Stream<Path> files = Files.list(directory)) {
                 if (files.findAny().isPresent()) {
-                    throw new LocalClusterException(directory
+                    throw CommandException.failed(directory
                             + " holds other files but no cluster: choose another --dir, or empty the directory");
                 }
             }
         } catch (IOException e) {
-            throw new LocalClusterException("cannot use the directory " + directory + ": " + FileErrors.reason(e), e);
+            throw CommandException.failed("cannot use the directory " + directory + ": " + FileErrors.reason(e), e);
         }
         List<Integer> ports;
         try {
             ports = FreePorts.find(3 * size.masters(), directory);
         } catch (IllegalStateException e) {
-            throw new LocalClusterException(String.valueOf(e.getMessage()), e);
+            throw CommandException.failed(String.valueOf(e.getMessage()), e);
         }
         List<MasterNode> masters = new ArrayList<>();
         for (int number = 0; number < size.masters(); number++) {
@@ -152,7 +153,7 @@ public final class LocalCluster {
                 && !layout.warehouse().equals(location)
                 && layout.masters().stream()
                         .anyMatch(master -> process(master.id()).running().isPresent())) {
-            throw new LocalClusterException("the cluster in " + directory + " is running with the warehouse "
+            throw CommandException.failed("the cluster in " + directory + " is running with the warehouse "
                     + layout.warehouse() + ": stop it before you start it with another one");
         }
         layout = layout.withWarehouse(location);
@@ -316,14 +317,14 @@ public final class LocalCluster {
                     requireRunning(process(name));
                 }
                 if (System.nanoTime() > deadline) {
-                    throw new LocalClusterException("the cluster is not ready after " + timeout.toSeconds() + " s: "
+                    throw CommandException.failed("the cluster is not ready after " + timeout.toSeconds() + " s: "
                             + unmetCondition.get() + "; see the logs in " + directory.resolve("logs"));
                 }
                 TimeUnit.MILLISECONDS.sleep(POLL_MILLIS);
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-            throw new LocalClusterException("interrupted; the processes keep running: see jangada cluster status", e);
+            throw CommandException.failed("interrupted; the processes keep running: see jangada cluster status", e);
         }
         expected.forEach(name -> process(name).settle());
     }
@@ -335,7 +336,7 @@ public final class LocalCluster {
                 .filter(name -> process(name).running().isEmpty())
                 .toList();
         if (2 * dead.size() >= layout.masters().size()) {
-            throw new LocalClusterException(
+            throw CommandException.failed(
                     "no master can lead while " + String.join(", ", dead) + (dead.size() == 1 ? " does" : " do")
                             + " not run: start the stopped processes with jangada cluster start");
         }
@@ -400,7 +401,7 @@ public final class LocalCluster {
 
     private static void requireRunning(ServerProcess process) {
         if (process.running().isEmpty()) {
-            throw new LocalClusterException(process.name() + " has ended: "
+            throw CommandException.failed(process.name() + " has ended: "
                     + String.join("\n  ", process.logTail(SHOWN_LOG_LINES)) + "\nIts log is " + process.log());
         }
     }
@@ -478,7 +479,7 @@ public final class LocalCluster {
 
     private String checked(String name) {
         if (!layout.names().contains(name)) {
-            throw new LocalClusterException("the cluster in " + directory + " has no process '" + name + "': it has "
+            throw CommandException.failed("the cluster in " + directory + " has no process '" + name + "': it has "
                     + String.join(", ", layout.names()));
         }
         return name;

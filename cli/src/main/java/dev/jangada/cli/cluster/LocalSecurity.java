@@ -1,5 +1,6 @@
 package dev.jangada.cli.cluster;
 
+import dev.jangada.cli.terminal.CommandException;
 import dev.jangada.client.address.MasterAddresses;
 import dev.jangada.security.CertificateAuthority;
 import dev.jangada.security.Credentials;
@@ -48,7 +49,7 @@ public record LocalSecurity(Path cluster) {
         } catch (NoSuchFileException e) {
             return Optional.empty();
         } catch (IOException e) {
-            throw new LocalClusterException(owner() + " cannot be read: the cluster may belong to another user", e);
+            throw CommandException.failed(owner() + " cannot be read: the cluster may belong to another user", e);
         }
     }
 
@@ -71,7 +72,7 @@ public record LocalSecurity(Path cluster) {
             PemFiles.write(ca.place("user", userName()).resolve(MasterAddresses.FILE), layout.apiAddresses() + "\n");
             PemFiles.write(owner(), userName() + "\n");
         } catch (IOException | CredentialsException e) {
-            throw new LocalClusterException("cannot create the cluster's certificates: " + e.getMessage(), e);
+            throw CommandException.failed("cannot create the cluster's certificates: " + e.getMessage(), e);
         }
     }
 
@@ -155,7 +156,7 @@ public record LocalSecurity(Path cluster) {
             PrivateDirectories.create(directory);
             return directory;
         } catch (IOException e) {
-            throw new LocalClusterException("cannot make " + directory + ": " + e.getMessage(), e);
+            throw CommandException.failed("cannot make " + directory + ": " + e.getMessage(), e);
         }
     }
 }

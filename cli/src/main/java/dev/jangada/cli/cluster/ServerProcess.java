@@ -1,5 +1,6 @@
 package dev.jangada.cli.cluster;
 
+import dev.jangada.cli.terminal.CommandException;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
@@ -65,7 +66,7 @@ final class ServerProcess {
         } catch (NoSuchFileException e) {
             return Optional.empty();
         } catch (IOException | RuntimeException e) {
-            throw new LocalClusterException(
+            throw CommandException.failed(
                     pidFile + " cannot be read: stop " + name + " if it is running, and delete the file", e);
         }
     }
@@ -121,7 +122,7 @@ final class ServerProcess {
                     .start();
             writePidFile(process.toHandle());
         } catch (IOException e) {
-            throw new LocalClusterException("cannot start " + name + ": " + e.getMessage(), e);
+            throw CommandException.failed("cannot start " + name + ": " + e.getMessage(), e);
         }
     }
 
@@ -133,7 +134,7 @@ final class ServerProcess {
                 writePidFile(server.get());
             }
         } catch (IOException e) {
-            throw new LocalClusterException("cannot write " + pidFile + ": " + e.getMessage(), e);
+            throw CommandException.failed("cannot write " + pidFile + ": " + e.getMessage(), e);
         }
     }
 

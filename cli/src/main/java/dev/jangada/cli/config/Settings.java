@@ -1,6 +1,7 @@
 package dev.jangada.cli.config;
 
 import dev.jangada.api.internal.text.ByteSizes;
+import dev.jangada.cli.terminal.CommandException;
 import java.io.IOException;
 import java.io.Reader;
 import java.nio.file.Files;
@@ -164,11 +165,14 @@ public final class Settings {
     /**
      * Reports the recorded problems.
      *
-     * @throws SettingsException if there are any
+     * @throws CommandException if there are any
      */
     public void check() {
         if (!problems.isEmpty()) {
-            throw new SettingsException(problems);
+            throw CommandException.usage(
+                    problems.size() == 1
+                            ? problems.get(0)
+                            : problems.size() + " settings are wrong:\n  " + String.join("\n  ", problems));
         }
     }
 

@@ -1,5 +1,6 @@
 package dev.jangada.cli.doctor;
 
+import dev.jangada.api.internal.text.PrintableText;
 import dev.jangada.cli.doctor.Finding.Check;
 import dev.jangada.client.RefusedException;
 import dev.jangada.protocol.v1.PathList;
@@ -212,7 +213,6 @@ record PathChecks(Function<QueryStorageRequest, QueryStorageResponse> leader, Li
     }
 
     private static String names(List<String> ids) {
-        return String.join(", ", ids.subList(0, Math.min(ids.size(), MAX_WORKERS_NAMED)))
-                + (ids.size() > MAX_WORKERS_NAMED ? " and " + (ids.size() - MAX_WORKERS_NAMED) + " more" : "");
+        return PrintableText.list(ids, MAX_WORKERS_NAMED, ", ");
     }
 }

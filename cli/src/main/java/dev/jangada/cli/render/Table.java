@@ -3,6 +3,7 @@ package dev.jangada.cli.render;
 import dev.jangada.api.internal.text.PrintableText;
 import java.io.PrintStream;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 
 /** Prints rows in aligned columns. Not thread-safe. */
@@ -25,11 +26,10 @@ public final class Table {
     }
 
     public void row(Object... cells) {
-        String[] row = new String[cells.length];
-        for (int column = 0; column < cells.length; column++) {
-            row[column] = PrintableText.ofLine(String.valueOf(cells[column]));
-        }
-        rows.add(row);
+        rows.add(Arrays.stream(cells)
+                .map(String::valueOf)
+                .map(PrintableText::ofLine)
+                .toArray(String[]::new));
     }
 
     public void print(PrintStream to) {

@@ -1,7 +1,6 @@
 package dev.jangada.cli.server;
 
 import java.lang.reflect.Proxy;
-import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -70,7 +69,7 @@ final class SecondSignalHandler implements AutoCloseable {
     @Override
     public void close() {
         try {
-            for (Map.Entry<Object, Object> signal : new ArrayList<>(previousHandlers.entrySet())) {
+            for (Map.Entry<Object, Object> signal : previousHandlers.entrySet()) {
                 handle(signal.getKey(), signal.getValue());
             }
         } catch (ReflectiveOperationException e) {

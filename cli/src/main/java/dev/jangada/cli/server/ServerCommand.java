@@ -2,7 +2,6 @@ package dev.jangada.cli.server;
 
 import dev.jangada.cli.config.Setting;
 import dev.jangada.cli.config.Settings;
-import dev.jangada.cli.config.SettingsException;
 import dev.jangada.cli.logging.JsonLogLayout;
 import dev.jangada.cli.terminal.CommandException;
 import dev.jangada.cli.terminal.ExitCode;
@@ -93,7 +92,7 @@ public abstract class ServerCommand implements Callable<Integer> {
                 server.awaitEnd();
             }
             return ExitCode.SUCCEEDED;
-        } catch (SettingsException | CommandException e) {
+        } catch (CommandException e) {
             throw e;
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();

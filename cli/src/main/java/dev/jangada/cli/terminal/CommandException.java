@@ -27,4 +27,19 @@ public final class CommandException extends RuntimeException {
     public int exitCode() {
         return exitCode;
     }
+
+    /** Returns the exception for a usage error that has a cause. */
+    public static CommandException usage(String message, Throwable cause) {
+        return new CommandException(ExitCode.USAGE, message, cause);
+    }
+
+    /** Returns the exception for a command that was valid, but failed. */
+    public static CommandException failed(String message) {
+        return new CommandException(ExitCode.FAILED, message, null);
+    }
+
+    /** Returns the exception for a command that failed because of another exception. */
+    public static CommandException failed(String message, @Nullable Throwable cause) {
+        return new CommandException(ExitCode.FAILED, message, cause);
+    }
 }

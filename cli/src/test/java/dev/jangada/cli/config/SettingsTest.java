@@ -3,6 +3,7 @@ package dev.jangada.cli.config;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
+import dev.jangada.cli.terminal.CommandException;
 import dev.jangada.client.address.HostPort;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -56,7 +57,7 @@ class SettingsTest {
         settings.number("slots", 1);
         settings.parsed("api-address", HostPort::parse);
         settings.isOn("bootstrap");
-        assertThatExceptionOfType(SettingsException.class)
+        assertThatExceptionOfType(CommandException.class)
                 .isThrownBy(settings::check)
                 .withMessageContaining("5 settings are wrong")
                 .withMessageContaining("there is no setting 'slotz'; there are id, slots, api-address, bootstrap")
@@ -69,7 +70,7 @@ class SettingsTest {
     @Test
     void missingFileIsAProblemAmongOthers() {
         Settings settings = Settings.read(KNOWN, Map.of(), Map.of(), Optional.of(directory.resolve("none")));
-        assertThatExceptionOfType(SettingsException.class)
+        assertThatExceptionOfType(CommandException.class)
                 .isThrownBy(settings::check)
                 .withMessageContaining("--config");
     }

@@ -1,11 +1,11 @@
 package dev.jangada.client.internal;
 
+import dev.jangada.api.internal.DaemonThreads;
 import dev.jangada.client.JobStatus;
 import dev.jangada.client.NoLeaderException;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 
@@ -17,11 +17,7 @@ final class Completions implements AutoCloseable {
     private static final long PAUSE_MILLIS = 200;
 
     private final Map<CompletableFuture<JobStatus>, ClusterJobHandle> pending = new ConcurrentHashMap<>();
-    private final ScheduledExecutorService thread = Executors.newSingleThreadScheduledExecutor(work -> {
-        Thread poller = new Thread(work, "jangada-completions");
-        poller.setDaemon(true);
-        return poller;
-    });
+    private final ScheduledExecutorService thread = DaemonThreads.scheduler("jangada-completions");
     private boolean isStarted;
 
     /** Returns a new future for the end of a job. */

@@ -18,7 +18,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import org.eclipse.jetty.http.HttpHeader;
@@ -43,8 +42,7 @@ final class EventStream implements AutoCloseable {
 
     private final ApiClient api;
     private final Set<Reader> readers = ConcurrentHashMap.newKeySet();
-    private final ScheduledExecutorService thread =
-            Executors.newSingleThreadScheduledExecutor(DaemonThreads.named("console-stream"));
+    private final ScheduledExecutorService thread = DaemonThreads.scheduler("console-stream");
 
     private final class Reader {
         private final Response response;

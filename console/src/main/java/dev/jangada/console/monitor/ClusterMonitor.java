@@ -18,7 +18,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
@@ -43,8 +42,7 @@ public final class ClusterMonitor implements AutoCloseable {
     private final ReplicatedCore core;
     private final CurrentLeadership currentLeadership;
     private final PeerCalls peers;
-    private final ScheduledExecutorService thread =
-            Executors.newSingleThreadScheduledExecutor(DaemonThreads.named("monitor"));
+    private final ScheduledExecutorService thread = DaemonThreads.scheduler("monitor");
     private final Map<RefusalSource, RefusedCalls> unreported = new LinkedHashMap<>();
     private final Map<RefusalSource, Long> reportedAt = new HashMap<>();
     private final Map<String, Long> refusedByWorkers = new ConcurrentHashMap<>();

@@ -5,10 +5,10 @@ import dev.jangada.console.view.diagnosis.ClusterDiagnosis;
 import dev.jangada.core.policy.FormatUpgrade;
 import dev.jangada.core.state.ClusterState;
 import dev.jangada.master.leader.CurrentLeadership;
-import dev.jangada.master.leader.LeaderContext;
 import dev.jangada.master.leader.LeaderSession;
 import dev.jangada.master.leader.SoftState;
 import dev.jangada.master.replication.Leadership;
+import dev.jangada.master.replication.LogClock;
 import dev.jangada.master.replication.ReplicatedCore;
 import dev.jangada.master.view.WorkerView;
 import dev.jangada.protocol.HealthProbe;
@@ -325,8 +325,7 @@ public final class MasterMetrics implements MonitoringEndpoints {
     public synchronized byte[] metrics() throws IOException {
         self = describe.get();
         SoftState soft = currentLeadership.session().map(LeaderSession::soft).orElse(SoftState.none());
-        workers = replica.read(
-                state -> WorkerView.all(state, soft, LeaderContext.monotonicMillis(), soft.nowMillis(state)));
+        workers = replica.read(state -> WorkerView.all(state, soft, LogClock.monotonicMillis(), soft.nowMillis(state)));
         return text.render();
     }
 

@@ -5,11 +5,11 @@ import dev.jangada.api.internal.DaemonThreads;
 import dev.jangada.console.view.diagnosis.ClusterDiagnosis;
 import dev.jangada.master.grpc.peer.PeerCalls;
 import dev.jangada.master.leader.CurrentLeadership;
-import dev.jangada.master.leader.LeaderContext;
 import dev.jangada.master.leader.LeaderSession;
 import dev.jangada.master.leader.SoftState;
 import dev.jangada.master.replication.Leadership;
 import dev.jangada.master.replication.Leadership.MasterAddress;
+import dev.jangada.master.replication.LogClock;
 import dev.jangada.master.replication.ReplicatedCore;
 import dev.jangada.master.view.WorkerView;
 import dev.jangada.protocol.v1.MasterInfo;
@@ -17,7 +17,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
@@ -39,8 +38,7 @@ public final class MetricRecorder implements AutoCloseable {
     private final Timer commits;
     private final MetricHistory history;
     private final MetricSampler sampler = new MetricSampler();
-    private final ScheduledExecutorService thread =
-            Executors.newSingleThreadScheduledExecutor(DaemonThreads.named("metric-history"));
+    private final ScheduledExecutorService thread = DaemonThreads.scheduler("metric-history");
 
     private final Map<String, Source> sources = new HashMap<>();
 
@@ -101,7 +99,7 @@ public final class MetricRecorder implements AutoCloseable {
         long period = MetricHistory.PERIOD_MILLIS;
         history.record(sampler.sample(
                 (now + period / 2) / period * period,
-                core.read(state -> WorkerView.all(state, soft, LeaderContext.monotonicMillis(), soft.nowMillis(state))),
+                core.read(state -> WorkerView.all(state, soft, LogClock.monotonicMillis(), soft.nowMillis(state))),
                 core.read(ClusterDiagnosis::runnableTasks),
                 masters.get(),
                 commits.getSnapshot()));

@@ -20,7 +20,6 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
@@ -130,9 +129,6 @@ public final class AttemptsView {
     }
 
     public static Stream<Attempt> attempts(Stage stage) {
-        return IntStream.range(0, stage.size())
-                .boxed()
-                .mapMulti((index, all) ->
-                        stage.task(index).ifPresent(task -> task.attempts().forEach(all)));
+        return stage.assigned().stream().flatMap(task -> task.attempts().stream());
     }
 }

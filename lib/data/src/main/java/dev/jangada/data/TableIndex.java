@@ -1,5 +1,6 @@
 package dev.jangada.data;
 
+import dev.jangada.api.internal.Checksums;
 import dev.jangada.api.text.Utf8;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
@@ -7,7 +8,6 @@ import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
-import java.util.zip.CRC32C;
 
 /**
  * The block index of a table.
@@ -32,12 +32,6 @@ record TableIndex(List<Block> blocks) {
         int entryBytes() {
             return 3 * Integer.BYTES + separator.length();
         }
-    }
-
-    static int checksum(byte[] bytes, int offset, int length) {
-        CRC32C crc = new CRC32C();
-        crc.update(bytes, offset, length);
-        return (int) crc.getValue();
     }
 
     /**
@@ -73,7 +67,7 @@ record TableIndex(List<Block> blocks) {
             return Optional.empty();
         }
         ByteBuffer in = ByteBuffer.wrap(tail, (int) start, (int) length).putInt(0);
-        if (checksum(tail, (int) start, (int) length + TRAILER_BYTES) != crc32c) {
+        if (Checksums.crc32c(tail, (int) start, (int) length + TRAILER_BYTES) != crc32c) {
             return Optional.empty();
         }
         List<Block> blocks = new ArrayList<>();

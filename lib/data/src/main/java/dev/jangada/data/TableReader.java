@@ -1,5 +1,6 @@
 package dev.jangada.data;
 
+import dev.jangada.api.internal.Checksums;
 import dev.jangada.api.text.Utf8;
 import dev.jangada.storage.StorageException;
 import java.nio.ByteBuffer;
@@ -46,7 +47,7 @@ final class TableReader implements ObjectCursor {
         TableIndex.Block where = index().blocks().get(number);
         while (blockNumber != number) {
             byte[] bytes = file.read(where.offset(), where.length(), hasMore);
-            if (TableIndex.checksum(bytes, 0, bytes.length) == where.crc32c()) {
+            if (Checksums.crc32c(bytes, 0, bytes.length) == where.crc32c()) {
                 block = ByteBuffer.wrap(bytes);
                 blockNumber = number;
             } else {

@@ -1,5 +1,6 @@
 package dev.jangada.data;
 
+import dev.jangada.api.internal.Checksums;
 import dev.jangada.api.text.ByteSink;
 import dev.jangada.api.text.Utf8;
 import dev.jangada.storage.OutputArea;
@@ -77,7 +78,7 @@ public final class TableWriter implements Closeable {
         int length = buffer.length() - blockStart;
         if (length > 0) {
             var block = new TableIndex.Block(
-                    written + blockStart, length, TableIndex.checksum(buffer.bytes(), blockStart, length), separator);
+                    written + blockStart, length, Checksums.crc32c(buffer.bytes(), blockStart, length), separator);
             blocks.add(block);
             indexBytes += block.entryBytes();
         }

@@ -208,11 +208,9 @@ public final class SequentialJob {
     }
 
     private static List<Segment> segments(List<RunFile> runs, ReduceInput input) {
-        List<Segment> segments = new ArrayList<>();
-        for (int map = 0; map < runs.size(); map++) {
-            segments.add(segment(map, runs.get(map), input.firstPartition(), input.partitions()));
-        }
-        return segments;
+        return IntStream.range(0, runs.size())
+                .mapToObj(map -> segment(map, runs.get(map), input.firstPartition(), input.partitions()))
+                .toList();
     }
 
     private static Segment segment(int map, RunFile run, int firstPartition, int partitions) {

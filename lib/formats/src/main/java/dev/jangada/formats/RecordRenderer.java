@@ -4,19 +4,12 @@ import dev.jangada.api.format.FormatException;
 import dev.jangada.api.text.ByteSink;
 import org.jspecify.annotations.Nullable;
 
-/** Converts encoded records or pairs to the bytes of a {@link TextWriteFormat}. Immutable. */
-public final class RecordRenderer {
-
-    private final @Nullable TextColumn keyColumn;
-    private final @Nullable TextColumn valueColumn;
-    private final boolean endsLine;
-
-    /** A null column is not written. */
-    RecordRenderer(@Nullable TextColumn keyColumn, @Nullable TextColumn valueColumn, boolean endsLine) {
-        this.keyColumn = keyColumn;
-        this.valueColumn = valueColumn;
-        this.endsLine = endsLine;
-    }
+/**
+ * Converts encoded records or pairs to the bytes of a {@link TextWriteFormat}. Immutable.
+ * A null column is not written.
+ */
+public record RecordRenderer(
+        @Nullable TextColumn keyColumn, @Nullable TextColumn valueColumn, boolean endsLine) {
 
     /**
      * Appends a record.

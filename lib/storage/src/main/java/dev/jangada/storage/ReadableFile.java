@@ -32,6 +32,16 @@ public interface ReadableFile extends Closeable {
      */
     int read(long position, byte[] buffer, int offset, int length) throws StorageException;
 
+    /** Reads {@code length} bytes, or fewer if the file ends before, and returns their number. */
+    default int readFully(long position, byte[] buffer, int offset, int length) throws StorageException {
+        int done = 0;
+        for (int read = 0; read >= 0 && done < length; done += Math.max(0, read)) {
+            // Read in chunks, because a channel allocates a direct buffer as large as the request.
+            read = read(position + done, buffer, offset + done, Math.min(1 << 20, length - done));
+        }
+        return done;
+    }
+
     @Override
     void close() throws StorageException;
 }

@@ -8,7 +8,6 @@ import java.time.Duration;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
-import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
@@ -37,7 +36,7 @@ public final class ArtifactCollector implements AutoCloseable {
         this.core = core;
         this.store = store;
         this.grace = grace;
-        this.thread = Executors.newSingleThreadScheduledExecutor(DaemonThreads.named("artifact-collector"));
+        this.thread = DaemonThreads.scheduler("artifact-collector");
     }
 
     /** Starts collecting every ten minutes, and checking every few seconds that the log has its space. */

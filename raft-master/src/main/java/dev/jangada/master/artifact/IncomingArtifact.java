@@ -1,7 +1,8 @@
 package dev.jangada.master.artifact;
 
+import dev.jangada.api.internal.Checksums;
 import java.io.IOException;
-import java.nio.ByteBuffer;
+import java.nio.channels.Channels;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -23,7 +24,7 @@ final class IncomingArtifact implements ArtifactRepository.Incoming {
     private final long length;
     private final Path file;
     private final FileChannel channel;
-    private final MessageDigest sha256 = VerifiedStream.sha256();
+    private final MessageDigest sha256 = Checksums.sha256();
     private long written;
     private boolean isOver;
 
@@ -42,10 +43,7 @@ final class IncomingArtifact implements ArtifactRepository.Incoming {
                     "artifact " + digest + " is longer than the " + length + " bytes announced: upload it again");
         }
         sha256.update(bytes);
-        ByteBuffer rest = ByteBuffer.wrap(bytes);
-        while (rest.hasRemaining()) {
-            channel.write(rest);
-        }
+        Channels.newOutputStream(channel).write(bytes);
         written += bytes.length;
     }
 

@@ -1,10 +1,10 @@
 package dev.jangada.master.artifact;
 
+import dev.jangada.api.internal.Checksums;
 import java.io.FilterInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.HexFormat;
 
 /**
@@ -15,7 +15,7 @@ final class VerifiedStream extends FilterInputStream {
     private final String digest;
     private final long length;
     private final Runnable damaged;
-    private final MessageDigest sha256 = sha256();
+    private final MessageDigest sha256 = Checksums.sha256();
     private long read;
     private boolean isVerified;
 
@@ -29,14 +29,6 @@ final class VerifiedStream extends FilterInputStream {
         this.digest = digest;
         this.length = length;
         this.damaged = damaged;
-    }
-
-    static MessageDigest sha256() {
-        try {
-            return MessageDigest.getInstance("SHA-256");
-        } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException("every JVM supports SHA-256", e);
-        }
     }
 
     @Override

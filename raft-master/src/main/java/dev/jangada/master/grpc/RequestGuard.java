@@ -178,11 +178,27 @@ public final class RequestGuard {
      * as new.
      */
     public ResponseHeader header() {
-        return ResponseHeaders.at(clusterId, core, core.applied());
+        return header(clusterId, core, core.applied());
     }
 
     /** Returns the header for a response that reflects the entry at {@code index}. */
     public ResponseHeader header(long term, long index) {
-        return ResponseHeaders.at(clusterId, core, new AppliedCore.LogPosition(term, index));
+        return header(clusterId, core, new AppliedCore.LogPosition(term, index));
+    }
+
+    /** Returns the header of a response that reflects the log up to {@code place}. */
+    public static ResponseHeader header(String clusterId, ReplicatedCore core, AppliedCore.LogPosition place) {
+        Leadership here = core.leadership();
+        return ResponseHeader.newBuilder()
+                .setClusterId(clusterId)
+                .setMaster(here.self())
+                .setTerm(place.term())
+                .setIndex(Math.max(0, place.index()))
+                .setLeaderId(here.leader().map(MasterAddress::id).orElse(""))
+                .addAllMasterAddresses(here.masters().stream()
+                        .map(MasterAddress::apiAddress)
+                        .filter(address -> !address.isEmpty())
+                        .toList())
+                .build();
     }
 }

@@ -1,5 +1,6 @@
 package dev.jangada.master.grpc;
 
+import dev.jangada.api.internal.Causes;
 import dev.jangada.core.command.Reply;
 import dev.jangada.core.state.ClusterState;
 import dev.jangada.master.codec.MalformedMessageException;
@@ -14,7 +15,6 @@ import dev.jangada.protocol.v1.ErrorDetail;
 import io.grpc.StatusRuntimeException;
 import io.grpc.stub.StreamObserver;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -50,8 +50,7 @@ public final class Responses {
 
     /** Returns the gRPC status for {@code failure}. */
     public static StatusRuntimeException status(RequestGuard guard, Throwable failure) {
-        Throwable cause =
-                failure instanceof CompletionException && failure.getCause() != null ? failure.getCause() : failure;
+        Throwable cause = Causes.unwrap(failure);
         if (cause instanceof StatusRuntimeException refusal) {
             return refusal;
         }

@@ -43,7 +43,7 @@ final class AffectedEntities {
             .on(Event.ReducesSized.class, (all, event) -> all.changed(event.step()))
             .on(Event.StageReady.class, (all, event) -> all.changed(event.step()))
             .on(Event.StageBlocked.class, (all, event) -> all.changed(event.step()))
-            .on(Event.TasksDropped.class, AffectedEntities::tasksDropped)
+            .on(Event.TasksDropped.class, (all, event) -> all.announce(StepId.first(event.job())))
             .on(Event.CleanupQueued.class, (all, event) -> all.jobs.add(event.job()))
             .on(Event.CleanupSkipped.class, (all, event) -> all.jobs.add(event.job()))
             .on(Event.AttemptAssigned.class, AffectedEntities::attemptAssigned)
@@ -57,16 +57,16 @@ final class AffectedEntities {
             .on(Event.AttemptStopped.class, AffectedEntities::attemptStopped)
             .on(Event.TaskRequeued.class, (all, event) -> all.changed(event.task()))
             .on(Event.TaskFailed.class, (all, event) -> all.changed(event.task()))
-            .on(Event.MapOutputsLost.class, AffectedEntities::mapOutputsLost)
+            .on(Event.MapOutputsLost.class, (all, event) -> all.announce(event.step()))
             .on(Event.ReduceOutputsLost.class, (all, event) -> all.changed(event.step()))
             .on(
                     Event.StepBegan.class,
                     (all, event) -> all.jobs.add(event.step().id().job()))
-            .on(Event.StepEnded.class, AffectedEntities::stepEnded)
+            .on(Event.StepEnded.class, (all, event) -> all.announce(event.step()))
             .on(Event.StepsUndone.class, (all, event) -> all.jobs.add(event.job()))
             .on(Event.OutputStored.class, (all, event) -> all.changed(event.output()))
             .on(Event.UploadFailed.class, (all, event) -> all.changed(event.output()))
-            .on(Event.ResultAwaited.class, AffectedEntities::resultAwaited)
+            .on(Event.ResultAwaited.class, (all, event) -> all.isResultAwaited = true)
             .on(Event.CheckpointWritten.class, (all, event) -> all.jobs.add(event.job()))
             .on(Event.CheckpointAbandoned.class, (all, event) -> all.jobs.add(event.job()))
             .on(Event.CheckpointLost.class, (all, event) -> all.jobs.add(event.job()))
@@ -92,87 +92,35 @@ final class AffectedEntities {
             .ignore(Event.Revoked.class)
             .exhaustive();
 
-    private final Set<WorkerId> workers = new HashSet<>();
-    private final Set<WorkerRef> fenced = new HashSet<>();
-    private final Set<WorkerRef> joined = new HashSet<>();
-    private final Set<WorkerRef> suspected = new HashSet<>();
-    private final Set<WorkerId> retired = new HashSet<>();
-    private final Set<JobId> jobs = new HashSet<>();
-    private final Set<JobId> moved = new HashSet<>();
-    private final Set<StepId> known = new HashSet<>();
-    private final Set<StepId> mapped = new HashSet<>();
-    private final List<AttemptId> ended = new ArrayList<>();
-    private int assigned;
-    private boolean isResultAwaited;
-    private boolean haveSuspicionsChanged;
+    /** The workers that received attempts or changed state. */
+    final Set<WorkerId> workers = new HashSet<>();
+    /** The worker epochs that are no longer valid. */
+    final Set<WorkerRef> fenced = new HashSet<>();
+    /** The workers that began an epoch, or returned to one. */
+    final Set<WorkerRef> joined = new HashSet<>();
+    /** The workers that became suspected. Some may have returned since. */
+    final Set<WorkerRef> suspected = new HashSet<>();
+    /** The workers that were retired. */
+    final Set<WorkerId> retired = new HashSet<>();
+    /** The jobs whose description for clients has changed. */
+    final Set<JobId> jobs = new HashSet<>();
+    /** The jobs that changed state. */
+    final Set<JobId> moved = new HashSet<>();
+    /** The steps whose workers may have to stop attempts, fetch different map outputs or forget the step. */
+    final Set<StepId> known = new HashSet<>();
+    /** The steps with a new map output. The workers that run their reduce tasks must be notified. */
+    final Set<StepId> mapped = new HashSet<>();
+    /** The attempts that ended. */
+    final List<AttemptId> ended = new ArrayList<>();
+    /** The number of attempts that were assigned. */
+    int assigned;
+    /** Whether a step began to wait for uploads. */
+    boolean isResultAwaited;
+    /** Whether the set of suspected workers has changed. */
+    boolean haveSuspicionsChanged;
 
     void add(Event event) {
         ADD.run(this, event);
-    }
-
-    /** Returns the workers that received attempts or changed state. */
-    Set<WorkerId> workers() {
-        return workers;
-    }
-
-    /** Returns the worker epochs that are no longer valid. */
-    Set<WorkerRef> fenced() {
-        return fenced;
-    }
-
-    /** Returns the workers that began an epoch, or returned to one. */
-    Set<WorkerRef> joined() {
-        return joined;
-    }
-
-    /** Returns the workers that became suspected. Some may have returned since. */
-    Set<WorkerRef> suspected() {
-        return suspected;
-    }
-
-    /** Returns whether the set of suspected workers has changed. */
-    boolean haveSuspicionsChanged() {
-        return haveSuspicionsChanged;
-    }
-
-    /** Returns the workers that were retired. */
-    Set<WorkerId> retired() {
-        return retired;
-    }
-
-    /** Returns the jobs whose description for clients has changed. */
-    Set<JobId> jobs() {
-        return jobs;
-    }
-
-    /** Returns the jobs that changed state. */
-    Set<JobId> moved() {
-        return moved;
-    }
-
-    /** Returns the steps with a new map output. The workers that run their reduce tasks must be notified. */
-    Set<StepId> mapped() {
-        return mapped;
-    }
-
-    /** Returns the steps whose workers may have to stop attempts, fetch different map outputs or forget the step. */
-    Set<StepId> known() {
-        return known;
-    }
-
-    /** Returns the attempts that ended. */
-    List<AttemptId> ended() {
-        return ended;
-    }
-
-    /** Returns the number of attempts that were assigned. */
-    int assigned() {
-        return assigned;
-    }
-
-    /** Returns whether a step began to wait for uploads. */
-    boolean isResultAwaited() {
-        return isResultAwaited;
     }
 
     private void changed(StepId step) {
@@ -196,11 +144,6 @@ final class AffectedEntities {
     private void ended(AttemptId attempt) {
         jobs.add(attempt.task().job());
         ended.add(attempt);
-    }
-
-    private void tasksDropped(Event.TasksDropped event) {
-        jobs.add(event.job());
-        known.add(StepId.first(event.job()));
     }
 
     private void attemptAssigned(Event.AttemptAssigned event) {
@@ -228,19 +171,10 @@ final class AffectedEntities {
         known.add(event.attempt().task().step());
     }
 
-    private void mapOutputsLost(Event.MapOutputsLost event) {
-        jobs.add(event.step().job());
-        known.add(event.step());
-    }
-
-    private void stepEnded(Event.StepEnded event) {
-        jobs.add(event.step().job());
-
-        known.add(event.step());
-    }
-
-    private void resultAwaited(Event.ResultAwaited event) {
-        isResultAwaited = true;
+    /** Notes a change that the workers of a step must hear of. */
+    private void announce(StepId step) {
+        jobs.add(step.job());
+        known.add(step);
     }
 
     private void workerRegistered(Event.WorkerRegistered event) {

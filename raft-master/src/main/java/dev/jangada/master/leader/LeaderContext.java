@@ -23,9 +23,4 @@ public record LeaderContext(
         LongSupplier clock,
         LongSupplier logClock,
         JobObserver jobs,
-        FatalErrorHandler fatal) {
-    /** Returns the system's monotonic time in milliseconds. */
-    public static long monotonicMillis() {
-        return System.nanoTime() / 1_000_000;
-    }
-}
+        FatalErrorHandler fatal) {}

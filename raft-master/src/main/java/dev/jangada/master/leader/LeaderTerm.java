@@ -40,6 +40,18 @@ import org.slf4j.LoggerFactory;
 public final class LeaderTerm {
     private static final Logger LOG = LoggerFactory.getLogger(LeaderTerm.class);
 
+    private static final TypeSwitch.Statement<LeaderTerm, LeaderEvent> HANDLE = new TypeSwitch.Statement<
+                    LeaderTerm, LeaderEvent>(LeaderEvent.class)
+            .on(LeaderEvent.CommandSubmitted.class, LeaderTerm::commandSubmitted)
+            .on(LeaderEvent.HelloReceived.class, LeaderTerm::helloReceived)
+            .on(LeaderEvent.ReportReceived.class, LeaderTerm::reportReceived)
+            .on(LeaderEvent.Writable.class, LeaderTerm::writable)
+            .on(LeaderEvent.StreamClosed.class, LeaderTerm::streamClosed)
+            .on(LeaderEvent.BatchApplied.class, LeaderTerm::batchApplied)
+            .on(LeaderEvent.BatchUnknown.class, LeaderTerm::batchUnknown)
+            .on(LeaderEvent.TermEnded.class, LeaderTerm::termEnded)
+            .exhaustive();
+
     private final long term;
     private final ReplicatedCore core;
     private final LeaderContext context;
@@ -53,7 +65,6 @@ public final class LeaderTerm {
     private final WorkerHealth health;
     private final Scheduler scheduler;
     private final WorkerReports reports;
-    private final EventHandler events = new EventHandler();
     private @Nullable NotLeadingException over;
     private boolean mayPlace;
     private long nextTickMillis;
@@ -105,7 +116,7 @@ public final class LeaderTerm {
 
     /** Processes one event. Call {@link #act} after all available events have been processed. */
     public void take(LeaderEvent event) {
-        EventHandler.HANDLE.run(events, event);
+        HANDLE.run(this, event);
     }
 
     /** Runs the policies that are due, proposes queued commands, and sends directives to workers. */
@@ -279,147 +290,132 @@ public final class LeaderTerm {
                 session.profile().slots());
     }
 
-    /** Processes each kind of event. */
-    private final class EventHandler {
-        private static final TypeSwitch.Statement<EventHandler, LeaderEvent> HANDLE = new TypeSwitch.Statement<
-                        EventHandler, LeaderEvent>(LeaderEvent.class)
-                .on(LeaderEvent.CommandSubmitted.class, EventHandler::commandSubmitted)
-                .on(LeaderEvent.HelloReceived.class, EventHandler::helloReceived)
-                .on(LeaderEvent.ReportReceived.class, EventHandler::reportReceived)
-                .on(LeaderEvent.Writable.class, EventHandler::writable)
-                .on(LeaderEvent.StreamClosed.class, EventHandler::streamClosed)
-                .on(LeaderEvent.BatchApplied.class, EventHandler::batchApplied)
-                .on(LeaderEvent.BatchUnknown.class, EventHandler::batchUnknown)
-                .on(LeaderEvent.TermEnded.class, EventHandler::termEnded)
-                .exhaustive();
+    private void commandSubmitted(LeaderEvent.CommandSubmitted event) {
+        proposals.add(event.command(), new CommandBatcher.Callback() {
+            @Override
+            public void decided(Decision decision, AppliedBatch applied) {
+                event.answer().complete(new CommandResult(decision.reply(), applied.term(), applied.index()));
+            }
 
-        private void commandSubmitted(LeaderEvent.CommandSubmitted event) {
-            proposals.add(event.command(), new CommandBatcher.Callback() {
-                @Override
-                public void decided(Decision decision, AppliedBatch applied) {
-                    event.answer().complete(new CommandResult(decision.reply(), applied.term(), applied.index()));
-                }
+            @Override
+            public void unknown(NotLeadingException why) {
+                event.answer().completeExceptionally(why);
+            }
+        });
+    }
 
-                @Override
-                public void unknown(NotLeadingException why) {
-                    event.answer().completeExceptionally(why);
-                }
-            });
+    private void helloReceived(LeaderEvent.HelloReceived event) {
+        scheduler.heardWorker();
+        try {
+            register(WorkerSession.fromHello(event.channel(), event.hello()));
+            event.channel().receiveNext();
+        } catch (MalformedMessageException e) {
+            refuse(event.channel(), e);
         }
+    }
 
-        private void helloReceived(LeaderEvent.HelloReceived event) {
-            scheduler.heardWorker();
-            try {
-                register(WorkerSession.fromHello(event.channel(), event.hello()));
-                event.channel().receiveNext();
-            } catch (MalformedMessageException e) {
-                refuse(event.channel(), e);
+    private void reportReceived(LeaderEvent.ReportReceived event) {
+        scheduler.heardWorker();
+        WorkerSession session = sessions.on(event.channel()).orElse(null);
+        if (session == null) {
+            return; // the stream is closing
+        }
+        try {
+            if (session.ref().isPresent()) { // otherwise the worker reports again after the Welcome
+                WorkerRef worker = session.ref().get();
+                soft.heard(worker.worker(), true, clock.getAsLong());
+                reports.take(session, worker, event.report());
+                mayPlace |= event.report().getOutcomesCount() > 0;
+                context.jobs().changed(WorkerReports.jobsInProgress(event.report()), false);
+            }
+            event.channel().receiveNext();
+        } catch (MalformedMessageException e) {
+            refuse(event.channel(), e);
+        }
+    }
+
+    private void refuse(WorkerChannel channel, MalformedMessageException why) {
+        drop(channel);
+        channel.refuse(Errors.detail(
+                ErrorCode.INVALID, why.getMessage() + ": the worker and the master disagree about the protocol"));
+    }
+
+    private void writable(LeaderEvent.Writable event) {
+        // The next round checks all sessions with pending directives.
+    }
+
+    private void streamClosed(LeaderEvent.StreamClosed event) {
+        drop(event.channel());
+    }
+
+    private void batchApplied(LeaderEvent.BatchApplied event) {
+        proposals.applied(event.batch(), event.applied(), this::learn);
+    }
+
+    private void learn(AppliedBatch applied) {
+        AffectedEntities touched = new AffectedEntities();
+        for (Decision decision : applied.decisions()) {
+            mayPlace |= decision.reply() instanceof Reply.Refused;
+            for (Event fact : decision.events()) {
+                touched.add(fact);
+                mayPlace |= !isPlannedWith(fact);
+                log(fact);
             }
         }
+        meters.commands().mark(applied.decisions().size());
+        meters.assignments().mark(touched.assigned);
+        touched.joined.forEach(scheduler::joined);
+        touched.suspected.forEach(this::suspected);
+        touched.fenced.forEach(this::fenced);
+        sessions.markDirty(touched);
+        touched.ended.forEach(soft::ended);
+        context.jobs().applied(applied);
+        context.jobs().changed(touched.jobs, false);
+        context.jobs().changed(touched.moved, true);
+    }
 
-        private void reportReceived(LeaderEvent.ReportReceived event) {
-            scheduler.heardWorker();
-            WorkerSession session = sessions.on(event.channel()).orElse(null);
-            if (session == null) {
-                return; // the stream is closing
-            }
-            try {
-                if (session.ref().isPresent()) { // otherwise the worker reports again after the Welcome
-                    WorkerRef worker = session.ref().get();
-                    soft.heard(worker.worker(), true, clock.getAsLong());
-                    reports.take(session, worker, event.report());
-                    mayPlace |= event.report().getOutcomesCount() > 0;
-                    context.jobs().changed(WorkerReports.jobsInProgress(event.report()), false);
-                }
-                event.channel().receiveNext();
-            } catch (MalformedMessageException e) {
-                refuse(event.channel(), e);
-            }
+    /**
+     * Returns whether the last scheduling round already accounted for this event. A slot is reassigned while the
+     * commit that frees it is still in flight (see {@link PendingCommands}), so most applied batches need no new
+     * round.
+     */
+    private boolean isPlannedWith(Event fact) {
+        return fact instanceof Event.AttemptAssigned
+                || fact instanceof Event.AttemptStarted
+                || fact instanceof Event.OutputStored
+                || fact instanceof Event.AttemptCommitted;
+    }
+
+    /** Logs the state changes that matter to an operator. */
+    private void log(Event fact) {
+        if (fact instanceof Event.FormatRaised raised) {
+            LOG.info("term={} all masters support log format {}; it is now in use", term, raised.format());
+
+        } else if (fact instanceof Event.UploadFailed failed) {
+            LOG.warn("attempt={} term={} could not store its output: {}", failed.output(), term, failed.cause());
+        } else if (fact instanceof Event.WorkerSuspected suspected) {
+            // A restart is routine. It happens whenever an embedded run is resumed.
+            boolean isRestart = suspected.reason().startsWith("its process restarted");
+            (isRestart ? LOG.atInfo() : LOG.atWarn())
+                    .log("worker={} term={} is suspected: {}", suspected.worker(), term, suspected.reason());
+        } else if (fact instanceof Event.WorkerReturned returned) {
+            LOG.info("worker={} term={} has returned with its outputs", returned.worker(), term);
+        } else if (fact instanceof Event.WorkerFenced fenced) {
+            LOG.info("worker={} term={} is fenced: {}", fenced.worker(), term, fenced.reason());
         }
+    }
 
-        private void refuse(WorkerChannel channel, MalformedMessageException why) {
-            drop(channel);
-            channel.refuse(Errors.detail(
-                    ErrorCode.INVALID, why.getMessage() + ": the worker and the master disagree about the protocol"));
-        }
+    private void batchUnknown(LeaderEvent.BatchUnknown event) {
+        Throwable cause = event.cause();
+        LOG.info("term={} is over: {}", term, cause.getMessage());
+        stop(
+                cause instanceof NotLeadingException lost
+                        ? lost
+                        : new NotLeadingException("this master lost its leadership: " + cause.getMessage()));
+    }
 
-        private void writable(LeaderEvent.Writable event) {
-            // The next round checks all sessions with pending directives.
-        }
-
-        private void streamClosed(LeaderEvent.StreamClosed event) {
-            drop(event.channel());
-        }
-
-        private void batchApplied(LeaderEvent.BatchApplied event) {
-            proposals.applied(event.batch(), event.applied(), this::learn);
-        }
-
-        private void learn(AppliedBatch applied) {
-            AffectedEntities touched = new AffectedEntities();
-            for (Decision decision : applied.decisions()) {
-                mayPlace |= decision.reply() instanceof Reply.Refused;
-                for (Event fact : decision.events()) {
-                    touched.add(fact);
-                    mayPlace |= !isPlannedWith(fact);
-                    log(fact);
-                }
-            }
-            meters.commands().mark(applied.decisions().size());
-            meters.assignments().mark(touched.assigned());
-            touched.joined().forEach(scheduler::joined);
-            touched.suspected().forEach(LeaderTerm.this::suspected);
-            touched.fenced().forEach(LeaderTerm.this::fenced);
-            sessions.markDirty(touched);
-            touched.ended().forEach(soft::ended);
-            context.jobs().applied(applied);
-            context.jobs().changed(touched.jobs(), false);
-            context.jobs().changed(touched.moved(), true);
-        }
-
-        /**
-         * Returns whether the last scheduling round already accounted for this event. A slot is reassigned while the
-         * commit that frees it is still in flight (see {@link PendingCommands}), so most applied batches need no new
-         * round.
-         */
-        private boolean isPlannedWith(Event fact) {
-            return fact instanceof Event.AttemptAssigned
-                    || fact instanceof Event.AttemptStarted
-                    || fact instanceof Event.OutputStored
-                    || fact instanceof Event.AttemptCommitted;
-        }
-
-        /** Logs the state changes that matter to an operator. */
-        private void log(Event fact) {
-            if (fact instanceof Event.FormatRaised raised) {
-                LOG.info("term={} all masters support log format {}; it is now in use", term, raised.format());
-
-            } else if (fact instanceof Event.UploadFailed failed) {
-                LOG.warn("attempt={} term={} could not store its output: {}", failed.output(), term, failed.cause());
-            } else if (fact instanceof Event.WorkerSuspected suspected) {
-                // A restart is routine. It happens whenever an embedded run is resumed.
-                boolean isRestart = suspected.reason().startsWith("its process restarted");
-                (isRestart ? LOG.atInfo() : LOG.atWarn())
-                        .log("worker={} term={} is suspected: {}", suspected.worker(), term, suspected.reason());
-            } else if (fact instanceof Event.WorkerReturned returned) {
-                LOG.info("worker={} term={} has returned with its outputs", returned.worker(), term);
-            } else if (fact instanceof Event.WorkerFenced fenced) {
-                LOG.info("worker={} term={} is fenced: {}", fenced.worker(), term, fenced.reason());
-            }
-        }
-
-        private void batchUnknown(LeaderEvent.BatchUnknown event) {
-            Throwable cause = event.cause();
-            LOG.info("term={} is over: {}", term, cause.getMessage());
-            stop(
-                    cause instanceof NotLeadingException lost
-                            ? lost
-                            : new NotLeadingException("this master lost its leadership: " + cause.getMessage()));
-        }
-
-        private void termEnded(LeaderEvent.TermEnded event) {
-            LOG.info("term={} is over: {}", term, event.why());
-            stop(new NotLeadingException(event.why()));
-        }
+    private void termEnded(LeaderEvent.TermEnded event) {
+        LOG.info("term={} is over: {}", term, event.why());
+        stop(new NotLeadingException(event.why()));
     }
 }

@@ -30,10 +30,8 @@ final class SendBudget {
 
     /** Records messages that are about to be sent, and returns how much of the budget they use. */
     long charge(WorkerChannel channel, List<LeaderMessage> messages, long nowMillis) {
-        long bytes = 0;
-        for (LeaderMessage message : messages) {
-            bytes += message.getSerializedSize();
-        }
+        long bytes =
+                messages.stream().mapToLong(LeaderMessage::getSerializedSize).sum();
         if (bytes < LARGE_BYTES) {
             return 0;
         }

@@ -118,23 +118,23 @@ final class WorkerSessions {
 
     /** Marks the sessions that the events of a batch may affect. */
     void markDirty(AffectedEntities touched) {
-        if (touched.isResultAwaited()) {
+        if (touched.isResultAwaited) {
             markUploaders();
         }
-        if (!touched.fenced().isEmpty() || !touched.retired().isEmpty()) {
+        if (!touched.fenced.isEmpty() || !touched.retired.isEmpty()) {
             announceDepartures(touched);
         }
-        if (touched.haveSuspicionsChanged()) {
+        if (touched.haveSuspicionsChanged) {
             byWorker.values().forEach(WorkerSession::markDirty);
             mayHaveDirectives = true;
         }
-        touched.workers().forEach(worker -> of(worker).ifPresent(WorkerSession::markDirty));
-        if (touched.known().isEmpty() && touched.mapped().isEmpty()) {
+        touched.workers.forEach(worker -> of(worker).ifPresent(WorkerSession::markDirty));
+        if (touched.known.isEmpty() && touched.mapped.isEmpty()) {
             return;
         }
         for (WorkerSession session : byWorker.values()) {
-            if (touched.known().stream().anyMatch(session::knows)
-                    || touched.mapped().stream().anyMatch(session::reduces)) {
+            if (touched.known.stream().anyMatch(session::knows)
+                    || touched.mapped.stream().anyMatch(session::reduces)) {
                 session.markDirty();
                 mayHaveDirectives = true;
             }
@@ -143,8 +143,8 @@ final class WorkerSessions {
 
     private void announceDepartures(AffectedEntities touched) {
         List<WorkerToken> departed = core.read(state -> Stream.concat(
-                        touched.fenced().stream(),
-                        touched.retired().stream()
+                        touched.fenced.stream(),
+                        touched.retired.stream()
                                 .flatMap(id -> state.worker(id).stream())
                                 .filter(Worker::isDrained)
                                 .map(Worker::ref))

@@ -11,6 +11,7 @@ import java.io.UncheckedIOException;
 import java.nio.channels.ClosedByInterruptException;
 import java.nio.file.Path;
 import java.util.Collection;
+import java.util.Locale;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.LongSupplier;
@@ -49,9 +50,7 @@ final class CoordinatorStateMachine extends BaseStateMachine {
     private final Snapshots snapshots;
     private final PendingProposals proposals;
     private final LeadershipTracker leadership;
-    private final Path directory;
-    private final LongSupplier outageMillis;
-    private final FatalErrorHandler fatal;
+    private final ProcessContext process;
     private final CommitMark commitMark = new CommitMark();
     private volatile @Nullable Path voteDirectory;
     private volatile boolean dismissed;
@@ -68,16 +67,14 @@ final class CoordinatorStateMachine extends BaseStateMachine {
             Snapshots snapshots,
             PendingProposals proposals,
             LeadershipTracker leadership,
-            ProcessContext ends) {
+            ProcessContext process) {
         this.masterId = masterId;
         this.localClient = localClient;
         this.core = core;
         this.snapshots = snapshots;
         this.proposals = proposals;
         this.leadership = leadership;
-        this.directory = ends.directory();
-        this.outageMillis = ends.outageMillis();
-        this.fatal = ends.fatal();
+        this.process = process;
     }
 
     /**
@@ -135,10 +132,7 @@ final class CoordinatorStateMachine extends BaseStateMachine {
             snapshots.syncInstalled();
             restoreLatest();
         } catch (IOException | RuntimeException e) {
-            fatal.end(
-                    FatalErrorHandler.STORAGE_LOST,
-                    StorageFailures.message(masterId, "could not store the snapshot from its leader", directory, e),
-                    e);
+            endForStorage("could not store the snapshot from its leader", e);
             throw e;
         }
         snapshots.resume();
@@ -173,11 +167,12 @@ final class CoordinatorStateMachine extends BaseStateMachine {
         } catch (RuntimeException | Error e) {
             // The entry may be half applied, and the failure may be local, such as an exhausted heap. If this master
             // went on, its state would differ from that of the others, and it could later be elected with that state.
-            fatal.end(
-                    FatalErrorHandler.INVARIANT_BROKEN,
-                    "master " + masterId + " could not apply log entry " + place.getIndex() + " of term "
-                            + place.getTerm() + ", and must stop: " + e.getMessage(),
-                    e);
+            process.fatal()
+                    .end(
+                            FatalErrorHandler.INVARIANT_BROKEN,
+                            "master " + masterId + " could not apply log entry " + place.getIndex() + " of term "
+                                    + place.getTerm() + ", and must stop: " + e.getMessage(),
+                            e);
             throw e;
         }
         updateLastAppliedTermIndex(place);
@@ -208,15 +203,10 @@ final class CoordinatorStateMachine extends BaseStateMachine {
         if (cause instanceof ClosedByInterruptException) {
             return; // the log is being closed
         }
-        fatal.end(
-                FatalErrorHandler.STORAGE_LOST,
-                StorageFailures.message(
-                        masterId,
-                        entry == null
-                                ? "could not close a log segment"
-                                : "could not write log entry " + entry.getIndex() + " of term " + entry.getTerm(),
-                        directory,
-                        cause),
+        endForStorage(
+                entry == null
+                        ? "could not close a log segment"
+                        : "could not write log entry " + entry.getIndex() + " of term " + entry.getTerm(),
                 cause);
     }
 
@@ -263,7 +253,7 @@ final class CoordinatorStateMachine extends BaseStateMachine {
 
     @Override
     public void notifyLeaderReady() {
-        leadership.ready(outageMillis.getAsLong());
+        leadership.ready(process.outageMillis().getAsLong());
     }
 
     @Override
@@ -289,7 +279,7 @@ final class CoordinatorStateMachine extends BaseStateMachine {
     }
 
     private UncheckedIOException storageLost(String what, IOException cause) {
-        fatal.end(FatalErrorHandler.STORAGE_LOST, StorageFailures.message(masterId, what, directory, cause), cause);
+        endForStorage(what, cause);
         return new UncheckedIOException(cause);
     }
 
@@ -297,5 +287,29 @@ final class CoordinatorStateMachine extends BaseStateMachine {
     public void notifyNotLeader(Collection<TransactionContext> pending) {
         leadership.lost();
         proposals.allUnknown("leadership was lost");
+    }
+
+    /**
+     * Ends the master after a disk failure. The message has the operation, the directory, the cause and the fix.
+     */
+    private void endForStorage(String what, Throwable cause) {
+        String reason = StartFailures.rootMessage(cause);
+        process.fatal()
+                .end(
+                        FatalErrorHandler.STORAGE_LOST,
+                        "master " + masterId + " " + what + " in " + process.directory() + " (" + reason + "): "
+                                + remedy(reason) + ", and start the master again",
+                        cause);
+    }
+
+    private static String remedy(String reason) {
+        String lower = reason.toLowerCase(Locale.ROOT);
+        if (lower.contains("no space left") || lower.contains("quota exceeded")) {
+            return "free some space there";
+        }
+        if (lower.contains("read-only file system")) {
+            return "check the disk, mount it writable";
+        }
+        return "check the disk";
     }
 }

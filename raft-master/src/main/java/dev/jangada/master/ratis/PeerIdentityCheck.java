@@ -11,7 +11,6 @@ import dev.jangada.master.replication.MasterStartException;
 import dev.jangada.master.replication.PeerHandshake;
 import java.io.IOException;
 import java.util.List;
-import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import org.apache.ratis.server.RaftServer;
@@ -46,7 +45,7 @@ public final class PeerIdentityCheck {
         this.address = address;
         this.formats = formats;
         this.fatal = fatal;
-        this.thread = Executors.newSingleThreadScheduledExecutor(DaemonThreads.named(address.id() + "-encounters"));
+        this.thread = DaemonThreads.scheduler(address.id() + "-encounters");
     }
 
     /** Starts exchanging handshakes, now and then every few seconds. */

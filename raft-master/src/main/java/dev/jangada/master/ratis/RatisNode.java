@@ -83,7 +83,7 @@ public final class RatisNode implements ReplicatedCore, MasterGroup, AutoCloseab
     private final ExecutorService callbacks;
     private final ExecutorService administration;
     private final AppliedCore core;
-    private final LogClock clock = new LogClock(System.currentTimeMillis(), RatisNode::monotonicMillis);
+    private final LogClock clock = new LogClock(System.currentTimeMillis(), LogClock::monotonicMillis);
     private final NodeClocks clocks;
     private final PendingProposals proposals;
     private final LeadershipTracker tracker;
@@ -131,7 +131,7 @@ public final class RatisNode implements ReplicatedCore, MasterGroup, AutoCloseab
         this.replies = Executors.newSingleThreadExecutor(DaemonThreads.named(master + "-replies"));
         this.callbacks = Executors.newSingleThreadExecutor(DaemonThreads.named(master + "-leadership"));
         this.administration = Executors.newCachedThreadPool(DaemonThreads.named(master + "-administration"));
-        this.clocks = new NodeClocks(master, System::currentTimeMillis, RatisNode::monotonicMillis);
+        this.clocks = new NodeClocks(master, System::currentTimeMillis, LogClock::monotonicMillis);
         this.core = new AppliedCore(cluster, configuration.knownFormat());
         this.proposals = new PendingProposals(replies, BATCHES_IN_FLIGHT_MAX);
         this.tracker = new LeadershipTracker(callbacks);
@@ -246,10 +246,6 @@ public final class RatisNode implements ReplicatedCore, MasterGroup, AutoCloseab
             clock.follow(core.timeMillis());
         }
         clocks.dropExpired();
-    }
-
-    private static long monotonicMillis() {
-        return System.nanoTime() / 1_000_000;
     }
 
     @Override
@@ -471,7 +467,7 @@ public final class RatisNode implements ReplicatedCore, MasterGroup, AutoCloseab
 
     /** Returns the Ratis metrics of this replica. */
     public RaftMetrics metrics() {
-        return new RaftMetrics(selfId.toString(), proposals::size);
+        return new RaftMetrics(selfId.toString());
     }
 
     /** Returns the times from proposing a log entry to applying it, over the last two seconds. */

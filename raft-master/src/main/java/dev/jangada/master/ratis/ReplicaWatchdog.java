@@ -58,8 +58,7 @@ final class ReplicaWatchdog {
     private final Path directory;
     private final long freeSpaceMin;
     private final FatalErrorHandler fatal;
-    private final BooleanSupplier dismissed;
-    private final DataDirectory data;
+    private final Removal removal;
     private final ScheduledExecutorService thread;
     private final ExecutorService connecting;
     private final ReconnectPolicy reconnects;
@@ -86,14 +85,13 @@ final class ReplicaWatchdog {
         this.transfer = transfer;
         this.gettingReady =
                 new StallDetector(configuration.tuning().reconnects().leaderless(), System.nanoTime());
-        this.dismissed = removal.dismissed();
-        this.data = removal.data();
+        this.removal = removal;
         this.master = configuration.self().id();
         this.directory = configuration.directory();
         this.freeSpaceMin = configuration.tuning().freeSpaceMinBytes();
         this.fatal = configuration.fatal();
         this.reconnects = new ReconnectPolicy(configuration.tuning().reconnects(), System.nanoTime());
-        this.thread = Executors.newSingleThreadScheduledExecutor(DaemonThreads.named(master + "-watch"));
+        this.thread = DaemonThreads.scheduler(master + "-watch");
         this.connecting = Executors.newCachedThreadPool(DaemonThreads.named(master + "-reconnect"));
     }
 
@@ -221,14 +219,14 @@ final class ReplicaWatchdog {
     }
 
     private boolean isRemoved() {
-        return dismissed.getAsBoolean()
+        return removal.dismissed().getAsBoolean()
                 || division.getRaftConf().getCurrentPeers().stream()
                         .noneMatch(peer -> peer.getId().equals(division.getId()));
     }
 
     private void end() {
         if (isRemoved()) {
-            data.markRemoved();
+            removal.data().markRemoved();
             fatal.end(
                     FatalErrorHandler.REMOVED,
                     "master " + master + " was removed from its cluster; its directory " + directory

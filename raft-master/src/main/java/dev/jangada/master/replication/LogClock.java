@@ -64,4 +64,9 @@ public final class LogClock {
         long counted = millis(stateMillis);
         nowMillis = isNew ? stateMillis : counted;
     }
+
+    /** Returns the system's monotonic time in milliseconds. */
+    public static long monotonicMillis() {
+        return System.nanoTime() / 1_000_000;
+    }
 }

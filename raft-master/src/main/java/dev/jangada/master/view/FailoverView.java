@@ -3,6 +3,7 @@ package dev.jangada.master.view;
 import dev.jangada.core.state.ClusterState;
 import dev.jangada.core.value.TermRecord;
 import dev.jangada.protocol.v1.FailoverInfo;
+import java.util.List;
 import java.util.Optional;
 
 /** Converts the most recent leader change to its API message. */
@@ -11,19 +12,15 @@ public final class FailoverView {
 
     /** Returns the most recent leader change, or empty if the cluster has had only one leader term. */
     public static Optional<FailoverInfo> last(ClusterState state) {
-        TermRecord before = null;
-        TermRecord last = null;
-        for (TermRecord term : state.terms()) {
-            before = last;
-            last = term;
-        }
-        if (last == null || before == null) {
+        List<TermRecord> terms = List.copyOf(state.terms());
+        if (terms.size() < 2) {
             return Optional.empty();
         }
+        TermRecord last = terms.get(terms.size() - 1);
         return Optional.of(FailoverInfo.newBuilder()
                 .setTerm(last.term())
                 .setLeaderId(last.leader())
-                .setPreviousLeaderId(before.leader())
+                .setPreviousLeaderId(terms.get(terms.size() - 2).leader())
                 .setAtMillis(last.timeMillis())
                 .setOutageMillis(last.outageMillis())
                 .setFirstAssignmentMillis(

@@ -13,7 +13,6 @@ import dev.jangada.core.state.Job;
 import dev.jangada.core.state.ResumePoint;
 import dev.jangada.core.state.Stage;
 import dev.jangada.core.state.StoredOutputs;
-import dev.jangada.core.state.Task;
 import dev.jangada.core.value.FailureCause;
 import dev.jangada.core.value.JobCounts;
 import dev.jangada.core.value.ResumeState;
@@ -55,9 +54,10 @@ public final class JobView {
     public static JobInfo details(Job job, ClusterState state, SoftState soft) {
         JobInfo.Builder info = summary(job, state, soft).toBuilder();
         if (job.state() == JobState.SUCCEEDED) {
-            for (Stage stage : job.currentStep().stages()) {
-                addParts(stage, info);
-            }
+            job.currentStep()
+                    .committedParts()
+                    .forEach(winner ->
+                            info.addParts(Codecs.PART.encode(winner.part().orElseThrow())));
         }
         return info.build();
     }
@@ -229,15 +229,6 @@ public final class JobView {
                 .setAttemptsFailed(counts.failed())
                 .setAttemptsLost(counts.lost())
                 .setAttemptsLive(counts.live());
-    }
-
-    private static void addParts(Stage stage, JobInfo.Builder info) {
-        for (int i = 0; i < stage.size(); i++) {
-            stage.task(i)
-                    .flatMap(Task::committed)
-                    .flatMap(winner -> winner.part())
-                    .ifPresent(part -> info.addParts(Codecs.PART.encode(part)));
-        }
     }
 
     private static StageInfo stage(Stage stage, SoftState soft) {

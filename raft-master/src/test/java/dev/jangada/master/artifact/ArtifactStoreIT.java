@@ -3,6 +3,7 @@ package dev.jangada.master.artifact;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.jangada.api.internal.Checksums;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
@@ -32,7 +33,7 @@ class ArtifactStoreIT {
     }
 
     private static String digest(byte[] bytes) {
-        return HexFormat.of().formatHex(VerifiedStream.sha256().digest(bytes));
+        return HexFormat.of().formatHex(Checksums.sha256().digest(bytes));
     }
 
     private void put(byte[] bytes) throws IOException {

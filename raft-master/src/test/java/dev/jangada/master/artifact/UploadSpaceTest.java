@@ -3,6 +3,7 @@ package dev.jangada.master.artifact;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.jangada.api.internal.Checksums;
 import dev.jangada.core.Blob;
 import dev.jangada.core.JobId;
 import dev.jangada.core.command.Command;
@@ -57,7 +58,7 @@ class UploadSpaceTest {
 
     private String upload(String user, int units) throws IOException {
         byte[] bytes = ByteBuffer.allocate(units * UNIT).putInt(++uploads).array();
-        String digest = HexFormat.of().formatHex(VerifiedStream.sha256().digest(bytes));
+        String digest = HexFormat.of().formatHex(Checksums.sha256().digest(bytes));
         try (ArtifactRepository.Incoming incoming = space.receive(digest, bytes.length, Optional.of(user), 0)) {
             incoming.write(bytes);
             incoming.complete();
@@ -167,8 +168,8 @@ class UploadSpaceTest {
     void evictingTinyUploadsDoesNotPassForFreeSpace() throws IOException {
         for (byte i = 0; i < 4; i++) {
             byte[] bytes = {i};
-            try (ArtifactRepository.Incoming tiny = store.receive(
-                    HexFormat.of().formatHex(VerifiedStream.sha256().digest(bytes)), 1)) {
+            try (ArtifactRepository.Incoming tiny =
+                    store.receive(HexFormat.of().formatHex(Checksums.sha256().digest(bytes)), 1)) {
                 tiny.write(bytes);
                 tiny.complete();
             }

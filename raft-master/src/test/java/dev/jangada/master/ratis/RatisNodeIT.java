@@ -223,22 +223,11 @@ class RatisNodeIT {
             }
             for (MasterAddress master : group.masters) {
                 RaftMetrics metrics = group.node(master.id()).metrics();
-                assertThat(metrics.all()
-                                .getOrDefault("ratis.log_worker.syncTime.p99.seconds", () -> Double.NaN)
-                                .getAsDouble())
-                        .isPositive();
-                assertThat(metrics.all()
-                                .getOrDefault("ratis.leader_election.electionCount", () -> Double.NaN)
-                                .getAsDouble())
-                        .isNotNegative();
-                assertThat(metrics.all()
-                                .getOrDefault("no such thing", () -> Double.NaN)
-                                .getAsDouble())
-                        .isNaN();
+                assertThat(metrics.syncSeconds(0.99)).isPositive();
+                assertThat(metrics.elections()).isNotNegative();
             }
-            assertThat(group.node(leader).metrics().all().keySet())
-                    .anyMatch(name -> name.contains("flushTime"))
-                    .anyMatch(name -> name.contains("raft.batches_in_flight"));
+            assertThat(group.node(leader).metrics().syncSeconds(0.99)).isPositive();
+            assertThat(group.node(leader).metrics().elections()).isPositive();
         }
     }
 

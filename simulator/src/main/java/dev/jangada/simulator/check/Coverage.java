@@ -150,31 +150,6 @@ public enum Coverage {
     /** A read was refused because the master could not confirm its leadership. */
     STALE_READ_REFUSED;
 
-    /** Returns whether only a long campaign can be expected to reach this situation. */
-    public boolean isVeryRare() {
-        return switch (this) {
-            case STALE_EPOCH_REFUSED,
-                    UNCOMMITTED_SUFFIX_LOST,
-                    ATTEMPT_RELEASED,
-                    RESULT_RECOMPUTED,
-                    OUTPUTS_RESTORED,
-                    ROLLED_FORWARD,
-                    HOLDER_UNREACHED,
-                    CHECKPOINT_LOST,
-                    STORED_OUTPUT_LOST,
-                    RESULTS_LOST_TOO_OFTEN -> true;
-            default -> false;
-        };
-    }
-
-    /**
-     * Returns whether no schedule is expected to reach this situation; 20,000 did not. A real leader refuses messages
-     * of an old epoch before they reach the core. The command fuzzer tests the core's own check instead.
-     */
-    public boolean isLeftToFuzzer() {
-        return this == COMMIT_REPEATED_AFTER_FENCE;
-    }
-
     /** Counts how often each situation was reached. Not thread-safe. */
     public static final class Counts {
         private final Map<Coverage, Long> counts = new EnumMap<>(Coverage.class);

@@ -142,11 +142,8 @@ public final class DataPlane {
         return switch (job.kind()) {
             case COUNT, POISONED, HOPELESS -> sums(sorted);
             case COLLECT, MAP_ONLY -> sorted;
-            case SHUFFLE -> {
-                List<Pair> ids = new ArrayList<>();
-                sorted.forEach(record -> ids.add(new Pair(0, record.value())));
-                yield ids;
-            }
+            case SHUFFLE ->
+                sorted.stream().map(record -> new Pair(0, record.value())).toList();
         };
     }
 

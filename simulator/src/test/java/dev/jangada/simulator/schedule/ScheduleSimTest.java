@@ -79,11 +79,36 @@ class ScheduleSimTest {
     private List<Coverage> unreached() {
         List<Coverage> unreached = new ArrayList<>();
         for (Coverage branch : Coverage.values()) {
-            boolean isDue = campaign.runs() >= (branch.isVeryRare() ? MANY : 600);
-            if (isDue && !branch.isLeftToFuzzer() && campaign.coverage().of(branch) == 0) {
+            boolean isDue = campaign.runs() >= (isVeryRare(branch) ? MANY : 600);
+            if (isDue && !isLeftToFuzzer(branch) && campaign.coverage().of(branch) == 0) {
                 unreached.add(branch);
             }
         }
         return unreached;
+    }
+
+    /** Returns whether only a long campaign can be expected to reach a situation. */
+    private static boolean isVeryRare(Coverage situation) {
+        return switch (situation) {
+            case STALE_EPOCH_REFUSED,
+                    UNCOMMITTED_SUFFIX_LOST,
+                    ATTEMPT_RELEASED,
+                    RESULT_RECOMPUTED,
+                    OUTPUTS_RESTORED,
+                    ROLLED_FORWARD,
+                    HOLDER_UNREACHED,
+                    CHECKPOINT_LOST,
+                    STORED_OUTPUT_LOST,
+                    RESULTS_LOST_TOO_OFTEN -> true;
+            default -> false;
+        };
+    }
+
+    /**
+     * Returns whether no schedule is expected to reach a situation; 20,000 did not. A real leader refuses messages
+     * of an old epoch before they reach the core. The command fuzzer tests the core's own check instead.
+     */
+    private static boolean isLeftToFuzzer(Coverage situation) {
+        return situation == Coverage.COMMIT_REPEATED_AFTER_FENCE;
     }
 }

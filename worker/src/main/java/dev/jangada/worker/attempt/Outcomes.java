@@ -1,6 +1,7 @@
 package dev.jangada.worker.attempt;
 
 import com.google.protobuf.ByteString;
+import dev.jangada.api.internal.Causes;
 import dev.jangada.api.internal.text.PrintableText;
 import dev.jangada.protocol.v1.AttemptFailure;
 import dev.jangada.protocol.v1.AttemptOutcome;
@@ -32,9 +33,6 @@ public final class Outcomes {
     private static final int MAX_EXCEPTIONS = 8;
     private static final int MAX_FRAMES = 64;
     private static final int EXCEPTION_BYTES = 64 << 10;
-
-    /** Bounds the walk along the causes, which may form a cycle. */
-    private static final int MAX_CAUSE_DEPTH = 100;
 
     private Outcomes() {}
 
@@ -70,12 +68,7 @@ public final class Outcomes {
 
     /** Returns a copy of a failure that describes an exception. Of a long chain, it keeps the start and the root cause. */
     public static Outcome withException(Outcome failed, Throwable thrown) {
-        List<Throwable> chain = new ArrayList<>();
-        for (Throwable t = thrown;
-                t != null && !chain.contains(t) && chain.size() < MAX_CAUSE_DEPTH;
-                t = t.getCause()) {
-            chain.add(t);
-        }
+        List<Throwable> chain = new ArrayList<>(Causes.of(thrown).distinct().toList());
         if (chain.size() > MAX_EXCEPTIONS) {
             chain.subList(MAX_EXCEPTIONS - 1, chain.size() - 1).clear();
         }

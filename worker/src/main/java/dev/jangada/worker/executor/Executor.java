@@ -6,7 +6,11 @@ import dev.jangada.protocol.v1.Inspection;
 import dev.jangada.protocol.v1.InspectionAnswer;
 import dev.jangada.protocol.v1.JobDescription;
 import dev.jangada.protocol.v1.MapOutputs;
+import java.util.Collection;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 
 /**
  * Runs one attempt per slot and queues the rest in order. Reports to an
@@ -47,6 +51,18 @@ public interface Executor extends AutoCloseable {
      * @return a future that completes when no attempt of the job is running
      */
     CompletableFuture<Void> closeJob(String job);
+
+    /** Closes the given jobs, and waits a few seconds at most for their attempts to end. */
+    default void closeAll(Collection<String> jobs) {
+        CompletableFuture<?>[] ends = jobs.stream().map(this::closeJob).toArray(CompletableFuture<?>[]::new);
+        try {
+            CompletableFuture.allOf(ends).get(2 * STOP_GRACE_MILLIS, TimeUnit.MILLISECONDS);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        } catch (ExecutionException | TimeoutException e) {
+            // The caller stops whatever is left.
+        }
+    }
 
     /**
      * Closes all jobs, like {@link #closeJob}. Returns when all attempts have stopped or the grace period has ended.

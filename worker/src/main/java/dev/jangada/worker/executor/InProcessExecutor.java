@@ -26,13 +26,11 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Future;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.jspecify.annotations.Nullable;
 
@@ -185,9 +183,7 @@ public final class InProcessExecutor implements Executor {
     public CompletableFuture<InspectionAnswer> inspect(Inspection query) {
         return CompletableFuture.supplyAsync(
                 () -> query.hasData() ? DataPreview.answer(query.getData()) : dumpThreads(query.getThreads()),
-                work -> DaemonThreads.named("executor-inspection")
-                        .newThread(work)
-                        .start());
+                work -> DaemonThreads.start("executor-inspection", work));
     }
 
     private InspectionAnswer dumpThreads(AttemptRef attempt) {
@@ -209,14 +205,7 @@ public final class InProcessExecutor implements Executor {
 
     @Override
     public void close() {
-        CompletableFuture<?>[] ends = jobs.names().stream().map(this::closeJob).toArray(CompletableFuture<?>[]::new);
-        try {
-            CompletableFuture.allOf(ends).get(2 * STOP_GRACE_MILLIS, TimeUnit.MILLISECONDS);
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-        } catch (ExecutionException | TimeoutException e) {
-            // The remaining attempts run in daemon threads, which are abandoned.
-        }
+        closeAll(jobs.names());
         jobs.closeAll();
         profiler.close();
         uploads.shutdown();

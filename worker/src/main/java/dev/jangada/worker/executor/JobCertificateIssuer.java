@@ -16,7 +16,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
@@ -32,8 +31,7 @@ public final class JobCertificateIssuer implements Executor {
     private final Credentials own;
     private final Map<String, JobDescription> steps = new LinkedHashMap<>();
     private final Map<String, JobCertificate> certificates = new HashMap<>();
-    private final ScheduledExecutorService timer =
-            Executors.newSingleThreadScheduledExecutor(DaemonThreads.named("passes"));
+    private final ScheduledExecutorService timer = DaemonThreads.scheduler("passes");
     private String version;
     private long renewedAt = System.nanoTime();
 

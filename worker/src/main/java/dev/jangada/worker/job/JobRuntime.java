@@ -24,7 +24,7 @@ import dev.jangada.worker.attempt.StoredNames;
 import dev.jangada.worker.local.JobDirectory;
 import dev.jangada.worker.local.LocalDisks;
 import dev.jangada.worker.shuffle.LocalSegments;
-import dev.jangada.worker.shuffle.MapOutputTracker;
+import dev.jangada.worker.shuffle.MapOutputTable;
 import dev.jangada.worker.shuffle.SegmentFetcher;
 import dev.jangada.worker.shuffle.ShuffleClientTls;
 import java.io.Closeable;
@@ -46,7 +46,7 @@ public final class JobRuntime implements Closeable {
 
     private final String job;
     private final SharedResources shared;
-    private final MapOutputTracker outputs;
+    private final MapOutputTable outputs;
     private final LocalSegments local;
     private final ShuffleClientTls tls =
             new ShuffleClientTls(() -> description().getCertificate());
@@ -81,7 +81,7 @@ public final class JobRuntime implements Closeable {
         this.job = description.getJob();
         this.description = description;
         this.shared = shared;
-        this.outputs = new MapOutputTracker(job);
+        this.outputs = new MapOutputTable(job);
         this.classes = classes;
         this.paths = new JobPaths(description.getRequest(), shared.artifacts());
         ExecutorContext context = shared.context();
@@ -149,7 +149,7 @@ public final class JobRuntime implements Closeable {
     }
 
     /** Returns the locations of the job's map outputs. */
-    public MapOutputTracker outputs() {
+    public MapOutputTable outputs() {
         return outputs;
     }
 
@@ -157,7 +157,7 @@ public final class JobRuntime implements Closeable {
         return access(outputs);
     }
 
-    private SegmentFetcher.Access access(MapOutputTracker locations) {
+    private SegmentFetcher.Access access(MapOutputTable locations) {
         return new SegmentFetcher.Access(
                 description.getClusterId(),
                 locations,
@@ -229,7 +229,7 @@ public final class JobRuntime implements Closeable {
         outputs.apply(MapOutputs.newBuilder()
                 .addAllDeparted(result.getParts().getDepartedList())
                 .build());
-        return new Result(access(new MapOutputTracker(result)), result.getCount());
+        return new Result(access(new MapOutputTable(result)), result.getCount());
     }
 
     /** Stores a finished attempt's run file, on disk or in memory, for other tasks to read. */

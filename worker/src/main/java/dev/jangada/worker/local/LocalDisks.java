@@ -45,13 +45,13 @@ public final class LocalDisks {
      *
      * @param identity selects the directory that the earlier processes of this worker have used
      * @param marker a file that exists for as long as the worker may restart
-     * @throws WorkerDirectoryException if a path does not exist, or no disk is usable
+     * @throws WorkerStartException if a path does not exist, or no disk is usable
      */
     static LocalDisks open(List<Path> paths, UserPrincipal self, String identity, Path marker)
-            throws WorkerDirectoryException {
+            throws WorkerStartException {
         for (Path path : paths) {
             if (Files.notExists(path)) {
-                throw new WorkerDirectoryException(
+                throw new WorkerStartException(
                         "The directory " + path + " does not exist: create or mount it, or remove it from --disks.");
             }
         }
@@ -71,8 +71,8 @@ public final class LocalDisks {
             }
         }
         if (disks.isEmpty() && !paths.isEmpty()) {
-            throw new WorkerDirectoryException("The worker cannot use any of its --disks ("
-                    + String.join("; ", failures) + "): check that they are directories that its user may write to.");
+            throw new WorkerStartException("The worker cannot use any of its --disks (" + String.join("; ", failures)
+                    + "): check that they are directories that its user may write to.");
         }
         return new LocalDisks(disks);
     }

@@ -115,11 +115,7 @@ public final class StorageQueryHandler {
         try (ReadableFile file = Storages.byPath().open(path)) {
             file.expect(offset, offset + length);
             byte[] bytes = new byte[length];
-            int done = 0;
-            for (int read = 0; read >= 0 && done < length; done += Math.max(0, read)) {
-                read = file.read(offset + done, bytes, done, length - done);
-            }
-            return Arrays.copyOf(bytes, done);
+            return Arrays.copyOf(bytes, file.readFully(offset, bytes, 0, length));
         }
     }
 

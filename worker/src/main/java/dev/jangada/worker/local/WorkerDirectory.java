@@ -50,9 +50,9 @@ public final class WorkerDirectory implements Closeable {
     /**
      * Opens a worker's directory, and creates it if necessary.
      *
-     * @throws WorkerDirectoryException if it is in use, belongs to another worker, or cannot be accessed
+     * @throws WorkerStartException if it is in use, belongs to another worker, or cannot be accessed
      */
-    public static WorkerDirectory open(Path directory, String worker) throws WorkerDirectoryException {
+    public static WorkerDirectory open(Path directory, String worker) throws WorkerStartException {
         Path path = directory.toAbsolutePath().normalize();
         FileChannel channel = null;
         try {
@@ -60,7 +60,7 @@ public final class WorkerDirectory implements Closeable {
             channel = lock(path);
             Optional<WorkerMarker> found = WorkerMarker.read(path);
             if (found.isPresent() && !found.get().worker().equals(worker)) {
-                throw new WorkerDirectoryException("The directory " + path + " belongs to worker "
+                throw new WorkerStartException("The directory " + path + " belongs to worker "
                         + found.get().worker() + ", not to " + worker
                         + ": choose another directory, or start the worker with that id.");
             }
@@ -79,11 +79,11 @@ public final class WorkerDirectory implements Closeable {
             return new WorkerDirectory(path, marker, channel);
         } catch (IOException e) {
             release(channel);
-            throw new WorkerDirectoryException(
+            throw new WorkerStartException(
                     "Cannot use " + path + " as the worker's directory (" + e
                             + "): check that it is a directory that the worker's user may write to.",
                     e);
-        } catch (WorkerDirectoryException e) {
+        } catch (WorkerStartException e) {
             release(channel);
             throw e;
         }
@@ -92,9 +92,9 @@ public final class WorkerDirectory implements Closeable {
     /**
      * Enables storing finished map outputs in a memory file system.
      *
-     * @throws WorkerDirectoryException if the path is not a usable memory file system
+     * @throws WorkerStartException if the path is not a usable memory file system
      */
-    public synchronized void useMemory(Path fileSystem, boolean forAllJobs) throws WorkerDirectoryException {
+    public synchronized void useMemory(Path fileSystem, boolean forAllJobs) throws WorkerStartException {
         try {
             if (!Files.getFileStore(fileSystem).type().equals("tmpfs")) {
                 throw new IOException(fileSystem + " is not in memory");
@@ -103,7 +103,7 @@ public final class WorkerDirectory implements Closeable {
                     PrivateDirectories.ofWorkers(fileSystem, user()), identity(), Optional.empty());
             memory = new MapOutputMemory(share.path().toString(), forAllJobs);
         } catch (IOException e) {
-            throw new WorkerDirectoryException(
+            throw new WorkerStartException(
                     "The worker cannot keep map outputs in memory (" + e + "): mount a tmpfs at " + fileSystem
                             + " that its user may write to, or let it keep them on disk.",
                     e);
@@ -113,15 +113,15 @@ public final class WorkerDirectory implements Closeable {
     /**
      * Keeps the files of attempts on other disks instead of in this directory.
      *
-     * @throws WorkerDirectoryException if a path does not exist, or no disk is usable
+     * @throws WorkerStartException if a path does not exist, or no disk is usable
      */
-    public void useDisks(List<Path> paths) throws WorkerDirectoryException {
+    public void useDisks(List<Path> paths) throws WorkerStartException {
         try {
             disks = paths.isEmpty()
                     ? LocalDisks.NONE
                     : LocalDisks.open(paths, user(), identity(), path.resolve(WorkerMarker.FILE));
         } catch (IOException e) {
-            throw new WorkerDirectoryException("Cannot read " + path + " (" + e + "): check its disk.", e);
+            throw new WorkerStartException("Cannot read " + path + " (" + e + "): check its disk.", e);
         }
     }
 
@@ -129,13 +129,13 @@ public final class WorkerDirectory implements Closeable {
      * Returns the intact outputs of earlier processes, and deletes their other files. Call it once, after choosing the
      * disks. It reads the outputs for up to 10 seconds.
      *
-     * @throws WorkerDirectoryException if a file cannot be deleted
+     * @throws WorkerStartException if a file cannot be deleted
      */
-    public KeptOutputs recoverOutputs() throws WorkerDirectoryException {
+    public KeptOutputs recoverOutputs() throws WorkerStartException {
         try {
             return KeptOutputs.recover(roots());
         } catch (IOException e) {
-            throw new WorkerDirectoryException("Cannot clean up " + path + " (" + e + "): check its disk.", e);
+            throw new WorkerStartException("Cannot clean up " + path + " (" + e + "): check its disk.", e);
         }
     }
 
@@ -163,7 +163,7 @@ public final class WorkerDirectory implements Closeable {
         return disks.measure(ResourceUse.of(path));
     }
 
-    private static FileChannel lock(Path path) throws IOException, WorkerDirectoryException {
+    private static FileChannel lock(Path path) throws IOException, WorkerStartException {
         FileChannel channel =
                 UntrustedFiles.open(path.resolve(LOCK), StandardOpenOption.CREATE, StandardOpenOption.WRITE);
         FileLock held;
@@ -177,19 +177,19 @@ public final class WorkerDirectory implements Closeable {
         }
         if (held == null) {
             channel.close();
-            throw new WorkerDirectoryException("The directory " + path
+            throw new WorkerStartException("The directory " + path
                     + " is in use by another worker process: stop that one, or choose another directory.");
         }
         return channel;
     }
 
     /** Rejects a non-empty directory that no worker created, because the worker could delete the user's files. */
-    private static void refuseForeignFiles(Path path) throws IOException, WorkerDirectoryException {
+    private static void refuseForeignFiles(Path path) throws IOException, WorkerStartException {
         try (var entries = Files.newDirectoryStream(path)) {
             for (Path entry : entries) {
                 String name = entry.getFileName().toString();
                 if (!name.equals(LOCK) && !name.startsWith(WorkerMarker.FILE)) {
-                    throw new WorkerDirectoryException("The directory " + path + " is not empty (it holds " + name
+                    throw new WorkerStartException("The directory " + path + " is not empty (it holds " + name
                             + ") and was not made by a worker: choose another directory, or an empty one.");
                 }
             }

@@ -1,8 +1,8 @@
 package dev.jangada.worker.local;
 
 import dev.jangada.storage.OutputArea;
+import dev.jangada.storage.fs.DurableFiles;
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.channels.FileChannel;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -55,8 +55,6 @@ public record WorkerMarker(String worker, String clusterId) {
             return Optional.of(new WorkerMarker(worker, values.getOrDefault("cluster", "")));
         } catch (NoSuchFileException e) {
             return Optional.empty();
-        } catch (UncheckedIOException e) {
-            throw e.getCause();
         }
     }
 
@@ -66,15 +64,10 @@ public record WorkerMarker(String worker, String clusterId) {
         String text = "version=" + VERSION + "\nworker=" + worker + "\ncluster=" + clusterId + "\n";
         try (FileChannel channel = UntrustedFiles.open(
                 draft, StandardOpenOption.CREATE, StandardOpenOption.TRUNCATE_EXISTING, StandardOpenOption.WRITE)) {
-            var bytes = StandardCharsets.UTF_8.encode(text);
-            while (bytes.hasRemaining()) {
-                channel.write(bytes);
-            }
+            DurableFiles.writeAll(channel, StandardCharsets.UTF_8.encode(text));
             channel.force(true);
         }
         Files.move(draft, directory.resolve(FILE), StandardCopyOption.ATOMIC_MOVE);
-        try (FileChannel channel = FileChannel.open(directory, StandardOpenOption.READ)) {
-            channel.force(true);
-        }
+        DurableFiles.syncDirectory(directory);
     }
 }

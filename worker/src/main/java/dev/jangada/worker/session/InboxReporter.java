@@ -1,9 +1,8 @@
 package dev.jangada.worker.session;
 
 import dev.jangada.protocol.v1.AttemptRef;
-import dev.jangada.protocol.v1.LostOutput;
+import dev.jangada.protocol.v1.ExecutorEvent;
 import dev.jangada.protocol.v1.Outcome;
-import dev.jangada.protocol.v1.PlanChunk;
 import dev.jangada.worker.attempt.AttemptListener;
 import java.util.Queue;
 import java.util.function.Consumer;
@@ -16,42 +15,26 @@ import java.util.function.Consumer;
 record InboxReporter(WorkerCore core, Queue<Runnable> inbox, Consumer<Outcome> observer) implements AttemptListener {
 
     @Override
-    public void started(AttemptRef attempt) {
-        inbox.add(() -> core.started(attempt));
-    }
-
-    @Override
-    public void progress(AttemptRef attempt, double fraction) {
-        inbox.add(() -> core.progress(attempt, fraction));
-    }
-
-    @Override
-    public void alive(AttemptRef attempt) {
-        inbox.add(() -> core.alive(attempt));
+    public void accept(ExecutorEvent event) {
+        inbox.add(() -> {
+            switch (event.getEventCase()) {
+                case STARTED -> core.started(event.getStarted());
+                case PROGRESS ->
+                    core.progress(
+                            event.getProgress().getAttempt(),
+                            event.getProgress().getFraction());
+                case ALIVE -> core.alive(event.getAlive());
+                case PLANNED -> core.planned(event.getPlanned());
+                case LOST -> core.lost(event.getLost());
+                case REQUESTS_COMMIT -> core.requestsCommit(event.getRequestsCommit());
+                case FINISHED -> observer.accept(event.getFinished());
+                case PROFILE, INSPECTED, CLOSED, EXIT_REASON, RESOURCES, EVENT_NOT_SET -> {} // Not for the leader.
+            }
+        });
     }
 
     @Override
     public void logged(AttemptRef attempt, String tail) {
         inbox.add(() -> core.logged(attempt, tail));
-    }
-
-    @Override
-    public void planned(PlanChunk chunk) {
-        inbox.add(() -> core.planned(chunk));
-    }
-
-    @Override
-    public void lost(LostOutput lost) {
-        inbox.add(() -> core.lost(lost));
-    }
-
-    @Override
-    public void requestsCommit(AttemptRef attempt) {
-        inbox.add(() -> core.requestsCommit(attempt));
-    }
-
-    @Override
-    public void finished(Outcome outcome) {
-        inbox.add(() -> observer.accept(outcome));
     }
 }

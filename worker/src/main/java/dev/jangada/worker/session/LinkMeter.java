@@ -51,20 +51,18 @@ final class LinkMeter {
     /** Starts a measurement, unless one is running. Calls {@code result} on another thread, if the master answers. */
     void measure(List<String> masters, IntConsumer result) {
         if (idle.tryAcquire()) {
-            DaemonThreads.named("link-meter")
-                    .newThread(() -> {
-                        try {
-                            List<String> remote =
-                                    masters.stream().filter(LinkMeter::isRemote).toList();
-                            List<String> usable = remote.isEmpty() ? masters : remote;
-                            result.accept(speedTo(usable.get(Math.floorMod(turn++, usable.size()))));
-                        } catch (StatusRuntimeException e) {
-                            LOG.debug("the link was not measured: {}", e.getMessage()); // The leader asks again.
-                        } finally {
-                            idle.release();
-                        }
-                    })
-                    .start();
+            DaemonThreads.start("link-meter", () -> {
+                try {
+                    List<String> remote =
+                            masters.stream().filter(LinkMeter::isRemote).toList();
+                    List<String> usable = remote.isEmpty() ? masters : remote;
+                    result.accept(speedTo(usable.get(Math.floorMod(turn++, usable.size()))));
+                } catch (StatusRuntimeException e) {
+                    LOG.debug("the link was not measured: {}", e.getMessage()); // The leader asks again.
+                } finally {
+                    idle.release();
+                }
+            });
         }
     }
 

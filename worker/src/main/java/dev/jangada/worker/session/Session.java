@@ -19,6 +19,7 @@ import java.util.concurrent.Future;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -286,25 +287,17 @@ public final class Session implements AutoCloseable {
 
         @Override
         public void message(MasterLink from, LeaderMessage message) {
-            if (telemetry.answer(message, answer -> inbox.add(() -> from.offer(answer)))) {
-                return;
-            }
+            Consumer<Report.Builder> reply = report -> inbox.add(() ->
+                    from.offer(WorkerMessage.newBuilder().setReport(report).build()));
             if (message.getMeasureLink()) {
                 linkMeter.measure(
-                        masters,
-                        speed -> inbox.add(() -> from.offer(WorkerMessage.newBuilder()
-                                .setReport(Report.newBuilder().setLinkKilobitsPerSecond(speed))
-                                .build())));
-                return;
-            }
-            if (message.hasInspection()) {
+                        masters, speed -> reply.accept(Report.newBuilder().setLinkKilobitsPerSecond(speed)));
+            } else if (message.hasInspection()) {
                 Future<?> unused = place.inspect(message.getInspection())
-                        .thenAccept(answer -> inbox.add(() -> from.offer(WorkerMessage.newBuilder()
-                                .setReport(Report.newBuilder().setInspectionAnswer(answer))
-                                .build())));
-                return;
+                        .thenAccept(answer -> reply.accept(Report.newBuilder().setInspectionAnswer(answer)));
+            } else if (!telemetry.answer(message, reply)) {
+                inbox.add(() -> received(from, message));
             }
-            inbox.add(() -> received(from, message));
         }
 
         @Override

@@ -1,5 +1,6 @@
 package dev.jangada.worker.session;
 
+import dev.jangada.api.internal.Causes;
 import dev.jangada.protocol.JobRequests;
 import dev.jangada.protocol.v1.JobRequest;
 import dev.jangada.protocol.v1.UnreachableStorage;
@@ -79,13 +80,8 @@ final class StorageProber {
             Storages.byPath().list(location + "/jangada-probe-" + UUID.randomUUID());
             return Optional.empty();
         } catch (StorageException e) {
-            return e.retryable() ? Optional.of(rootCause(e)) : Optional.empty();
+            return e.retryable() ? Optional.of(String.valueOf(Causes.root(e).getMessage())) : Optional.empty();
         }
-    }
-
-    private static String rootCause(Throwable error) {
-        Throwable cause = error.getCause();
-        return cause == null ? String.valueOf(error.getMessage()) : rootCause(cause);
     }
 
     /** Returns the servers of a job's remote paths, and the parent directories of its local paths. */

@@ -3,7 +3,6 @@ package dev.jangada.worker.session;
 import dev.jangada.api.internal.DaemonThreads;
 import dev.jangada.protocol.v1.Report;
 import dev.jangada.protocol.v1.StorageQuery;
-import dev.jangada.protocol.v1.WorkerMessage;
 import dev.jangada.worker.local.StorageQueryHandler;
 import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.ThreadPoolExecutor;
@@ -30,10 +29,8 @@ final class StorageQueryPool implements AutoCloseable {
         threads.allowCoreThreadTimeOut(true);
     }
 
-    void answer(StorageQuery query, Consumer<WorkerMessage> reply) {
-        threads.execute(() -> reply.accept(WorkerMessage.newBuilder()
-                .setReport(Report.newBuilder().setStorageAnswer(StorageQueryHandler.answer(query)))
-                .build()));
+    void answer(StorageQuery query, Consumer<Report.Builder> reply) {
+        threads.execute(() -> reply.accept(Report.newBuilder().setStorageAnswer(StorageQueryHandler.answer(query))));
     }
 
     @Override

@@ -1,12 +1,11 @@
 package dev.jangada.worker.session;
 
-import com.codahale.metrics.Counter;
-import com.codahale.metrics.MetricRegistry;
 import dev.jangada.api.internal.DaemonThreads;
 import dev.jangada.protocol.HealthProbe;
 import dev.jangada.protocol.RefusalCounter;
 import dev.jangada.protocol.ResourceUse;
 import dev.jangada.protocol.TraceIds;
+import dev.jangada.protocol.v1.AttemptOutcome;
 import dev.jangada.protocol.v1.FailureKind;
 import dev.jangada.protocol.v1.JobDescription;
 import dev.jangada.protocol.v1.LeaderMessage;
@@ -60,13 +59,9 @@ public final class Telemetry implements AutoCloseable {
     private final LinkProber prober;
     private final DirectoryChecks directories = new DirectoryChecks();
     private final boolean isEmbedded;
-    private final Counter succeeded;
-    private final Counter failed;
-    private final Counter spilled;
-    private final Counter shuffled;
-    private final Counter inputRecords;
-    private final Counter inputBytes;
-    private final Counter diskMillis;
+    /** The counters of finished attempts. Guarded by itself. */
+    private final WorkerMetrics.Builder totals = WorkerMetrics.newBuilder();
+
     private final ScheduledExecutorService threads =
             Executors.newScheduledThreadPool(2, DaemonThreads.named("telemetry"));
     private final StorageQueryPool storage = new StorageQueryPool();
@@ -84,12 +79,11 @@ public final class Telemetry implements AutoCloseable {
     record SessionStatus(boolean isAttached, boolean isDraining, String problem, long atNanos) {}
 
     /**
-     * Creates telemetry that monitors {@code directory} and registers its counters in {@code registry}. {@code others}
+     * Creates telemetry that monitors {@code directory}. {@code others}
      * supplies the metrics of the worker's other components.
      */
     public Telemetry(
             WorkerDirectory directory,
-            MetricRegistry registry,
             Supplier<WorkerMetrics.Builder> others,
             RefusalCounter refusals,
             Security security) {
@@ -98,13 +92,6 @@ public final class Telemetry implements AutoCloseable {
         this.refusals = refusals;
         this.directory = directory;
         this.others = others;
-        this.succeeded = registry.counter("worker.attempts.committed");
-        this.failed = registry.counter("worker.attempts.failed");
-        this.spilled = registry.counter("worker.sort.bytes.spilled");
-        this.shuffled = registry.counter("worker.shuffle.bytes.read");
-        this.inputRecords = registry.counter("worker.input.records");
-        this.inputBytes = registry.counter("worker.input.bytes");
-        this.diskMillis = registry.counter("worker.disk.write.millis");
         this.resources = measureResources();
         var unused = threads.scheduleWithFixedDelay(this::measure, 0, 1, TimeUnit.SECONDS);
     }
@@ -116,15 +103,11 @@ public final class Telemetry implements AutoCloseable {
 
     private void measure() {
         resources = measureResources();
-        unreported.set(others.get()
-                .setResources(resources)
-                .setAttemptsSucceeded(succeeded.getCount())
-                .setAttemptsFailed(failed.getCount())
-                .setSpilledBytes(spilled.getCount())
-                .setShuffleReadBytes(shuffled.getCount())
-                .setInputRecords(inputRecords.getCount())
-                .setInputBytes(inputBytes.getCount())
-                .setDiskWriteMillis(diskMillis.getCount())
+        WorkerMetrics.Builder metrics = others.get();
+        synchronized (totals) {
+            metrics.mergeFrom(totals.build());
+        }
+        unreported.set(metrics.setResources(resources)
                 .addAllUnreachableStorage(storageProber.poll(monotonicMillis()))
                 .setProbeAddress(probeAddress)
                 .setStaleAddress(staleAddress)
@@ -210,15 +193,10 @@ public final class Telemetry implements AutoCloseable {
         if (mayBeStorage && job != null && !isEmbedded) {
             storageProber.suspect(job.getRequest(), monotonicMillis());
         }
-        diskMillis.inc(outcome.getUsage().getDiskMillis());
-        if (outcome.hasCommitted()) {
-            inputRecords.inc(outcome.getCommitted().getCountersOrDefault("map.input.records", 0));
-            inputBytes.inc(outcome.getCommitted().getCountersOrDefault("map.input.bytes", 0));
-            succeeded.inc();
-            spilled.inc(outcome.getCommitted().getCountersOrDefault("spilled.bytes", 0));
-            shuffled.inc(outcome.getCommitted().getCountersOrDefault("shuffle.bytes", 0));
-        } else if (outcome.hasFailed() && job != null) {
-            failed.inc();
+        synchronized (totals) {
+            count(outcome, job != null);
+        }
+        if (outcome.hasFailed() && job != null) {
             LOG.atInfo()
                     .addKeyValue(TraceIds.LOG_KEY, TraceIds.trace(job))
                     .log(
@@ -228,8 +206,20 @@ public final class Telemetry implements AutoCloseable {
         }
     }
 
+    private void count(Outcome outcome, boolean isOfKnownJob) {
+        AttemptOutcome result = outcome.getCommitted();
+        totals.setAttemptsSucceeded(totals.getAttemptsSucceeded() + (outcome.hasCommitted() ? 1 : 0))
+                .setAttemptsFailed(totals.getAttemptsFailed() + (outcome.hasFailed() && isOfKnownJob ? 1 : 0))
+                .setDiskWriteMillis(
+                        totals.getDiskWriteMillis() + outcome.getUsage().getDiskMillis())
+                .setInputRecords(totals.getInputRecords() + result.getCountersOrDefault("map.input.records", 0))
+                .setInputBytes(totals.getInputBytes() + result.getCountersOrDefault("map.input.bytes", 0))
+                .setSpilledBytes(totals.getSpilledBytes() + result.getCountersOrDefault("spilled.bytes", 0))
+                .setShuffleReadBytes(totals.getShuffleReadBytes() + result.getCountersOrDefault("shuffle.bytes", 0));
+    }
+
     /** Handles a log query, storage query or probe request asynchronously. Returns false for any other message. */
-    boolean answer(LeaderMessage message, Consumer<WorkerMessage> reply) {
+    boolean answer(LeaderMessage message, Consumer<Report.Builder> reply) {
         if (message.hasLogQuery()) {
             answer(message.getLogQuery(), reply);
         } else if (message.hasStorageQuery()) {
@@ -240,7 +230,7 @@ public final class Telemetry implements AutoCloseable {
         return message.hasLogQuery() || message.hasStorageQuery() || message.hasProbeRequest();
     }
 
-    private void probe(ProbeRequest request, Consumer<WorkerMessage> reply) {
+    private void probe(ProbeRequest request, Consumer<Report.Builder> reply) {
         List<CompletableFuture<String>> errors = request.getDirectoriesList().stream()
                 .map(each -> directories
                         .problem(each)
@@ -251,9 +241,7 @@ public final class Telemetry implements AutoCloseable {
                     .thenRun(() -> {
                         ProbeResults.Builder results = links.toBuilder();
                         errors.forEach(error -> results.addDirectoryErrors(error.join()));
-                        reply.accept(WorkerMessage.newBuilder()
-                                .setReport(Report.newBuilder().setProbeResults(results))
-                                .build());
+                        reply.accept(Report.newBuilder().setProbeResults(results));
                     });
         });
     }
@@ -266,14 +254,12 @@ public final class Telemetry implements AutoCloseable {
      * Answers asynchronously. Drops the query if too many are waiting; the leader then reports that this worker did not
      * answer.
      */
-    private void answer(LogQuery query, Consumer<WorkerMessage> reply) {
+    private void answer(LogQuery query, Consumer<Report.Builder> reply) {
         if (queries.tryAcquire()) {
             threads.execute(() -> {
                 try {
                     LogAnswer answer = LogReader.answer(directory.logs(), query);
-                    reply.accept(WorkerMessage.newBuilder()
-                            .setReport(Report.newBuilder().setLogAnswer(answer))
-                            .build());
+                    reply.accept(Report.newBuilder().setLogAnswer(answer));
                 } catch (IOException e) {
                     LOG.warn("logs in {} can't be read: {}", directory.path(), e.toString());
                 } finally {

@@ -4,23 +4,26 @@ import dev.jangada.protocol.HeldOutputsCodec;
 import dev.jangada.protocol.v1.AttemptRef;
 import dev.jangada.protocol.v1.HeldOutputs;
 import dev.jangada.protocol.v1.MapOutputs;
+import dev.jangada.protocol.v1.ResultDescription;
 import dev.jangada.protocol.v1.SuspectedWorkers;
 import dev.jangada.protocol.v1.TaskStage;
 import dev.jangada.protocol.v1.WorkerLocation;
 import dev.jangada.protocol.v1.WorkerToken;
 import dev.jangada.worker.attempt.AttemptNames;
 import java.util.Arrays;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
  * The locations of a job's map outputs at one version. For each map task it stores the worker and the attempt number.
- * It is updated incrementally. Not thread-safe.
+ * It is updated incrementally, and reduce attempts can wait for its changes. Thread-safe.
  */
 public final class MapOutputTable {
 
@@ -58,6 +61,12 @@ public final class MapOutputTable {
         this.stage = stage;
     }
 
+    /** Creates a table of the parts of an earlier step's result. */
+    public MapOutputTable(ResultDescription result) {
+        this(result.getParts().getJob(), result.getStage());
+        apply(result.getParts());
+    }
+
     /**
      * The location of one output.
      *
@@ -67,7 +76,7 @@ public final class MapOutputTable {
     public record Location(AttemptRef attempt, WorkerLocation holder) {}
 
     /** Returns the version, which is 0 before the first change. */
-    public long version() {
+    public synchronized long version() {
         return version;
     }
 
@@ -76,7 +85,7 @@ public final class MapOutputTable {
      *
      * @throws IllegalArgumentException if earlier changes are missing
      */
-    public void apply(MapOutputs changes) {
+    public synchronized void apply(MapOutputs changes) {
         if (changes.getFromVersion() > version) {
             throw new IllegalArgumentException("map outputs of " + job + " continue from version "
                     + changes.getFromVersion() + ", but only version " + version + " is known");
@@ -102,6 +111,7 @@ public final class MapOutputTable {
             put(changes.getLost(i), null, 0);
         }
         version = changes.getToVersion();
+        notifyAll();
     }
 
     private void put(int map, @Nullable WorkerToken holder, int attempt) {
@@ -124,7 +134,7 @@ public final class MapOutputTable {
     }
 
     /** Returns the current output of a map task, or empty if it has none. */
-    public Optional<Location> location(int map) {
+    public synchronized Optional<Location> location(int map) {
         WorkerToken holder = map < holders.length ? holders[map] : null;
         WorkerLocation location = holder == null ? null : workers.get(holder);
         return location == null ? Optional.empty() : Optional.of(new Location(attempt(map), location));
@@ -134,37 +144,68 @@ public final class MapOutputTable {
      * Returns the last version in which an output was current. This is the table's version, unless the output has been
      * lost or replaced.
      */
-    public long lastVersionOf(AttemptRef map) {
+    public synchronized long lastVersionOf(AttemptRef map) {
         return ended.getOrDefault(map, version);
     }
 
+    /** Returns whether the output of {@code map} was current once, and has been lost or replaced since. */
+    public synchronized boolean isLost(AttemptRef map) {
+        return lastVersionOf(map) < version;
+    }
+
+    /**
+     * Waits until the table is newer than the given version, or the timeout expires.
+     *
+     * @return the table's version
+     */
+    public synchronized long awaitAfter(long version, long millis) throws InterruptedException {
+        long end = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(millis);
+        while (this.version <= version) {
+            long left = end - System.nanoTime();
+            if (left <= 0) {
+                break;
+            }
+            TimeUnit.NANOSECONDS.timedWait(this, left);
+        }
+        return this.version;
+    }
+
+    /** Returns the latest known version in which all of the given outputs were current. */
+    public synchronized long consumedVersion(Collection<AttemptRef> consumed) {
+        long latest = version;
+        for (AttemptRef map : consumed) {
+            latest = Math.min(latest, lastVersionOf(map));
+        }
+        return latest;
+    }
+
     /** Returns the latest known address of a worker, which may have moved since {@code holder} was looked up. */
-    public String addressOf(WorkerLocation holder) {
+    public synchronized String addressOf(WorkerLocation holder) {
         return workers.getOrDefault(holder.getWorker(), holder).getAddress();
     }
 
     /** Returns whether no change has been applied. */
-    public boolean isEmpty() {
+    public synchronized boolean isEmpty() {
         return version == 0 && departures == 0 && workers.isEmpty();
     }
 
     /** Returns whether the leader has said that a worker has left. A drained worker may have returned since. */
-    public boolean hasDeparted(WorkerToken worker) {
+    public synchronized boolean hasDeparted(WorkerToken worker) {
         return departed.contains(worker);
     }
 
     /** Returns whether the leader does not hear a worker at present. */
-    public boolean isSuspected(WorkerToken worker) {
+    public synchronized boolean isSuspected(WorkerToken worker) {
         return suspected.contains(worker);
     }
 
     /** Returns how often workers have left, or the suspected ones have changed. */
-    public int departures() {
+    public synchronized int departures() {
         return departures;
     }
 
     /** Returns the whole table as a change from version 0. */
-    public MapOutputs snapshot() {
+    public synchronized MapOutputs snapshot() {
         Map<WorkerToken, HeldOutputsCodec.Encoder> held = new LinkedHashMap<>();
         for (int map = 0; map < holders.length; map++) {
             WorkerToken holder = holders[map];

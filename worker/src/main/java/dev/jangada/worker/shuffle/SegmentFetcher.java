@@ -49,6 +49,8 @@ public final class SegmentFetcher implements SegmentSource, Closeable {
     /** How long to wait for a map output that is being recomputed, before releasing the slot. */
     private static final long OUTPUT_WAIT_MILLIS = 1_000;
 
+    private static final int PROBE_TIMEOUT_MILLIS = 500;
+
     private final Request request;
     private final Access access;
     private final CancellationCheck cancellation;
@@ -99,10 +101,10 @@ public final class SegmentFetcher implements SegmentSource, Closeable {
      */
     public record Access(
             String clusterId,
-            MapOutputTracker outputs,
+            MapOutputTable outputs,
             LocalSegments local,
             ShuffleClientTls tls,
-            MapOutputTracker step,
+            MapOutputTable step,
             StoredSegments.Source stored,
             long retryTimeoutMillis) {}
 
@@ -362,7 +364,7 @@ public final class SegmentFetcher implements SegmentSource, Closeable {
 
     /**
      * Probes workers other than the holder of a map output, and returns one lost output for each that is unreachable.
-     * Probes at most {@link #HOLDERS_TRIED} workers, each for at most {@link DataPortProbe#TIMEOUT_MILLIS}.
+     * Probes at most {@link #HOLDERS_TRIED} workers, each for at most {@link #PROBE_TIMEOUT_MILLIS}.
      */
     public List<LostOutput> unreachableOthers(int map) {
         Map<WorkerLocation, Location> others = new LinkedHashMap<>();
@@ -382,7 +384,7 @@ public final class SegmentFetcher implements SegmentSource, Closeable {
         List<LostOutput> unreachable = new ArrayList<>();
         others.values().stream()
                 .limit(HOLDERS_TRIED)
-                .forEach(place -> DataPortProbe.failure(access.step().addressOf(place.holder()))
+                .forEach(place -> probe(access.step().addressOf(place.holder()))
                         .filter(reason -> !stored.has(place))
                         .ifPresent(reason ->
                                 unreachable.add(lost(place, FetchErrorKind.FETCH_ERROR_KIND_UNREACHABLE, reason))));
@@ -441,6 +443,19 @@ public final class SegmentFetcher implements SegmentSource, Closeable {
         @Override
         public void close() throws IOException {
             in.close();
+        }
+    }
+
+    /**
+     * Tests whether a worker's data port accepts connections.
+     * Returns why connecting failed, or empty if it succeeded.
+     */
+    private static Optional<String> probe(String address) {
+        try {
+            ShuffleConnection.open(address, PROBE_TIMEOUT_MILLIS).close();
+            return Optional.empty();
+        } catch (IOException e) {
+            return Optional.of(address + ": " + e.getMessage());
         }
     }
 }

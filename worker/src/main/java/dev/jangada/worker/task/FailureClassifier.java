@@ -2,6 +2,7 @@ package dev.jangada.worker.task;
 
 import dev.jangada.api.error.JobDefinitionException;
 import dev.jangada.api.format.BadRecordException;
+import dev.jangada.api.internal.Causes;
 import dev.jangada.engine.task.TaskException;
 import dev.jangada.engine.task.UserCodeException;
 import dev.jangada.pipe.CommandException;
@@ -119,33 +120,20 @@ final class FailureClassifier {
     }
 
     private static boolean mentions(Throwable thrown, String words) {
-        int depth = 0;
-        for (Throwable t = thrown; t != null && depth < MAX_CAUSE_DEPTH; t = t.getCause(), depth++) {
-            String message = t.getMessage();
-            if (t instanceof StorageException) {
-                return false;
-            }
-            if (t instanceof IOException
-                    && message != null
-                    && message.toLowerCase(Locale.ROOT).contains(words)) {
-                return true;
-            }
-        }
-        return false;
+        return Causes.of(thrown)
+                .takeWhile(cause -> !(cause instanceof StorageException))
+                .filter(IOException.class::isInstance)
+                .anyMatch(cause -> String.valueOf(cause.getMessage())
+                        .toLowerCase(Locale.ROOT)
+                        .contains(words));
     }
 
     /** Returns whether a full storage is in the chain of causes. The engine and output formats wrap such a failure. */
     static boolean isStorageFull(Throwable thrown) {
-        int depth = 0;
-        for (Throwable t = thrown; t != null && depth < MAX_CAUSE_DEPTH; t = t.getCause(), depth++) {
-            if (t instanceof StorageException storage && storage.isFull()) {
-                return true;
-            }
-        }
-        return false;
+        return Causes.of(thrown).anyMatch(cause -> cause instanceof StorageException storage && storage.isFull());
     }
 
-    /** Returns the first {@link OutOfMemoryError} in the chain of causes, or null. */
+    /** Returns the first {@link OutOfMemoryError} in the chain of causes, or null. It must not allocate. */
     static @Nullable OutOfMemoryError outOfMemory(Throwable thrown) {
         int depth = 0;
         for (Throwable t = thrown; t != null && depth < MAX_CAUSE_DEPTH; t = t.getCause(), depth++) {

@@ -1,7 +1,7 @@
 package dev.jangada.worker.task;
 
+import dev.jangada.api.internal.Checksums;
 import dev.jangada.engine.input.Split;
-import dev.jangada.storage.Checksums;
 import dev.jangada.storage.OutputArea;
 import dev.jangada.storage.StorageException;
 import dev.jangada.storage.support.ParallelRequests;

@@ -18,7 +18,7 @@ import dev.jangada.protocol.HeldOutputsCodec;
 import dev.jangada.protocol.JobRequests;
 import dev.jangada.protocol.RefusalCounter;
 import dev.jangada.protocol.v1.Assignment;
-import dev.jangada.protocol.v1.AttemptRef;
+import dev.jangada.protocol.v1.ExecutorEvent;
 import dev.jangada.protocol.v1.FailureKind;
 import dev.jangada.protocol.v1.FetchErrorKind;
 import dev.jangada.protocol.v1.HeldOutputs;
@@ -26,7 +26,6 @@ import dev.jangada.protocol.v1.JobRequest;
 import dev.jangada.protocol.v1.LostOutput;
 import dev.jangada.protocol.v1.MapOutputs;
 import dev.jangada.protocol.v1.Outcome;
-import dev.jangada.protocol.v1.PlanChunk;
 import dev.jangada.protocol.v1.WorkerLocation;
 import dev.jangada.protocol.v1.WorkerToken;
 import dev.jangada.security.Security;
@@ -174,7 +173,7 @@ class ShuffleIT {
     }
 
     private SegmentFetcher fetcher(String hostId, AttemptControl control) {
-        MapOutputTracker known = new MapOutputTracker(JOB);
+        MapOutputTable known = new MapOutputTable(JOB);
         known.apply(outputs());
         return new SegmentFetcher(
                 new SegmentFetcher.Request(reduce(0), reduce(0).getIndex(), 1, 0, MAPS, MAPS),
@@ -555,33 +554,12 @@ class ShuffleIT {
     /** Records the lost outputs. */
     private record LossListener(List<LostOutput> losses, Runnable onProgress) implements AttemptListener {
         @Override
-        public void started(AttemptRef attempt) {
-            // Not used by these tests.
-        }
-
-        @Override
-        public void progress(AttemptRef attempt, double fraction) {
-            onProgress.run();
-        }
-
-        @Override
-        public void alive(AttemptRef attempt) {
-            // Not used by these tests.
-        }
-
-        @Override
-        public void planned(PlanChunk chunk) {
-            // Not used by these tests.
-        }
-
-        @Override
-        public void lost(LostOutput lost) {
-            losses.add(lost);
-        }
-
-        @Override
-        public void finished(Outcome outcome) {
-            // Not used by these tests.
+        public void accept(ExecutorEvent event) {
+            if (event.hasProgress()) {
+                onProgress.run();
+            } else if (event.hasLost()) {
+                losses.add(event.getLost());
+            }
         }
     }
 }

@@ -11,12 +11,11 @@ import dev.jangada.api.error.JobDefinitionException;
 import dev.jangada.engine.input.Split;
 import dev.jangada.protocol.JobRequests;
 import dev.jangada.protocol.v1.Assignment;
-import dev.jangada.protocol.v1.AttemptRef;
+import dev.jangada.protocol.v1.ExecutorEvent;
 import dev.jangada.protocol.v1.FailureKind;
 import dev.jangada.protocol.v1.InputPath;
 import dev.jangada.protocol.v1.JobDescription;
 import dev.jangada.protocol.v1.JobRequest;
-import dev.jangada.protocol.v1.LostOutput;
 import dev.jangada.protocol.v1.Outcome;
 import dev.jangada.protocol.v1.Plan;
 import dev.jangada.protocol.v1.PlanChunk;
@@ -382,33 +381,10 @@ class PlanAttemptTest {
     /** Records the plan chunks. */
     private record ChunkListener(List<PlanChunk> chunks) implements AttemptListener {
         @Override
-        public void started(AttemptRef attempt) {
-            // Not used by these tests.
-        }
-
-        @Override
-        public void progress(AttemptRef attempt, double fraction) {
-            // Not used by these tests.
-        }
-
-        @Override
-        public void alive(AttemptRef attempt) {
-            // Not used by these tests.
-        }
-
-        @Override
-        public void planned(PlanChunk chunk) {
-            chunks.add(chunk);
-        }
-
-        @Override
-        public void lost(LostOutput lost) {
-            // Not used by these tests.
-        }
-
-        @Override
-        public void finished(Outcome outcome) {
-            // Not used by these tests.
+        public void accept(ExecutorEvent event) {
+            if (event.hasPlanned()) {
+                chunks.add(event.getPlanned());
+            }
         }
     }
 }

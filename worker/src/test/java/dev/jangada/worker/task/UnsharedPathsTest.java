@@ -9,12 +9,11 @@ import dev.jangada.protocol.JobRequests;
 import dev.jangada.protocol.v1.Assignment;
 import dev.jangada.protocol.v1.AttemptRef;
 import dev.jangada.protocol.v1.DataSetRef;
+import dev.jangada.protocol.v1.ExecutorEvent;
 import dev.jangada.protocol.v1.FailureKind;
 import dev.jangada.protocol.v1.InputPath;
 import dev.jangada.protocol.v1.JobDescription;
-import dev.jangada.protocol.v1.LostOutput;
 import dev.jangada.protocol.v1.Outcome;
-import dev.jangada.protocol.v1.PlanChunk;
 import dev.jangada.protocol.v1.TaskStage;
 import dev.jangada.protocol.v1.WorkerOptions;
 import dev.jangada.protocol.v1.WorkerToken;
@@ -222,24 +221,10 @@ class UnsharedPathsTest {
 
     /** Records the splits, and ignores other events. */
     private record Splits(List<ByteString> splits) implements AttemptListener {
+
         @Override
-        public void planned(PlanChunk chunk) {
-            splits.addAll(chunk.getSplitsList());
+        public void accept(ExecutorEvent event) {
+            splits.addAll(event.getPlanned().getSplitsList());
         }
-
-        @Override
-        public void started(AttemptRef attempt) {}
-
-        @Override
-        public void progress(AttemptRef attempt, double fraction) {}
-
-        @Override
-        public void alive(AttemptRef attempt) {}
-
-        @Override
-        public void lost(LostOutput lost) {}
-
-        @Override
-        public void finished(Outcome outcome) {}
     }
 }

@@ -1,6 +1,7 @@
 package dev.jangada.api.internal.text;
 
 import java.nio.charset.StandardCharsets;
+import java.util.Collection;
 
 /**
  * Escapes untrusted text, such as keys in error messages, so that it cannot control a terminal. Control characters and
@@ -33,6 +34,12 @@ public final class PrintableText {
     public static String quoted(String text) {
         byte[] bytes = text.getBytes(StandardCharsets.UTF_8);
         return quoted(bytes, 0, bytes.length);
+    }
+
+    /** Joins the first names for a message, and counts the others, as in "a, b and 3 more". */
+    public static String list(Collection<String> names, int shown, String separator) {
+        return String.join(separator, names.stream().limit(shown).toList())
+                + (names.size() > shown ? " and " + (names.size() - shown) + " more" : "");
     }
 
     private static String escape(CharSequence text, boolean keepsLines) {

@@ -1,5 +1,6 @@
 package dev.jangada.client.internal.rpc;
 
+import dev.jangada.api.internal.Causes;
 import dev.jangada.client.JangadaException;
 import dev.jangada.client.RefusedException;
 import dev.jangada.client.RefusedException.Reason;
@@ -111,15 +112,15 @@ record CallFailure(
 
     /** A connection that is closed or stuck in its handshake may mean only that one side is slow. */
     private static Contact contactOf(Status status) {
-        for (Throwable cause = status.asException(); cause != null; cause = cause.getCause()) {
-            if (cause instanceof ConnectException
-                    || cause instanceof NoRouteToHostException
-                    || cause instanceof UnknownHostException
-                    || NO_MASTER.matcher(String.valueOf(cause.getMessage())).find()) {
-                return Contact.NONE;
-            }
-        }
-        return Contact.UNKNOWN;
+        return Causes.of(status.asException())
+                        .anyMatch(cause -> cause instanceof ConnectException
+                                || cause instanceof NoRouteToHostException
+                                || cause instanceof UnknownHostException
+                                || NO_MASTER
+                                        .matcher(String.valueOf(cause.getMessage()))
+                                        .find())
+                ? Contact.NONE
+                : Contact.UNKNOWN;
     }
 
     /** One master may have the wrong certificates, so an authentication failure is not final by itself. */

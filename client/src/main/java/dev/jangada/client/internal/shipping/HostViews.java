@@ -1,5 +1,6 @@
 package dev.jangada.client.internal.shipping;
 
+import dev.jangada.api.internal.text.PrintableText;
 import dev.jangada.storage.HostName;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -89,18 +90,14 @@ record HostViews<V>(V here, Map<String, V> workers, BiPredicate<V, V> isSame, bo
         groups.forEach((view, hosts) -> {
             String seen = used.contains(describe.apply(view)) ? describeOther.apply(view) : describe.apply(view);
             used.add(describe.apply(view));
-            clauses.add(first(hosts, MAX_NAMED_HOSTS, ", ") + (hosts.size() == 1 ? " sees " : " see ") + seen);
+            clauses.add(
+                    PrintableText.list(hosts, MAX_NAMED_HOSTS, ", ") + (hosts.size() == 1 ? " sees " : " see ") + seen);
         });
-        return first(clauses, MAX_NAMED_GROUPS, "; ");
+        return PrintableText.list(clauses, MAX_NAMED_GROUPS, "; ");
     }
 
     /** Names the workers that answered. */
     String workerNames() {
-        return first(List.copyOf(workers.keySet()), MAX_NAMED_HOSTS, ", ");
-    }
-
-    private static String first(List<String> texts, int count, String separator) {
-        return String.join(separator, texts.subList(0, Math.min(count, texts.size())))
-                + (texts.size() > count ? " and " + (texts.size() - count) + " more" : "");
+        return PrintableText.list(workers.keySet(), MAX_NAMED_HOSTS, ", ");
     }
 }

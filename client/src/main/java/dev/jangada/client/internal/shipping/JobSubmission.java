@@ -2,6 +2,7 @@ package dev.jangada.client.internal.shipping;
 
 import dev.jangada.api.Arguments;
 import dev.jangada.api.error.JobDefinitionException;
+import dev.jangada.api.internal.Checksums;
 import dev.jangada.api.internal.DataSetNames;
 import dev.jangada.api.internal.ElementTypes;
 import dev.jangada.client.InvalidJobException;
@@ -24,7 +25,6 @@ import dev.jangada.protocol.v1.Argument;
 import dev.jangada.protocol.v1.JobProgram;
 import dev.jangada.protocol.v1.JobRequest;
 import dev.jangada.storage.AbsolutePaths;
-import dev.jangada.storage.Checksums;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

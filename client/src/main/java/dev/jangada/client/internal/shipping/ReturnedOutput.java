@@ -1,6 +1,7 @@
 package dev.jangada.client.internal.shipping;
 
 import dev.jangada.api.error.JobDefinitionException;
+import dev.jangada.api.internal.Checksums;
 import dev.jangada.api.internal.ElementTypes;
 import dev.jangada.api.internal.Encoding;
 import dev.jangada.api.internal.SchemaCodec;
@@ -18,7 +19,6 @@ import dev.jangada.client.internal.rpc.MasterClient;
 import dev.jangada.data.Warehouse;
 import dev.jangada.planner.graph.ResultFormat;
 import dev.jangada.protocol.JobRequests;
-import dev.jangada.storage.Checksums;
 import dev.jangada.storage.ReadableFile;
 import dev.jangada.storage.ResultPaths;
 import dev.jangada.storage.Storage;
@@ -151,10 +151,7 @@ public final class ReturnedOutput implements AutoCloseable {
         String path = ResultPaths.output(location, secret) + "/" + part.name();
         try (ReadableFile file = storage.open(path)) {
             file.expect(0, bytes.length);
-            int done = 0;
-            for (int count = 0; count >= 0 && done < bytes.length; done += Math.max(0, count)) {
-                count = file.read(done, bytes, done, Math.min(1 << 20, bytes.length - done));
-            }
+            file.readFully(0, bytes, 0, bytes.length);
         }
         if (Checksums.crc32c(bytes) != (int) part.crc32c()) {
             throw StorageException.permanent(

@@ -11,6 +11,7 @@ import dev.jangada.core.state.ClusterState;
 import dev.jangada.core.state.Job;
 import dev.jangada.core.state.Worker;
 import dev.jangada.master.leader.SoftState;
+import dev.jangada.master.replication.NodeClocks;
 import dev.jangada.protocol.v1.MasterInfo;
 import dev.jangada.protocol.v1.Problem;
 import dev.jangada.protocol.v1.ResponseHeader;
@@ -20,6 +21,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -112,7 +114,7 @@ public final class ClusterDiagnosis {
         problems.addAll(WorkerProblems.all(state, soft, nowMillis));
         problems.addAll(ConnectivityProblems.all(state, soft, masters));
         problems.addAll(SecurityProblems.problems(state, soft, masters));
-        problems.addAll(ClockProblems.all(soft.clockErrors(masters)));
+        problems.addAll(clockProblems(soft.clockErrors(masters)));
         List<Job> recent = state.jobs().stream()
                 .filter(job -> !job.isEnded() || nowMillis - job.endedMillis() < RECENT_MILLIS)
                 .collect(Collectors.toCollection(ArrayList::new));
@@ -178,5 +180,32 @@ public final class ClusterDiagnosis {
                 .setRemedy(problem.getRemedy().replaceFirst(" again[^.]*[.:]$", " again:"))
                 .setCommand(command.replace("{}", Problems.id(problem.getSubject())))
                 .build();
+    }
+
+    /**
+     * Reports the masters and workers whose clocks disagree with the majority.
+     * {@code errors} has the milliseconds by which each node is ahead of the median, by event subject.
+     */
+    private static List<Problem> clockProblems(Map<String, Long> errors) {
+        List<String> wrong = errors.keySet().stream()
+                .filter(node -> Math.abs(errors.getOrDefault(node, 0L)) > NodeClocks.TOLERANCE_MILLIS)
+                .toList();
+        int agreeing = errors.size() - wrong.size();
+        String others =
+                " the clock" + (agreeing == 1 ? "" : "s") + " of " + agreeing + " of the " + errors.size() + " nodes"
+                        + (2 * agreeing > errors.size() ? "." : ". No majority agrees, so either side may be wrong.");
+        return wrong.stream()
+                .map(node -> {
+                    long error = errors.getOrDefault(node, 0L);
+                    return Problems.of(
+                            EventKind.CLOCK_WRONG,
+                            node,
+                            "The clock of " + node.replace('/', ' ') + " is " + Phrases.duration(Math.abs(error))
+                                    + (error > 0 ? " ahead of" : " behind") + others,
+                            "Deadlines, holds and retention are not affected, but certificates and S3 need the right"
+                                    + " time. On its host, run:",
+                            "timedatectl set-ntp true");
+                })
+                .toList();
     }
 }

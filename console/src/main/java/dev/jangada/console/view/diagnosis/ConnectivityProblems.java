@@ -1,5 +1,6 @@
 package dev.jangada.console.view.diagnosis;
 
+import dev.jangada.api.internal.text.PrintableText;
 import dev.jangada.console.view.Phrases;
 import dev.jangada.console.view.Problems;
 import dev.jangada.core.Limits;
@@ -171,16 +172,12 @@ public final class ConnectivityProblems {
 
     private static Problem unreachableStorage(List<StorageOutage> outages) {
         StorageOutage first = outages.get(0);
-        String workers = outages.stream()
-                .limit(MAX_LINKS_NAMED)
-                .map(outage -> outage.worker().toString())
-                .collect(Collectors.joining(", "));
-        int more = outages.size() - MAX_LINKS_NAMED;
+        String workers = named(outages.stream().map(StorageOutage::worker));
         return Problems.of(
                 EventKind.LINK_DOWN,
                 "worker/" + first.worker(),
-                (outages.size() == 1 ? "Worker " : "Workers ") + workers + (more > 0 ? " and " + more + " more" : "")
-                        + " cannot reach " + first.location() + " (" + first.error() + ").",
+                (outages.size() == 1 ? "Worker " : "Workers ") + workers + " cannot reach " + first.location() + " ("
+                        + first.error() + ").",
                 "Check the storage, and the network or the mount on these hosts. Jobs that use this storage run on"
                         + " the other workers, if there are any.",
                 Problems.DOCTOR);
@@ -188,19 +185,19 @@ public final class ConnectivityProblems {
 
     private static Problem unreachableMaster(List<FailedLink> cuts) {
         FailedLink first = cuts.get(0);
-        String workers = cuts.stream()
-                .limit(MAX_LINKS_NAMED)
-                .map(cut -> cut.from().toString())
-                .collect(Collectors.joining(", "));
-        int more = cuts.size() - MAX_LINKS_NAMED;
+        String workers = named(cuts.stream().map(FailedLink::from));
         return Problems.of(
                 EventKind.LINK_DOWN,
                 "master/" + first.to().id(),
-                "Workers " + workers + (more > 0 ? " and " + more + " more" : "") + " cannot reach master "
-                        + first.to().id() + " at " + first.to().address() + " (" + first.error() + ").",
+                "Workers " + workers + " cannot reach master " + first.to().id() + " at "
+                        + first.to().address() + " (" + first.error() + ").",
                 "Check the firewall and the routes of that master's host. The "
                         + "cluster detects automatically when the link recovers.",
                 Problems.DOCTOR);
+    }
+
+    private static String named(Stream<WorkerId> workers) {
+        return PrintableText.list(workers.map(WorkerId::toString).toList(), MAX_LINKS_NAMED, ", ");
     }
 
     private static boolean isAlive(String master, List<MasterInfo> masters) {

@@ -19,29 +19,16 @@ import java.util.function.LongFunction;
 /**
  * Describes the changes of leader during a job, and what they cost. Costs come from the job's history and times from the
  * record of terms, because the attempts of finished steps are dropped.
+ *
+ * @param tasks the tasks of all steps that are still in the state
  */
-final class FailoverFindings {
+record FailoverFindings(Job job, ClusterState state, List<Task> tasks, LongFunction<String> timeOfDay) {
     private static final int MAX_DESCRIBED = 3;
     private static final String NO_COST = "no finished task ran again because of it";
 
-    private final Job job;
-    private final ClusterState state;
-    private final List<Task> tasks;
-    private final List<HistoryEntry> history;
-    private final LongFunction<String> timeOfDay;
-
-    /** Creates the findings for {@code job}. {@code tasks} holds the tasks of all steps that are still in the state. */
-    FailoverFindings(Job job, ClusterState state, List<Task> tasks, LongFunction<String> timeOfDay) {
-        this.job = job;
-        this.state = state;
-        this.tasks = tasks;
-        this.history = job.history();
-        this.timeOfDay = timeOfDay;
-    }
-
     /** Describes the latest leader changes and summarizes the earlier ones. */
     List<String> all() {
-        List<HistoryEntry> changes = history.stream()
+        List<HistoryEntry> changes = job.history().stream()
                 .filter(entry -> entry.event() instanceof JobHistoryEvent.LeaderChanged)
                 .toList();
         int earlier = changes.size() > MAX_DESCRIBED + 1 ? changes.size() - MAX_DESCRIBED : 0;
@@ -114,13 +101,13 @@ final class FailoverFindings {
             return "finished work was lost " + Phrases.seconds(losses.get(0).timeMillis() - change.timeMillis())
                     + " later, as described below";
         }
-        boolean hasGap =
-                job.historyDropped() > 0 && history.get(Limits.HISTORY_HEAD - 1).term() == change.term();
+        boolean hasGap = job.historyDropped() > 0
+                && job.history().get(Limits.HISTORY_HEAD - 1).term() == change.term();
         return hasGap ? "its cost is not known, because a part of the history was dropped" : NO_COST;
     }
 
     private List<HistoryEntry> losses(HistoryEntry change) {
-        return history.stream()
+        return job.history().stream()
                 .filter(entry -> entry.term() == change.term() && cause(entry).isPresent())
                 .toList();
     }

@@ -16,7 +16,6 @@ import dev.jangada.core.policy.Exclusion;
 import dev.jangada.core.state.ClusterState;
 import dev.jangada.core.state.Job;
 import dev.jangada.core.state.PublicationStatus;
-import dev.jangada.core.state.Stage;
 import dev.jangada.core.state.Task;
 import dev.jangada.core.state.Worker;
 import dev.jangada.master.view.StepViews;
@@ -56,11 +55,7 @@ final class JobFindings {
         this.job = job;
         this.state = state;
         this.zone = zone;
-        for (Stage stage : job.allStages()) {
-            for (int i = 0; i < stage.size(); i++) {
-                stage.task(i).ifPresent(tasks::add);
-            }
-        }
+        job.allStages().forEach(stage -> tasks.addAll(stage.assigned()));
     }
 
     List<String> all() {

@@ -11,150 +11,149 @@ import java.util.Set;
 
 /**
  * The table of allowed state transitions for jobs, steps, tasks, attempts or workers. Every state change is checked against
- * these tables, and {@link StatesPage} generates the documentation from them.
+ * these tables, and {@code StatesPageTest} generates the documentation from them.
  */
 public final class Transitions<S extends Enum<S> & DocumentedState> {
     /** The lifecycle of a job. */
-    public static final Transitions<JobState> JOB = new Builder<>("Job", JobState.class)
-            .startsIn(JobState.SUBMITTED)
-            .edge(JobState.SUBMITTED, JobState.PLANNING, "the PLAN task of its first step is assigned")
-            .edge(JobState.PLANNING, JobState.RUNNING, "the plan of its first step is committed")
-            .edge(JobState.RUNNING, JobState.PUBLISHING, "its last step is finished")
-            .edge(
+    public static final Transitions<JobState> JOB = new Transitions<>(
+                    "Job", JobState.class, EnumSet.of(JobState.SUBMITTED))
+            .allow(JobState.SUBMITTED, JobState.PLANNING, "the PLAN task of its first step is assigned")
+            .allow(JobState.PLANNING, JobState.RUNNING, "the plan of its first step is committed")
+            .allow(JobState.RUNNING, JobState.PUBLISHING, "its last step is finished")
+            .allow(
                     JobState.PUBLISHING,
                     JobState.SUCCEEDED,
                     "the PUBLISH task is committed, or there is nothing to publish")
-            .edge(JobState.SUBMITTED, JobState.CANCELLING, "it is cancelled")
-            .edge(JobState.PLANNING, JobState.CANCELLING, "it is cancelled")
-            .edge(JobState.RUNNING, JobState.CANCELLING, "it is cancelled")
-            .edge(JobState.CANCELLING, JobState.CANCELLED, "the cleanup has finished, failed or been skipped")
-            .edge(JobState.SUBMITTED, JobState.FAILING, "its deadline passes")
-            .edge(JobState.PLANNING, JobState.FAILING, "planning fails, or its deadline passes")
-            .edge(
+            .allow(JobState.SUBMITTED, JobState.CANCELLING, "it is cancelled")
+            .allow(JobState.PLANNING, JobState.CANCELLING, "it is cancelled")
+            .allow(JobState.RUNNING, JobState.CANCELLING, "it is cancelled")
+            .allow(JobState.CANCELLING, JobState.CANCELLED, "the cleanup has finished, failed or been skipped")
+            .allow(JobState.SUBMITTED, JobState.FAILING, "its deadline passes")
+            .allow(JobState.PLANNING, JobState.FAILING, "planning fails, or its deadline passes")
+            .allow(
                     JobState.RUNNING,
                     JobState.FAILING,
                     "a task fails, results are lost too often, or its deadline passes")
-            .edge(JobState.PUBLISHING, JobState.FAILING, "the PUBLISH task fails, or its deadline passes")
-            .edge(JobState.PUBLISHING, JobState.CANCELLING, "it is cancelled")
-            .edge(JobState.CANCELLING, JobState.SUCCEEDED, "the cleanup finds its output published")
-            .edge(JobState.FAILING, JobState.SUCCEEDED, "the cleanup finds its output published")
-            .edge(JobState.CANCELLING, JobState.FAILED, "it is not known whether its output is published")
-            .edge(JobState.FAILING, JobState.FAILED, "the cleanup has finished, failed or been skipped")
-            .build();
+            .allow(JobState.PUBLISHING, JobState.FAILING, "the PUBLISH task fails, or its deadline passes")
+            .allow(JobState.PUBLISHING, JobState.CANCELLING, "it is cancelled")
+            .allow(JobState.CANCELLING, JobState.SUCCEEDED, "the cleanup finds its output published")
+            .allow(JobState.FAILING, JobState.SUCCEEDED, "the cleanup finds its output published")
+            .allow(JobState.CANCELLING, JobState.FAILED, "it is not known whether its output is published")
+            .allow(JobState.FAILING, JobState.FAILED, "the cleanup has finished, failed or been skipped");
 
     /** The lifecycle of a step. */
-    public static final Transitions<StepState> STEP = new Builder<>("Step", StepState.class)
-            .startsIn(StepState.PLANNING)
-            .edge(StepState.PLANNING, StepState.RUNNING, "its plan is committed")
-            .edge(StepState.RUNNING, StepState.FINISHED, "every map and reduce task is committed")
-            .edge(
+    public static final Transitions<StepState> STEP = new Transitions<>(
+                    "Step", StepState.class, EnumSet.of(StepState.PLANNING))
+            .allow(StepState.PLANNING, StepState.RUNNING, "its plan is committed")
+            .allow(StepState.RUNNING, StepState.FINISHED, "every map and reduce task is committed")
+            .allow(
                     StepState.PLANNING,
                     StepState.DISCARDED,
                     "a result that it may read is lost, or its job resumes from an earlier step")
-            .edge(
+            .allow(
                     StepState.RUNNING,
                     StepState.DISCARDED,
                     "a result that it may read is lost, or its job resumes without it")
-            .edge(StepState.PLANNING, StepState.CANCELLED, "its job is cancelled")
-            .edge(StepState.RUNNING, StepState.CANCELLED, "its job is cancelled")
-            .edge(StepState.PLANNING, StepState.FAILED, "its job fails")
-            .edge(StepState.RUNNING, StepState.FAILED, "its job fails")
-            .build();
+            .allow(StepState.PLANNING, StepState.CANCELLED, "its job is cancelled")
+            .allow(StepState.RUNNING, StepState.CANCELLED, "its job is cancelled")
+            .allow(StepState.PLANNING, StepState.FAILED, "its job fails")
+            .allow(StepState.RUNNING, StepState.FAILED, "its job fails");
 
     /** The lifecycle of a task. */
-    public static final Transitions<TaskState> TASK = new Builder<>("Task", TaskState.class)
-            .startsIn(TaskState.BLOCKED)
-            .startsIn(TaskState.READY)
-            .edge(TaskState.BLOCKED, TaskState.READY, "the tasks that it depends on are committed")
-            .edge(TaskState.READY, TaskState.BLOCKED, "it is a reduce task, and a map output is lost")
-            .edge(TaskState.READY, TaskState.RUNNING, "an attempt is assigned")
-            .edge(TaskState.RUNNING, TaskState.COMMITTED, "an attempt commits, or a worker returns with its output")
-            .edge(TaskState.RUNNING, TaskState.READY, "its last live attempt ends without a result, within the budget")
-            .edge(
+    public static final Transitions<TaskState> TASK = new Transitions<>(
+                    "Task", TaskState.class, EnumSet.of(TaskState.BLOCKED, TaskState.READY))
+            .allow(TaskState.BLOCKED, TaskState.READY, "the tasks that it depends on are committed")
+            .allow(TaskState.READY, TaskState.BLOCKED, "it is a reduce task, and a map output is lost")
+            .allow(TaskState.READY, TaskState.RUNNING, "an attempt is assigned")
+            .allow(TaskState.RUNNING, TaskState.COMMITTED, "an attempt commits, or a worker returns with its output")
+            .allow(TaskState.RUNNING, TaskState.READY, "its last live attempt ends without a result, within the budget")
+            .allow(
                     TaskState.RUNNING,
                     TaskState.BLOCKED,
                     "a reduce attempt ends without a result while a map output is missing")
-            .edge(TaskState.RUNNING, TaskState.FAILED, "a budget is exhausted, or a failure is permanent")
-            .edge(
+            .allow(TaskState.RUNNING, TaskState.FAILED, "a budget is exhausted, or a failure is permanent")
+            .allow(
                     TaskState.COMMITTED,
                     TaskState.READY,
                     "its output is lost, and a reduce task or a later step needs it")
-            .edge(TaskState.READY, TaskState.COMMITTED, "a worker returns with its output")
-            .edge(TaskState.BLOCKED, TaskState.COMMITTED, "a worker returns with its output")
-            .edge(TaskState.COMMITTED, TaskState.BLOCKED, "it read a nondeterministic map output that is now lost")
-            .edge(TaskState.READY, TaskState.FAILED, "its output was lost too often")
-            .edge(TaskState.BLOCKED, TaskState.DROPPED, "its job is cancelled or fails, or its step is discarded")
-            .edge(TaskState.READY, TaskState.DROPPED, "its job is cancelled or fails, or its step is discarded")
-            .edge(TaskState.RUNNING, TaskState.DROPPED, "its job is cancelled or fails, or its step is discarded")
-            .build();
+            .allow(TaskState.READY, TaskState.COMMITTED, "a worker returns with its output")
+            .allow(TaskState.BLOCKED, TaskState.COMMITTED, "a worker returns with its output")
+            .allow(TaskState.COMMITTED, TaskState.BLOCKED, "it read a nondeterministic map output that is now lost")
+            .allow(TaskState.READY, TaskState.FAILED, "its output was lost too often")
+            .allow(TaskState.BLOCKED, TaskState.DROPPED, "its job is cancelled or fails, or its step is discarded")
+            .allow(TaskState.READY, TaskState.DROPPED, "its job is cancelled or fails, or its step is discarded")
+            .allow(TaskState.RUNNING, TaskState.DROPPED, "its job is cancelled or fails, or its step is discarded");
 
     /** The lifecycle of an attempt. */
-    public static final Transitions<AttemptState> ATTEMPT = new Builder<>("Attempt", AttemptState.class)
-            .startsIn(AttemptState.ASSIGNED)
-            .edge(AttemptState.ASSIGNED, AttemptState.RUNNING, "its worker reports that it has started or finished")
-            .edge(AttemptState.RUNNING, AttemptState.COMMITTED, "it is the first to commit")
-            .edge(AttemptState.ASSIGNED, AttemptState.FAILED, "its worker reports a failure, or it times out")
-            .edge(AttemptState.RUNNING, AttemptState.FAILED, "its worker reports a failure, or it times out")
-            .edge(
+    public static final Transitions<AttemptState> ATTEMPT = new Transitions<>(
+                    "Attempt", AttemptState.class, EnumSet.of(AttemptState.ASSIGNED))
+            .allow(AttemptState.ASSIGNED, AttemptState.RUNNING, "its worker reports that it has started or finished")
+            .allow(AttemptState.RUNNING, AttemptState.COMMITTED, "it is the first to commit")
+            .allow(AttemptState.ASSIGNED, AttemptState.FAILED, "its worker reports a failure, or it times out")
+            .allow(AttemptState.RUNNING, AttemptState.FAILED, "its worker reports a failure, or it times out")
+            .allow(
                     AttemptState.ASSIGNED,
                     AttemptState.LOST,
                     "its worker is suspected or fenced, or its shared executor dies")
-            .edge(
+            .allow(
                     AttemptState.RUNNING,
                     AttemptState.LOST,
                     "its worker is suspected or fenced, or its shared executor dies")
-            .edge(
+            .allow(
                     AttemptState.ASSIGNED,
                     AttemptState.STOPPED,
                     "its job is stopped, another attempt commits first or gets the right to commit, or it is preempted or released")
-            .edge(
+            .allow(
                     AttemptState.RUNNING,
                     AttemptState.STOPPED,
                     "its job is stopped, another attempt commits first or gets the right to commit, or it is preempted or released")
-            .edge(AttemptState.COMMITTED, AttemptState.OUTPUT_LOST, "its output is lost while it is still needed")
-            .edge(AttemptState.OUTPUT_LOST, AttemptState.COMMITTED, "its worker returns before its task commits again")
-            .edge(AttemptState.COMMITTED, AttemptState.VOIDED, "it read a nondeterministic map output that is now lost")
-            .build();
+            .allow(AttemptState.COMMITTED, AttemptState.OUTPUT_LOST, "its output is lost while it is still needed")
+            .allow(AttemptState.OUTPUT_LOST, AttemptState.COMMITTED, "its worker returns before its task commits again")
+            .allow(
+                    AttemptState.COMMITTED,
+                    AttemptState.VOIDED,
+                    "it read a nondeterministic map output that is now lost");
 
     /** The lifecycle of a worker. */
-    public static final Transitions<WorkerState> WORKER = new Builder<>("Worker", WorkerState.class)
-            .startsIn(WorkerState.ACTIVE)
-            .edge(WorkerState.ACTIVE, WorkerState.DRAINING, "an operator drains it")
-            .edge(WorkerState.ACTIVE, WorkerState.SUSPECTED, "its lease expires, or its process restarts")
-            .edge(WorkerState.DRAINING, WorkerState.SUSPECTED, "its lease expires, or its process restarts")
-            .edge(WorkerState.SUSPECTED, WorkerState.ACTIVE, "it returns with its outputs, in the same epoch")
-            .edge(
+    public static final Transitions<WorkerState> WORKER = new Transitions<>(
+                    "Worker", WorkerState.class, EnumSet.of(WorkerState.ACTIVE))
+            .allow(WorkerState.ACTIVE, WorkerState.DRAINING, "an operator drains it")
+            .allow(WorkerState.ACTIVE, WorkerState.SUSPECTED, "its lease expires, or its process restarts")
+            .allow(WorkerState.DRAINING, WorkerState.SUSPECTED, "its lease expires, or its process restarts")
+            .allow(WorkerState.SUSPECTED, WorkerState.ACTIVE, "it returns with its outputs, in the same epoch")
+            .allow(
                     WorkerState.SUSPECTED,
                     WorkerState.FENCED,
                     "it stays away, or a process without its outputs registers with its id")
-            .edge(WorkerState.ACTIVE, WorkerState.FENCED, "a process without its outputs registers with its id")
-            .edge(WorkerState.DRAINING, WorkerState.FENCED, "a process without its outputs registers with its id")
-            .edge(WorkerState.DRAINING, WorkerState.ACTIVE, "an operator resumes it")
-            .edge(WorkerState.DRAINING, WorkerState.GONE, "it is retired, because no job needs it any more")
-            .edge(WorkerState.FENCED, WorkerState.ACTIVE, "it registers again, with the next epoch")
-            .edge(WorkerState.FENCED, WorkerState.GONE, "it is retired")
-            .edge(
+            .allow(WorkerState.ACTIVE, WorkerState.FENCED, "a process without its outputs registers with its id")
+            .allow(WorkerState.DRAINING, WorkerState.FENCED, "a process without its outputs registers with its id")
+            .allow(WorkerState.DRAINING, WorkerState.ACTIVE, "an operator resumes it")
+            .allow(WorkerState.DRAINING, WorkerState.GONE, "it is retired, because no job needs it any more")
+            .allow(WorkerState.FENCED, WorkerState.ACTIVE, "it registers again, with the next epoch")
+            .allow(WorkerState.FENCED, WorkerState.GONE, "it is retired")
+            .allow(
                     WorkerState.GONE,
                     WorkerState.ACTIVE,
-                    "it registers again, with the next epoch; or it was drained, and is resumed")
-            .build();
+                    "it registers again, with the next epoch; or it was drained, and is resumed");
 
     private final String entity;
     private final Class<S> states;
     private final Set<S> initial;
-    private final List<Edge<S>> edges;
+    private final List<Edge<S>> edges = new ArrayList<>();
     private final Map<S, Map<S, Edge<S>>> byStates;
 
-    private Transitions(Builder<S> table) {
-        this.entity = table.entity;
-        this.states = table.states;
-        this.initial = Collections.unmodifiableSet(table.initial);
-        this.edges = List.copyOf(table.edges);
-        this.byStates = new EnumMap<>(table.states);
-        for (Edge<S> edge : edges) {
-            byStates.computeIfAbsent(edge.from(), from -> new EnumMap<>(table.states))
-                    .put(edge.to(), edge);
-        }
+    private Transitions(String entity, Class<S> states, Set<S> initial) {
+        this.entity = entity;
+        this.states = states;
+        this.initial = Collections.unmodifiableSet(initial);
+        this.byStates = new EnumMap<>(states);
+    }
+
+    private Transitions<S> allow(S from, S to, String when) {
+        Edge<S> edge = new Edge<>(entity, from, to, when);
+        edges.add(edge);
+        byStates.computeIfAbsent(from, first -> new EnumMap<>(states)).put(to, edge);
+        return this;
     }
 
     /** Returns all tables, in documentation order. */
@@ -179,7 +178,7 @@ public final class Transitions<S extends Enum<S> & DocumentedState> {
 
     /** Returns all transitions, in documentation order. */
     public List<Edge<S>> edges() {
-        return edges;
+        return List.copyOf(edges);
     }
 
     /**
@@ -206,33 +205,6 @@ public final class Transitions<S extends Enum<S> & DocumentedState> {
         @Override
         public String toString() {
             return entity + " " + from + " -> " + to;
-        }
-    }
-
-    private static final class Builder<S extends Enum<S> & DocumentedState> {
-        private final String entity;
-        private final Class<S> states;
-        private final EnumSet<S> initial;
-        private final List<Edge<S>> edges = new ArrayList<>();
-
-        Builder(String entity, Class<S> states) {
-            this.entity = entity;
-            this.states = states;
-            this.initial = EnumSet.noneOf(states);
-        }
-
-        Builder<S> startsIn(S state) {
-            initial.add(state);
-            return this;
-        }
-
-        Builder<S> edge(S from, S to, String when) {
-            edges.add(new Edge<>(entity, from, to, when));
-            return this;
-        }
-
-        Transitions<S> build() {
-            return new Transitions<>(this);
         }
     }
 }

@@ -416,12 +416,7 @@ public final class ClusterState {
         boolean needed = step(stage.step())
                 .filter(step -> StepResult.isOutputNeeded(step, stage.kind()))
                 .isPresent();
-        for (int i = 0; i < stage.size(); i++) {
-            Task task = stage.taskOrNull(i);
-            if (task != null) {
-                task.attempts().forEach(attempt -> index(attempt, needed));
-            }
-        }
+        stage.assigned().forEach(task -> task.attempts().forEach(attempt -> index(attempt, needed)));
     }
 
     private void index(Attempt attempt, boolean needed) {

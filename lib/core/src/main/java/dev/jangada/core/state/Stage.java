@@ -11,6 +11,7 @@ import java.util.Arrays;
 import java.util.BitSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -62,16 +63,10 @@ public final class Stage {
     }
 
     ClusterImage.StageImage image() {
-        List<TaskState> stateImages = new ArrayList<>(states.length);
-        List<ClusterImage.TaskImage> taskImages = new ArrayList<>();
-        for (int i = 0; i < states.length; i++) {
-            stateImages.add(state(i));
-            Task task = tasks[i];
-            if (task != null) {
-                taskImages.add(task.image());
-            }
-        }
-        return new ClusterImage.StageImage(kind, stateImages, taskImages);
+        return new ClusterImage.StageImage(
+                kind,
+                IntStream.range(0, size()).mapToObj(this::state).toList(),
+                assigned().stream().map(Task::image).toList());
     }
 
     /** Returns the step that the ids of the tasks name. */
@@ -129,6 +124,17 @@ public final class Stage {
     /** Returns the task at {@code index}, if it has been assigned at least once. */
     public Optional<Task> task(int index) {
         return Optional.ofNullable(tasks[index]);
+    }
+
+    /** Returns the tasks that have been assigned at least once, in order. */
+    public List<Task> assigned() {
+        List<Task> assigned = new ArrayList<>();
+        for (Task task : tasks) {
+            if (task != null) {
+                assigned.add(task);
+            }
+        }
+        return assigned;
     }
 
     @Nullable
@@ -194,8 +200,6 @@ public final class Stage {
 
     /** Keeps the outputs that were given up from being restored. */
     void forgetGivenUpOutputs() {
-        for (int i = 0; i < size(); i++) {
-            task(i).ifPresent(task -> task.attempts().forEach(Attempt::loseForGood));
-        }
+        assigned().forEach(task -> task.attempts().forEach(Attempt::loseForGood));
     }
 }

@@ -30,6 +30,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.LongStream;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -89,14 +90,11 @@ public final class Step {
     private void rebuildDerivedState() {
         changes.resetTo(mapOutputsVersion);
         for (Stage stage : stages.values()) {
-            for (int i = 0; i < stage.size(); i++) {
-                Task task = stage.taskOrNull(i);
-                if (task != null) {
-                    skips += task.restrictions().skips().size();
-                    task.committed().ifPresent(attempt -> counters.add(attempt.counters()));
-                    if (task.lastChange() > 0) {
-                        changes.set(task.lastChange(), i);
-                    }
+            for (Task task : stage.assigned()) {
+                skips += task.restrictions().skips().size();
+                task.committed().ifPresent(attempt -> counters.add(attempt.counters()));
+                if (task.lastChange() > 0) {
+                    changes.set(task.lastChange(), task.index());
                 }
             }
         }
@@ -262,19 +260,26 @@ public final class Step {
 
     /** Returns the committed attempts that wrote an output part, in part order. These are the parts to publish. */
     public List<Attempt> committedParts() {
+        return Stream.of(TaskKind.MAP, TaskKind.REDUCE)
+                .flatMap(kind -> committed(kind).stream())
+                .filter(winner -> winner.part().isPresent())
+                .toList();
+    }
+
+    /** Returns the committed attempts of one stage, in task order. The caller may change the list. */
+    List<Attempt> committed(TaskKind kind) {
         List<Attempt> winners = new ArrayList<>();
-        for (TaskKind kind : List.of(TaskKind.MAP, TaskKind.REDUCE)) {
-            Stage stage = stages.get(kind);
-            for (int i = 0; stage != null && i < stage.size(); i++) {
-                Task task = stage.state(i) == TaskState.COMMITTED ? stage.taskOrNull(i) : null;
-                if (task != null) {
-                    task.committed()
-                            .filter(attempt -> attempt.part().isPresent())
-                            .ifPresent(winners::add);
-                }
-            }
-        }
+        stage(kind)
+                .ifPresent(stage ->
+                        stage.assigned().forEach(task -> task.committed().ifPresent(winners::add)));
         return winners;
+    }
+
+    /** Returns the retained attempts of all stages, in task order. The caller may change the list. */
+    List<Attempt> attempts() {
+        List<Attempt> attempts = new ArrayList<>();
+        stages().forEach(stage -> stage.assigned().forEach(task -> attempts.addAll(task.attempts())));
+        return attempts;
     }
 
     /**

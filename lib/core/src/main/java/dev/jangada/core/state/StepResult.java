@@ -3,7 +3,6 @@ package dev.jangada.core.state;
 import dev.jangada.core.TaskKind;
 import dev.jangada.core.WorkerRef;
 import dev.jangada.core.lifecycle.StepState;
-import java.util.ArrayList;
 import java.util.List;
 
 /**
@@ -26,31 +25,14 @@ public final class StepResult {
 
     /** Returns the committed attempts of one stage that have a run file, in task order. */
     public static List<Attempt> outputs(Step step, TaskKind kind) {
-        List<Attempt> parts = new ArrayList<>();
-        Stage stage = step.stageOrNull(kind);
-        for (int i = 0; stage != null && i < stage.size(); i++) {
-            Task task = stage.taskOrNull(i);
-            if (task != null) {
-                task.committed().filter(Attempt::keepsRunFile).ifPresent(parts::add);
-            }
-        }
-        return parts;
+        return step.committed(kind).stream().filter(Attempt::keepsRunFile).toList();
     }
 
     /** Returns the attempts whose outputs were given up on {@code holder}: those of maps, and then those of reduces. */
     public static List<Attempt> recoverable(Step step, WorkerRef holder) {
-        List<Attempt> outputs = new ArrayList<>();
-        for (Stage stage : step.stages()) {
-            for (int i = 0; i < stage.size(); i++) {
-                Task task = stage.taskOrNull(i);
-                for (Attempt attempt : task == null ? List.<Attempt>of() : task.attempts()) {
-                    if (attempt.isRecoverable() && attempt.worker().equals(holder)) {
-                        outputs.add(attempt);
-                    }
-                }
-            }
-        }
-        return outputs;
+        return step.attempts().stream()
+                .filter(attempt -> attempt.isRecoverable() && attempt.worker().equals(holder))
+                .toList();
     }
 
     /** Returns whether the run files of the committed tasks of {@code kind} may still be read. */

@@ -28,7 +28,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.function.Consumer;
 import java.util.function.Function;
 
 /**
@@ -74,11 +73,7 @@ public final class StepSummarizer {
 
     /** Returns the size of the summaries of all jobs. */
     static long totalBytes(ClusterState cluster) {
-        long bytes = 0;
-        for (Job job : cluster.jobs()) {
-            bytes += job.summaryBytes();
-        }
-        return bytes;
+        return cluster.jobs().stream().mapToLong(Job::summaryBytes).sum();
     }
 
     /** Returns the totals of a step that is still in the state, up to {@code untilMillis}. */
@@ -87,7 +82,7 @@ public final class StepSummarizer {
         PlanOutline outline = step.plan().map(PlanSummary::outline).orElse(PlanOutline.NONE);
         long records = 0;
         long bytes = 0;
-        for (Attempt part : committed(step, StepResult.producerKind(step))) {
+        for (Attempt part : step.committed(StepResult.producerKind(step))) {
             records += part.part()
                     .map(PartMetadata::records)
                     .orElse(part.statistics().usage().resultRecords());
@@ -131,7 +126,7 @@ public final class StepSummarizer {
 
     private static List<Long> branchRecords(Step step, PlanOutline outline) {
         List<Long> records = new ArrayList<>();
-        List<Attempt> maps = committed(step, TaskKind.MAP);
+        List<Attempt> maps = step.committed(TaskKind.MAP);
         long end = 0;
         int next = 0;
         for (int tasks : outline.branchMaps()) {
@@ -146,7 +141,7 @@ public final class StepSummarizer {
     }
 
     private static long activeMillis(Step step, long untilMillis) {
-        List<Attempt> attempts = attempts(step);
+        List<Attempt> attempts = step.attempts();
         attempts.sort(Comparator.comparingLong(Attempt::assignedMillis));
         long covered = step.beganMillis();
         long idle = 0;
@@ -165,7 +160,7 @@ public final class StepSummarizer {
         stage(step, TaskKind.MAP).ifPresent(stages::add);
         stage(step, TaskKind.REDUCE).ifPresent(stages::add);
         List<AttemptSpan> spans = new ArrayList<>();
-        for (Attempt attempt : attempts(step)) {
+        for (Attempt attempt : step.attempts()) {
             if (attempt.slotSinceMillis() > 0
                     || attempt.state() == AttemptState.FAILED
                     || attempt.state() == AttemptState.LOST) {
@@ -185,7 +180,7 @@ public final class StepSummarizer {
 
     /** Summarizes the finished tasks of a stage. Returns empty if there are none. */
     public static Optional<StageSummary> stage(Step step, TaskKind kind) {
-        List<Attempt> done = committed(step, kind);
+        List<Attempt> done = step.committed(kind);
         if (done.isEmpty()) {
             return Optional.empty();
         }
@@ -276,26 +271,5 @@ public final class StepSummarizer {
         spans.forEach(span ->
                 merged.merge(span.kind() + " " + span.state() + " " + group.apply(span), span, AttemptSpan::plus));
         return new ArrayList<>(merged.values());
-    }
-
-    private static List<Attempt> attempts(Step step) {
-        List<Attempt> attempts = new ArrayList<>();
-        for (Stage stage : step.stages()) {
-            forEachTask(step, stage.kind(), task -> attempts.addAll(task.attempts()));
-        }
-        return attempts;
-    }
-
-    private static List<Attempt> committed(Step step, TaskKind kind) {
-        List<Attempt> attempts = new ArrayList<>();
-        forEachTask(step, kind, task -> task.committed().ifPresent(attempts::add));
-        return attempts;
-    }
-
-    private static void forEachTask(Step step, TaskKind kind, Consumer<Task> action) {
-        Stage stage = step.stageOrNull(kind);
-        for (int i = 0; stage != null && i < stage.size(); i++) {
-            stage.task(i).ifPresent(action);
-        }
     }
 }

@@ -2,6 +2,7 @@ package dev.jangada.engine.source;
 
 import dev.jangada.api.WriteOnceStore;
 import dev.jangada.api.error.JobDefinitionException;
+import dev.jangada.api.internal.Checksums;
 import dev.jangada.api.internal.ElementTypes;
 import dev.jangada.engine.task.IoFailures;
 import dev.jangada.engine.task.StepCache;
@@ -10,7 +11,6 @@ import dev.jangada.engine.task.TaskException;
 import dev.jangada.planner.graph.SortedSide;
 import dev.jangada.planner.graph.SourceKind;
 import dev.jangada.planner.graph.StepResults;
-import dev.jangada.storage.Checksums;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;

@@ -10,37 +10,23 @@ import dev.jangada.api.Text;
 import dev.jangada.api.Tsv;
 import dev.jangada.api.text.Utf8;
 import dev.jangada.api.type.Type;
-import dev.jangada.engine.MapResult;
-import dev.jangada.engine.MapRunner;
-import dev.jangada.engine.MapTask;
-import dev.jangada.engine.ReduceRunner;
 import dev.jangada.engine.SequentialJob;
-import dev.jangada.engine.input.Split;
-import dev.jangada.engine.run.Extent;
-import dev.jangada.engine.run.RunFile;
 import dev.jangada.engine.source.InputPattern;
 import dev.jangada.engine.source.SplitRequest;
-import dev.jangada.engine.split.SplitPlan;
-import dev.jangada.engine.split.SplitPlanner;
 import dev.jangada.engine.task.CancellationCheck;
 import dev.jangada.engine.task.ProgressSink;
-import dev.jangada.engine.task.ReduceTask;
-import dev.jangada.engine.task.Segment;
 import dev.jangada.engine.task.TaskCancelledException;
 import dev.jangada.engine.task.TaskEnvironment;
 import dev.jangada.engine.task.TaskException;
 import dev.jangada.planner.JobGraph;
-import dev.jangada.planner.PhysicalStep;
 import dev.jangada.storage.memory.InMemoryStorage;
 import java.io.IOException;
 import java.math.BigDecimal;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.time.LocalDate;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.SplittableRandom;
 import java.util.function.BooleanSupplier;
@@ -103,8 +89,8 @@ public final class WarmUp {
                 warmUp.job(WarmUp::sortRecords, records);
                 warmUp.job(WarmUp::countWords, text);
                 warmUp.job(WarmUp::countStrings, text);
-                warmUp.steps(WarmUp::rankPages, links);
-                warmUp.steps(WarmUp::report, links);
+                warmUp.job(WarmUp::rankPages, links);
+                warmUp.job(WarmUp::report, links);
                 warmUp.decrypt();
             }
         } catch (TaskCancelledException e) {
@@ -251,50 +237,11 @@ public final class WarmUp {
         return records;
     }
 
-    private void steps(JobDefinition definition, InMemoryStorage storage) throws IOException, TaskException {
+    private void job(JobDefinition definition, InMemoryStorage storage) throws IOException, TaskException {
         SplitRequest request = new SplitRequest(List.of(new InputPattern("*", "*")), PARTITIONS, 1 << 20, 1);
         TaskEnvironment environment =
                 new TaskEnvironment(directory, MEMORY, storage, storage.area(), ProgressSink.NONE, check);
         new SequentialJob(environment, request, UnaryOperator.identity())
                 .run(() -> JobGraph.of(definition, Arguments.none()));
-    }
-
-    private void job(JobDefinition definition, InMemoryStorage storage) throws IOException, TaskException {
-        PhysicalStep plan = PhysicalStep.of(definition, Arguments.none());
-        SplitRequest request = new SplitRequest(List.of(new InputPattern("*", "*")), PARTITIONS, 1 << 20, 1);
-        TaskEnvironment environment =
-                new TaskEnvironment(directory, MEMORY, storage, storage.area(), ProgressSink.NONE, check);
-        SplitPlan planned = SplitPlanner.plan(plan, request, environment);
-        List<RunFile> runs = new ArrayList<>();
-        try {
-            for (Split split : planned.splits()) {
-                MapTask task = new MapTask(split.number(), 0, split, PARTITIONS, planned.ranges());
-                MapResult mapped = MapRunner.run(plan, task, environment);
-                Path kept = directory.resolve("map-" + split.number() + ".run");
-                runs.add(RunFile.move(mapped.run().orElseThrow(), kept));
-            }
-            for (int partition = 0; partition < PARTITIONS; partition++) {
-                reduce(plan, partition, runs, environment);
-            }
-        } finally {
-            for (RunFile run : runs) {
-                Files.deleteIfExists(run.path());
-            }
-        }
-    }
-
-    private static void reduce(PhysicalStep plan, int partition, List<RunFile> runs, TaskEnvironment environment)
-            throws TaskException {
-        int[] next = {0};
-        ReduceTask task = new ReduceTask(partition, 0, runs.size(), PARTITIONS);
-        ReduceRunner.run(
-                plan,
-                task,
-                () -> {
-                    int map = next[0]++;
-                    Extent extent = runs.get(map).extent(partition);
-                    return new Segment.InFile(map, runs.get(map).path(), extent.offset(), extent.length());
-                },
-                environment);
     }
 }

@@ -73,13 +73,7 @@ public final class DurableFiles {
     public static void createOnce(Path file, byte[] content) throws IOException {
         Path draft = file.resolveSibling(".~new-" + UUID.randomUUID());
         try {
-            try (FileChannel channel =
-                    FileChannel.open(draft, StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE)) {
-                for (ByteBuffer bytes = ByteBuffer.wrap(content); bytes.hasRemaining(); ) {
-                    channel.write(bytes);
-                }
-                channel.force(true);
-            }
+            writeNew(draft, content);
             if (file.getFileSystem() == FileSystems.getDefault()) {
                 Files.createLink(file, draft);
             } else {
@@ -91,6 +85,21 @@ public final class DurableFiles {
             Files.deleteIfExists(draft);
         }
         syncDirectory(Objects.requireNonNull(file.getParent()));
+    }
+
+    /** Creates a file and syncs its content, but not its directory. */
+    public static void writeNew(Path file, byte[] content) throws IOException {
+        try (FileChannel channel = FileChannel.open(file, StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE)) {
+            writeAll(channel, ByteBuffer.wrap(content));
+            channel.force(true);
+        }
+    }
+
+    /** Writes all remaining bytes. One write of a channel may take only some. */
+    public static void writeAll(FileChannel channel, ByteBuffer bytes) throws IOException {
+        while (bytes.hasRemaining()) {
+            channel.write(bytes);
+        }
     }
 
     /** Renames atomically. Replaces the target if it is a file or an empty directory. */

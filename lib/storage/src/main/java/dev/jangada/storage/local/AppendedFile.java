@@ -1,6 +1,7 @@
 package dev.jangada.storage.local;
 
 import dev.jangada.storage.PartSummary;
+import dev.jangada.storage.fs.DurableFiles;
 import dev.jangada.storage.fs.WriteBehind;
 import java.io.IOException;
 import java.io.InputStream;
@@ -43,10 +44,7 @@ final class AppendedFile {
     /** Appends encoded records. Creates or reopens the file if necessary. */
     void append(long moreRecords, byte[] source, int length) throws IOException {
         Opened open = open();
-        ByteBuffer buffer = ByteBuffer.wrap(source, 0, length);
-        while (buffer.hasRemaining()) {
-            open.channel().write(buffer);
-        }
+        DurableFiles.writeAll(open.channel(), ByteBuffer.wrap(source, 0, length));
         crc.update(source, 0, length);
         records += moreRecords;
         bytes += length;
@@ -105,10 +103,7 @@ final class AppendedFile {
         try (FileChannel channel = FileChannel.open(target, StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE);
                 InputStream in = Files.newInputStream(path)) {
             for (byte[] piece = in.readNBytes(COPY_BYTES); piece.length > 0; piece = in.readNBytes(COPY_BYTES)) {
-                ByteBuffer buffer = ByteBuffer.wrap(piece);
-                while (buffer.hasRemaining()) {
-                    channel.write(buffer);
-                }
+                DurableFiles.writeAll(channel, ByteBuffer.wrap(piece));
             }
             channel.force(true);
         }

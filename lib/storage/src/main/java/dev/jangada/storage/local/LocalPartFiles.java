@@ -5,12 +5,10 @@ import dev.jangada.storage.Manifest;
 import dev.jangada.storage.PartFiles;
 import dev.jangada.storage.PartNames;
 import dev.jangada.storage.PartSummary;
-import dev.jangada.storage.PartWriter;
 import dev.jangada.storage.StorageException;
 import dev.jangada.storage.fs.DurableFiles;
 import dev.jangada.storage.fs.FileTrees;
 import dev.jangada.storage.fs.LocalPaths;
-import dev.jangada.storage.support.ManifestJson;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.FileAlreadyExistsException;
@@ -144,15 +142,13 @@ final class LocalPartFiles implements PartFiles {
         } catch (IOException e) {
             throw failed(e);
         }
-        Manifest list = new Manifest(layout.job(), partName, written);
-        byte[] bytes = ManifestJson.encode(list);
-        try (PartWriter writer = LocalPartWriter.create(layout, PartNames.list(partName), attempt)) {
-            writer.write(bytes, 0, bytes.length);
-            PartSummary whole = writer.commit(list.records());
+        try {
+            PartSummary list = LocalPartWriter.writeList(
+                    layout, PartNames.list(partName), attempt, new Manifest(layout.job(), partName, written));
             // The list's verification marker also applies to its files, so they are verified after it exists.
             ParallelFiles.each(directory, files.values(), file -> file.verify(partName, attempt));
             committed = true;
-            return new PartSummary(whole.name(), attempt, list.records(), list.bytes(), whole.crc32c());
+            return list;
         } catch (IOException e) {
             throw failed(e);
         }

@@ -7,14 +7,12 @@ import dev.jangada.storage.PartFiles;
 import dev.jangada.storage.PartNames;
 import dev.jangada.storage.PartSummary;
 import dev.jangada.storage.PartTree;
-import dev.jangada.storage.PartWriter;
 import dev.jangada.storage.StorageException;
 import dev.jangada.storage.StorageRetries;
 import dev.jangada.storage.fs.DurableFiles;
 import dev.jangada.storage.fs.FileTrees;
 import dev.jangada.storage.fs.LocalPaths;
 import dev.jangada.storage.fs.RegularFiles;
-import dev.jangada.storage.support.ManifestJson;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.file.FileVisitResult;
@@ -83,7 +81,7 @@ final class LocalPartTree implements PartTree {
             if (files.isEmpty()) {
                 FileTrees.delete(directory);
             } else {
-                summary = Optional.of(writeList(sync(files, records)));
+                summary = Optional.of(LocalPartWriter.writeList(layout, listName, attempt, sync(files, records)));
                 // The list's verification marker also applies to its files, so they are compared after it exists.
                 ParallelFiles.each(directory, files.entrySet(), file -> checkUnchanged(file.getKey(), file.getValue()));
             }
@@ -168,15 +166,6 @@ final class LocalPartTree implements PartTree {
         }
         DurableFiles.syncDirectory(directory);
         return new Manifest(layout.job(), partName, list);
-    }
-
-    private PartSummary writeList(Manifest list) throws IOException {
-        byte[] bytes = ManifestJson.encode(list);
-        try (PartWriter writer = LocalPartWriter.create(layout, listName, attempt)) {
-            writer.write(bytes, 0, bytes.length);
-            int crc = writer.commit(list.records()).crc32c();
-            return new PartSummary(listName, attempt, list.records(), list.bytes(), crc);
-        }
     }
 
     private void checkUnchanged(String name, BasicFileAttributes before) throws IOException {

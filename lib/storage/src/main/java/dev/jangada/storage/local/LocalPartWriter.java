@@ -1,11 +1,13 @@
 package dev.jangada.storage.local;
 
+import dev.jangada.storage.Manifest;
 import dev.jangada.storage.PartSummary;
 import dev.jangada.storage.PartWriter;
 import dev.jangada.storage.StorageException;
 import dev.jangada.storage.fs.DurableFiles;
 import dev.jangada.storage.fs.LocalPaths;
 import dev.jangada.storage.fs.WriteBehind;
+import dev.jangada.storage.support.ManifestJson;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
@@ -45,6 +47,15 @@ final class LocalPartWriter implements PartWriter {
         FileChannel channel = FileChannel.open(
                 layout.staging().attempt(partName, attempt), StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE);
         return new LocalPartWriter(layout, partName, attempt, channel);
+    }
+
+    static PartSummary writeList(OutputLayout layout, String listName, int attempt, Manifest list) throws IOException {
+        byte[] bytes = ManifestJson.encode(list);
+        try (PartWriter writer = create(layout, listName, attempt)) {
+            writer.write(bytes, 0, bytes.length);
+            int crc = writer.commit(list.records()).crc32c();
+            return new PartSummary(listName, attempt, list.records(), list.bytes(), crc);
+        }
     }
 
     @Override

@@ -15,7 +15,6 @@ import dev.jangada.storage.support.DistinctFiles;
 import dev.jangada.storage.support.ManifestDirectory;
 import dev.jangada.storage.support.ManifestJson;
 import java.io.IOException;
-import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
@@ -347,14 +346,7 @@ final class LocalPublication {
         if (!allowsOtherFiles && manifest.parts().stream().anyMatch(part -> PartNames.isTable(part.name()))) {
             ManifestDirectory.write(draft, content);
         } else {
-            try (FileChannel channel =
-                    FileChannel.open(draft, StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE)) {
-                ByteBuffer bytes = ByteBuffer.wrap(content);
-                while (bytes.hasRemaining()) {
-                    channel.write(bytes);
-                }
-                channel.force(true);
-            }
+            DurableFiles.writeNew(draft, content);
         }
         observer.after(PublishStep.MANIFEST_WRITTEN);
         try {

@@ -91,11 +91,8 @@ final class LocalStoredFiles implements StoredFiles {
 
         @Override
         public void write(byte[] bytes, int offset, int length) throws StorageException {
-            ByteBuffer left = ByteBuffer.wrap(bytes, offset, length);
             try {
-                while (left.hasRemaining()) {
-                    channel.write(left);
-                }
+                DurableFiles.writeAll(channel, ByteBuffer.wrap(bytes, offset, length));
             } catch (IOException e) {
                 throw failure("Cannot write " + file, e);
             }

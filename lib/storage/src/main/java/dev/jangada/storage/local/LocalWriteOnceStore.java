@@ -7,12 +7,9 @@ import dev.jangada.storage.fs.FileTrees;
 import dev.jangada.storage.fs.LocalPaths;
 import dev.jangada.storage.fs.RegularFiles;
 import java.io.IOException;
-import java.nio.ByteBuffer;
-import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
-import java.nio.file.StandardOpenOption;
 import java.util.Optional;
 import java.util.UUID;
 
@@ -71,14 +68,7 @@ final class LocalWriteOnceStore {
             DurableFiles.syncDirectory(layout.staging().directory());
         }
         Path draft = Files.createDirectory(directory.resolve("~new-" + UUID.randomUUID()));
-        try (FileChannel channel =
-                FileChannel.open(draft.resolve(CONTENT), StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE)) {
-            ByteBuffer bytes = ByteBuffer.wrap(content);
-            while (bytes.hasRemaining()) {
-                channel.write(bytes);
-            }
-            channel.force(true);
-        }
+        DurableFiles.writeNew(draft.resolve(CONTENT), content);
         DurableFiles.syncDirectory(draft);
         return draft;
     }

@@ -97,11 +97,7 @@ public final class InputUpload {
 
     private static void read(InputFile file, byte[] into, int offset) throws StorageException {
         try (ReadableFile opened = LocalStorage.INSTANCE.open(file.path())) {
-            int done = 0;
-            for (int read = 0; read >= 0 && done < file.length(); done += Math.max(0, read)) {
-                // Read in chunks, because a channel allocates a direct buffer as large as the request.
-                read = opened.read(done, into, offset + done, (int) Math.min(1 << 20, file.length() - done));
-            }
+            int done = opened.readFully(0, into, offset, (int) file.length());
             if (done < file.length() || !opened.isVersion(file.version())) {
                 throw StorageException.permanent("The file " + file.displayName()
                         + " changed while it was read for the upload: run the job on a copy of it.");

@@ -1,5 +1,6 @@
 package dev.jangada.hadoop.task;
 
+import dev.jangada.api.internal.Causes;
 import dev.jangada.engine.run.KeyComparator;
 import dev.jangada.engine.task.CorruptSegmentException;
 import dev.jangada.engine.task.JobContractException;
@@ -42,7 +43,6 @@ import org.jspecify.annotations.Nullable;
  */
 final class Attempt {
     private static final int MAX_TRACE_LENGTH = 1 << 16;
-    private static final int MAX_CAUSES = 20;
     private static final int DEFAULT_SORT_MEBIBYTES = 100;
 
     private static volatile @Nullable Attempt running;
@@ -169,9 +169,7 @@ final class Attempt {
 
     /** Returns the exception, the outermost cause that quotes the root cause, and a remedy for common mistakes. */
     private static String summarize(Throwable thrown) {
-        List<Throwable> chain = Stream.iterate(thrown, Objects::nonNull, Throwable::getCause)
-                .limit(MAX_CAUSES)
-                .toList();
+        List<Throwable> chain = Causes.of(thrown).toList();
         Throwable root = chain.get(chain.size() - 1);
         String reason = Objects.requireNonNullElse(root.getMessage(), root.toString());
         Throwable telling = chain.stream()

@@ -1,6 +1,7 @@
 package dev.jangada.master.grpc.service;
 
 import dev.jangada.api.Priority;
+import dev.jangada.api.internal.Causes;
 import dev.jangada.core.JobId;
 import dev.jangada.core.StepId;
 import dev.jangada.core.WorkerId;
@@ -23,8 +24,9 @@ import dev.jangada.master.grpc.Responses;
 import dev.jangada.master.grpc.peer.PeerCalls;
 import dev.jangada.master.grpc.transfer.ArtifactTransfers;
 import dev.jangada.master.leader.CommandResult;
-import dev.jangada.master.leader.LeaderContext;
 import dev.jangada.master.leader.LeaderSession;
+import dev.jangada.master.replication.Leadership.MasterAddress;
+import dev.jangada.master.replication.LogClock;
 import dev.jangada.master.view.JobView;
 import dev.jangada.master.view.WorkerView;
 import dev.jangada.protocol.Errors;
@@ -52,6 +54,7 @@ import dev.jangada.protocol.v1.ListMastersResponse;
 import dev.jangada.protocol.v1.ListUploadsRequest;
 import dev.jangada.protocol.v1.ListWorkersRequest;
 import dev.jangada.protocol.v1.ListWorkersResponse;
+import dev.jangada.protocol.v1.NewMaster;
 import dev.jangada.protocol.v1.PauseJobRequest;
 import dev.jangada.protocol.v1.QueryStorageRequest;
 import dev.jangada.protocol.v1.QueryStorageResponse;
@@ -79,6 +82,7 @@ import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
+import java.util.regex.Pattern;
 
 /**
  * The gRPC service for clients and operators. The calls that only explain or inspect are implemented by the console,
@@ -92,6 +96,9 @@ public final class ClientService extends ClientGrpc.ClientImplBase {
 
     /** A lookup passes over this many missing jobs of a token, because its failed jobs are forgotten before its last. */
     private static final int MAX_FORGOTTEN_RETRIES = 100;
+
+    private static final Pattern MASTER_ID = Pattern.compile("[A-Za-z0-9][A-Za-z0-9._-]{0,99}");
+    private static final Pattern ADDRESS = Pattern.compile("\\S{1,250}:[1-9][0-9]{0,4}");
 
     private final RequestGuard guard;
     private final StateQueries queries;
@@ -456,7 +463,7 @@ public final class ClientService extends ClientGrpc.ClientImplBase {
             LeaderSession leader = guard.leader(request.getHeader());
             WorkerId id = IdCodec.worker(request.getWorker());
             boolean mayStillCome = !leader.soft().isAttached(id)
-                    && LeaderContext.monotonicMillis() - leader.soft().readyAtMillis() < LEADER_DISCOVERY_MILLIS;
+                    && LogClock.monotonicMillis() - leader.soft().readyAtMillis() < LEADER_DISCOVERY_MILLIS;
             boolean hasEnded = queries.readApplied(
                     leader,
                     at -> at.state()
@@ -501,7 +508,8 @@ public final class ClientService extends ClientGrpc.ClientImplBase {
                             .exceptionally(failure -> {
                                 throw Errors.exception(
                                         ErrorCode.WRONG_STATE,
-                                        "leadership was not transferred: " + MembershipChanges.reason(failure)
+                                        "leadership was not transferred: "
+                                                + Causes.unwrap(failure).getMessage()
                                                 + "; check 'jangada masters list', and then try again or name another master");
                             }))
                     .thenApply(leader -> TransferLeadershipResponse.newBuilder()
@@ -515,7 +523,7 @@ public final class ClientService extends ClientGrpc.ClientImplBase {
         Responses.answer(guard, call, () -> {
             LeaderSession leader = guard.leader(request.getHeader());
             CompletableFuture<MembershipChanges.Progress> change = switch (request.getChangeCase()) {
-                case ADD -> changes.add(MasterCodec.decode(request.getAdd()), request.getReplaces());
+                case ADD -> changes.add(decodeMaster(request.getAdd()), request.getReplaces());
                 case REMOVE -> changes.remove(request.getRemove());
                 case CHANGE_NOT_SET ->
                     throw new MalformedMessageException("a membership change must add or remove one master");
@@ -592,5 +600,19 @@ public final class ClientService extends ClientGrpc.ClientImplBase {
                             .setHeader(guard.header())
                             .build());
         });
+    }
+
+    /** Decodes a master that an operator wants to add. */
+    private static MasterAddress decodeMaster(NewMaster message) throws MalformedMessageException {
+        if (!MASTER_ID.matcher(message.getId()).matches()) {
+            throw new MalformedMessageException("'" + message.getId() + "' is no id of a master");
+        }
+        for (String address : new String[] {message.getRaftAddress(), message.getApiAddress()}) {
+            if (!ADDRESS.matcher(address).matches()) {
+                throw new MalformedMessageException("'" + address + "' is no address of a master: write host:port");
+            }
+        }
+        return new MasterAddress(
+                message.getId(), message.getRaftAddress(), message.getApiAddress(), message.getHttpAddress());
     }
 }

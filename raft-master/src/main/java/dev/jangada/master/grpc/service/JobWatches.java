@@ -4,11 +4,11 @@ import dev.jangada.api.internal.DaemonThreads;
 import dev.jangada.core.JobId;
 import dev.jangada.core.state.ClusterState;
 import dev.jangada.core.state.Job;
-import dev.jangada.master.grpc.ResponseHeaders;
+import dev.jangada.master.grpc.RequestGuard;
 import dev.jangada.master.leader.JobObserver;
-import dev.jangada.master.leader.LeaderContext;
 import dev.jangada.master.leader.LeaderSession;
 import dev.jangada.master.replication.AppliedCore;
+import dev.jangada.master.replication.LogClock;
 import dev.jangada.master.replication.ReplicatedCore;
 import dev.jangada.master.view.JobView;
 import dev.jangada.master.view.ResponseDates;
@@ -163,7 +163,7 @@ public final class JobWatches implements JobObserver, AutoCloseable {
     }
 
     private void schedule(Watch watch, boolean isUrgent) {
-        long wait = isUrgent ? 0 : watch.nextMillis - LeaderContext.monotonicMillis();
+        long wait = isUrgent ? 0 : watch.nextMillis - LogClock.monotonicMillis();
         if (wait <= 0) {
             thread.execute(() -> send(watch)); // deferred: sending may modify the set being iterated
         } else if (!watch.isScheduled) {
@@ -186,7 +186,7 @@ public final class JobWatches implements JobObserver, AutoCloseable {
         if (watch.isBehind) {
             return;
         }
-        watch.nextMillis = LeaderContext.monotonicMillis() + PAUSE_MILLIS;
+        watch.nextMillis = LogClock.monotonicMillis() + PAUSE_MILLIS;
         AppliedCore.LogPosition place = core.applied();
         Optional<JobUpdate> shown = core.read(state -> state.job(watch.job).map(job -> shown(job, state, watch)));
         if (shown.isEmpty()) {
@@ -198,7 +198,7 @@ public final class JobWatches implements JobObserver, AutoCloseable {
         if (watch.last == null || !info.equals(watch.last)) {
             watch.last = info;
             watch.call.onNext(JobResponse.newBuilder()
-                    .setHeader(ResponseHeaders.at(clusterId, core, place))
+                    .setHeader(RequestGuard.header(clusterId, core, place))
                     .setJob(info)
                     .build());
         }

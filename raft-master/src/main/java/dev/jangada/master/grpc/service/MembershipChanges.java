@@ -1,5 +1,6 @@
 package dev.jangada.master.grpc.service;
 
+import dev.jangada.api.internal.Causes;
 import dev.jangada.master.grpc.peer.PeerCalls;
 import dev.jangada.master.replication.Leadership;
 import dev.jangada.master.replication.Leadership.MasterAddress;
@@ -14,7 +15,6 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -172,9 +172,7 @@ public final class MembershipChanges {
     }
 
     private static Optional<String> rethrowRefusal(Throwable failure) {
-        Throwable cause =
-                failure instanceof CompletionException && failure.getCause() != null ? failure.getCause() : failure;
-        if (cause instanceof StatusRuntimeException status
+        if (Causes.unwrap(failure) instanceof StatusRuntimeException status
                 && Errors.detailOf(status).isPresent()) {
             throw status;
         }
@@ -290,14 +288,9 @@ public final class MembershipChanges {
         return over.change().thenApply(done -> new Progress(true, state)).exceptionally(failure -> {
             throw Errors.exception(
                     ErrorCode.WRONG_STATE,
-                    "could not " + over.name() + ": " + reason(failure) + "; it is safe to try again");
+                    "could not " + over.name() + ": " + Causes.unwrap(failure).getMessage()
+                            + "; it is safe to try again");
         });
-    }
-
-    static String reason(Throwable failure) {
-        Throwable cause =
-                failure instanceof CompletionException && failure.getCause() != null ? failure.getCause() : failure;
-        return String.valueOf(cause.getMessage());
     }
 
     private static CompletableFuture<Progress> done(String state) {

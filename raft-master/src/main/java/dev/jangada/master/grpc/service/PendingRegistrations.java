@@ -6,7 +6,6 @@ import dev.jangada.master.replication.Leadership;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 
@@ -32,7 +31,7 @@ final class PendingRegistrations implements AutoCloseable {
     PendingRegistrations(RequestGuard guard, Duration timeout) {
         this.guard = guard;
         this.timeoutMillis = timeout.toMillis();
-        this.thread = Executors.newSingleThreadScheduledExecutor(DaemonThreads.named("waiting-hellos"));
+        this.thread = DaemonThreads.scheduler("waiting-hellos");
     }
 
     private record WaitingWorker(long seenTerm, long sinceNanos, Runnable answer) {}

@@ -8,9 +8,9 @@ import dev.jangada.master.codec.MalformedMessageException;
 import dev.jangada.master.grpc.Authorization;
 import dev.jangada.master.grpc.RequestGuard;
 import dev.jangada.master.grpc.peer.PeerCalls;
-import dev.jangada.master.leader.LeaderContext;
 import dev.jangada.master.leader.LeaderSession;
 import dev.jangada.master.leader.SoftState;
+import dev.jangada.master.replication.LogClock;
 import dev.jangada.master.view.FailoverView;
 import dev.jangada.master.view.JobView;
 import dev.jangada.master.view.WorkerView;
@@ -68,7 +68,7 @@ public record StateQueries(RequestGuard guard, PeerCalls peers) {
         ListWorkersResponse workers() {
             return ListWorkersResponse.newBuilder()
                     .setHeader(header)
-                    .addAllWorkers(WorkerView.all(state, soft, LeaderContext.monotonicMillis(), nowMillis()))
+                    .addAllWorkers(WorkerView.all(state, soft, LogClock.monotonicMillis(), nowMillis()))
                     .build();
         }
     }

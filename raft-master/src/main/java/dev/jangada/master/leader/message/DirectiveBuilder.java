@@ -29,33 +29,27 @@ public final class DirectiveBuilder {
     }
 
     public void describe(JobDescription job) {
-        makeRoom(job);
-        current.addJobs(job);
+        withRoomFor(job).addJobs(job);
     }
 
     void mapOutputs(MapOutputs outputs) {
-        makeRoom(outputs);
-        current.addMapOutputs(outputs);
+        withRoomFor(outputs).addMapOutputs(outputs);
     }
 
     public void assign(Assignment assignment) {
-        makeRoom(assignment);
-        current.addAssign(assignment);
+        withRoomFor(assignment).addAssign(assignment);
     }
 
     public void stop(AttemptRef attempt) {
-        makeRoom(SMALL_ITEM_BYTES);
-        current.addStop(attempt);
+        withRoomFor(SMALL_ITEM_BYTES).addStop(attempt);
     }
 
     public void grantCommit(AttemptRef attempt) {
-        makeRoom(SMALL_ITEM_BYTES);
-        current.addCommitGrants(attempt);
+        withRoomFor(SMALL_ITEM_BYTES).addCommitGrants(attempt);
     }
 
     public void upload(AttemptRef output) {
-        makeRoom(SMALL_ITEM_BYTES);
-        current.addUpload(output);
+        withRoomFor(SMALL_ITEM_BYTES).addUpload(output);
     }
 
     /** Tells the readers of a step that these workers have left. */
@@ -72,23 +66,19 @@ public final class DirectiveBuilder {
     }
 
     public void settled(AttemptRef attempt) {
-        makeRoom(SMALL_ITEM_BYTES);
-        current.addSettled(attempt);
+        withRoomFor(SMALL_ITEM_BYTES).addSettled(attempt);
     }
 
     public void settledLoss(AttemptRef lost) {
-        makeRoom(SMALL_ITEM_BYTES);
-        current.addSettledLosses(lost);
+        withRoomFor(SMALL_ITEM_BYTES).addSettledLosses(lost);
     }
 
     public void forget(String job) {
-        makeRoom(SMALL_ITEM_BYTES);
-        current.addForgetJobs(job);
+        withRoomFor(SMALL_ITEM_BYTES).addForgetJobs(job);
     }
 
     public void fenced() {
-        makeRoom(SMALL_ITEM_BYTES);
-        current.setFenced(true);
+        withRoomFor(SMALL_ITEM_BYTES).setFenced(true);
     }
 
     /** Returns the messages, or an empty list if nothing was added. */
@@ -104,14 +94,15 @@ public final class DirectiveBuilder {
         return messages;
     }
 
-    private void makeRoom(MessageLite item) {
-        makeRoom(item.getSerializedSize());
+    private Directive.Builder withRoomFor(MessageLite item) {
+        return withRoomFor(item.getSerializedSize());
     }
 
-    private void makeRoom(int size) {
+    private Directive.Builder withRoomFor(int size) {
         if (bytes + size > MESSAGE_BYTES) {
             finish();
         }
         bytes += Math.max(1, size);
+        return current;
     }
 }

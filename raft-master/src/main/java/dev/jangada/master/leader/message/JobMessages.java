@@ -10,9 +10,7 @@ import dev.jangada.core.lifecycle.WorkerState;
 import dev.jangada.core.state.Attempt;
 import dev.jangada.core.state.ClusterState;
 import dev.jangada.core.state.Job;
-import dev.jangada.core.state.Stage;
 import dev.jangada.core.state.Step;
-import dev.jangada.core.state.Task;
 import dev.jangada.core.state.Worker;
 import dev.jangada.core.value.ResumeState;
 import dev.jangada.core.value.RetryRestrictions;
@@ -124,16 +122,11 @@ public final class JobMessages {
     /** Adds the committed output parts. In a job with several steps, the last step wrote all of them. */
     private static void addWinners(Step last, Assignment.Builder assignment) {
         String step = last.id().isFirst() ? "" : last.id().value();
-        for (Stage stage : last.stages()) {
-            for (int i = 0; i < stage.size(); i++) {
-                stage.task(i)
-                        .flatMap(Task::committed)
-                        .ifPresent(winner -> winner.part()
-                                .ifPresent(part -> assignment.addWinners(WinningPart.newBuilder()
-                                        .setPart(Codecs.PART.encode(part))
-                                        .setAttemptNumber(winner.number())
-                                        .setStep(step))));
-            }
+        for (Attempt winner : last.committedParts()) {
+            assignment.addWinners(WinningPart.newBuilder()
+                    .setPart(Codecs.PART.encode(winner.part().orElseThrow()))
+                    .setAttemptNumber(winner.number())
+                    .setStep(step));
         }
     }
 }

@@ -1,13 +1,12 @@
 package dev.jangada.master.ratis.config;
 
+import dev.jangada.api.internal.Checksums;
 import dev.jangada.master.replication.FatalErrorHandler;
 import dev.jangada.master.replication.Leadership.MasterAddress;
 import dev.jangada.protocol.RefusalCounter;
 import dev.jangada.security.Security;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.HashSet;
 import java.util.HexFormat;
 import java.util.List;
@@ -94,13 +93,8 @@ public record RatisConfiguration(
         for (MasterAddress founder : founders) {
             members.add(founder.id() + "=" + founder.raftAddress());
         }
-        try {
-            byte[] digest =
-                    MessageDigest.getInstance("SHA-256").digest((name + members).getBytes(StandardCharsets.UTF_8));
-            return name + "-" + HexFormat.of().formatHex(digest, 0, 4);
-        } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException("every JVM supports SHA-256", e);
-        }
+        byte[] digest = Checksums.sha256().digest((name + members).getBytes(StandardCharsets.UTF_8));
+        return name + "-" + HexFormat.of().formatHex(digest, 0, 4);
     }
 
     /** Returns the API addresses of the other listed masters. */

@@ -3,7 +3,6 @@ package dev.jangada.master.ratis.storage;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.FileSystems;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -17,9 +16,10 @@ import java.util.stream.Stream;
 public final class DurableFiles {
     private DurableFiles() {}
 
-    /** Atomically replaces {@code file} with {@code content}. {@code temporary} must be in the same directory. */
-    static void replace(Path file, Path temporary, ByteBuffer content) throws IOException {
-        write(temporary, content);
+    /** Atomically replaces {@code file} with {@code content}, through a temporary file beside it. */
+    static void replace(Path file, byte[] content) throws IOException {
+        Path temporary = file.resolveSibling(file.getFileName() + ".tmp");
+        write(temporary, ByteBuffer.wrap(content));
         rename(temporary, file);
     }
 
@@ -69,10 +69,5 @@ public final class DurableFiles {
                 sync(path);
             }
         }
-    }
-
-    /** Replaces a file with UTF-8 text, through a temporary file beside it. */
-    static void replace(Path file, String text) throws IOException {
-        replace(file, file.resolveSibling(file.getFileName() + ".tmp"), StandardCharsets.UTF_8.encode(text));
     }
 }

@@ -101,6 +101,6 @@ public final class KnownPeers {
                             " ", one.master(), one.api(), one.disk(), one.boot() + " " + one.index(), one.start()))
                     .append('\n');
         }
-        DurableFiles.replace(directory.resolve(FILE), text.toString());
+        DurableFiles.replace(directory.resolve(FILE), text.toString().getBytes(StandardCharsets.UTF_8));
     }
 }

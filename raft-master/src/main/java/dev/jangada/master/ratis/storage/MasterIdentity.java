@@ -93,7 +93,7 @@ public record MasterIdentity(
                             orDash(founder.httpAddress())))
                     .append('\n');
         }
-        DurableFiles.replace(directory.resolve(FILE), text.toString());
+        DurableFiles.replace(directory.resolve(FILE), text.toString().getBytes(StandardCharsets.UTF_8));
     }
 
     static MasterIdentity read(Path directory) throws IOException, MasterStartException {

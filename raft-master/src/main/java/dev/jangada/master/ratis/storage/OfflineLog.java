@@ -44,6 +44,12 @@ public record OfflineLog(Path group) {
         return last[0];
     }
 
+    /** Returns the index of the first entry in the log's segments, or -1 if there is no segment. */
+    public long firstIndex() throws IOException {
+        List<LogSegmentPath> segments = Files.isDirectory(group.resolve("current")) ? segments() : List.of();
+        return segments.isEmpty() ? -1 : first(segments.get(0));
+    }
+
     /**
      * Completes or undoes the changes that a crash has interrupted, and syncs the result.
      *

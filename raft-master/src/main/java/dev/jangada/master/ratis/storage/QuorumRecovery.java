@@ -5,7 +5,6 @@ import dev.jangada.master.replication.MasterStartException;
 import dev.jangada.master.replication.MasterStartException.Reason;
 import dev.jangada.master.replication.MemberIds;
 import java.io.IOException;
-import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -41,18 +40,13 @@ import org.jspecify.annotations.Nullable;
  */
 public final class QuorumRecovery implements AutoCloseable {
     private final DataDirectory directory;
-    private final Path from;
-    private final Path to;
     private final TermIndex last;
     private final RaftPeerProto self;
     private final List<String> others;
     private final long generation;
 
-    private QuorumRecovery(
-            DataDirectory directory, Path from, Path to, TermIndex last, RaftPeerProto self, List<String> others) {
+    private QuorumRecovery(DataDirectory directory, TermIndex last, RaftPeerProto self, List<String> others) {
         this.directory = directory;
-        this.from = from;
-        this.to = to;
         this.last = last;
         this.self = self;
         this.others = others;
@@ -85,7 +79,7 @@ public final class QuorumRecovery implements AutoCloseable {
                     configuration[0] = entry;
                 }
             });
-            return of(data, from, to, stopped.last(), configuration[0]);
+            return of(data, stopped.last(), configuration[0]);
         } catch (IOException | RuntimeException e) {
             data.closeQuietly();
             throw new MasterStartException(
@@ -104,8 +98,7 @@ public final class QuorumRecovery implements AutoCloseable {
         return Files.exists(file) ? LogEntryProto.parseFrom(Files.readAllBytes(file)) : null;
     }
 
-    private static QuorumRecovery of(
-            DataDirectory data, Path from, Path to, TermIndex last, @Nullable LogEntryProto configuration)
+    private static QuorumRecovery of(DataDirectory data, TermIndex last, @Nullable LogEntryProto configuration)
             throws MasterStartException {
         List<String> others = new ArrayList<>();
         RaftPeerProto self = null;
@@ -128,7 +121,7 @@ public final class QuorumRecovery implements AutoCloseable {
                     "master " + data.identity().masterId()
                             + " has not become a member of its cluster yet: recover on a master that is one");
         }
-        return new QuorumRecovery(data, from, to, last, self, others);
+        return new QuorumRecovery(data, last, self, others);
     }
 
     /** Returns the cluster's id. */
@@ -163,6 +156,8 @@ public final class QuorumRecovery implements AutoCloseable {
 
     /** Performs the recovery. The master can be started afterwards. */
     public void run() throws IOException {
+        Path from = directory.groupDirectory(generation - 1);
+        Path to = directory.groupDirectory(generation);
         if (Files.exists(from)) {
             // From here until the end of this method, the master cannot start in either group.
             Files.move(from, to, StandardCopyOption.ATOMIC_MOVE);
@@ -174,17 +169,13 @@ public final class QuorumRecovery implements AutoCloseable {
                 .setIndex(last.getIndex() + 1)
                 .setConfigurationEntry(RaftConfigurationProto.newBuilder().addPeers(self))
                 .build();
-        replace(current.resolve("raft-meta.conf"), alone.toByteArray());
+        DurableFiles.replace(current.resolve("raft-meta.conf"), alone.toByteArray());
         String meta = "term=" + Generations.termBefore(generation) + "\nvotedFor=\n";
-        replace(current.resolve("raft-meta"), meta.getBytes(StandardCharsets.ISO_8859_1));
+        DurableFiles.replace(current.resolve("raft-meta"), meta.getBytes(StandardCharsets.ISO_8859_1));
         // The operator has accepted the loss of all entries after the last one, even if this master had applied them.
         Files.deleteIfExists(to.resolve(CommitMark.FILE));
         DurableFiles.sync(to);
         directory.beginGeneration(generation);
-    }
-
-    private static void replace(Path file, byte[] content) throws IOException {
-        DurableFiles.replace(file, file.resolveSibling(file.getFileName() + ".new"), ByteBuffer.wrap(content));
     }
 
     /** Unlocks the directory. */

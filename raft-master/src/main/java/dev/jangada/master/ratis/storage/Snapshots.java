@@ -1,7 +1,6 @@
 package dev.jangada.master.ratis.storage;
 
 import com.google.protobuf.ByteString;
-import com.google.protobuf.CodedOutputStream;
 import com.google.protobuf.InvalidProtocolBufferException;
 import dev.jangada.api.internal.DaemonThreads;
 import dev.jangada.core.LogFormat;
@@ -141,10 +140,7 @@ public final class Snapshots {
     private void refuseGap() throws IOException {
         SingleFileSnapshotInfo latest = storage.loadLatestSnapshot();
         long next = latest == null ? 0 : latest.getIndex() + 1;
-        long first = LogSegments.firstIndex(Objects.requireNonNull(raftStorage, "not open")
-                .getStorageDir()
-                .getCurrentDir()
-                .toPath());
+        long first = new OfflineLog(Objects.requireNonNull(directory().getParent())).firstIndex();
         if (first > next) {
             throw new SnapshotDamagedException(
                     "the log begins at entry " + first + ", and the snapshot that should hold"
@@ -347,7 +343,7 @@ public final class Snapshots {
         DurableFiles.write(temporary, content);
     }
 
-    private ByteBuffer content(TermIndex place, AppliedCore.StateCopy frozen) throws IOException {
+    private ByteBuffer content(TermIndex place, AppliedCore.StateCopy frozen) {
         ByteString body = Codecs.STATE.encode(frozen.image()).toByteString();
         SnapshotFile snapshot = SnapshotFile.newBuilder()
                 .setFormat(FORMAT)
@@ -358,11 +354,7 @@ public final class Snapshots {
                 .setBodyCrc32C(crc(body))
                 .setBody(body)
                 .build();
-        ByteBuffer content = ByteBuffer.allocate(snapshot.getSerializedSize());
-        CodedOutputStream out = CodedOutputStream.newInstance(content);
-        snapshot.writeTo(out);
-        out.flush();
-        return content.flip();
+        return ByteBuffer.wrap(snapshot.toByteArray());
     }
 
     private static MD5Hash digest(ByteBuffer content) {
@@ -373,9 +365,7 @@ public final class Snapshots {
 
     private static int crc(ByteString body) {
         CRC32C crc = new CRC32C();
-        for (ByteBuffer part : body.asReadOnlyByteBufferList()) {
-            crc.update(part);
-        }
+        body.asReadOnlyByteBufferList().forEach(crc::update);
         return (int) crc.getValue();
     }
 

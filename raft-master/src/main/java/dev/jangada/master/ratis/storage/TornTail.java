@@ -1,12 +1,12 @@
 package dev.jangada.master.ratis.storage;
 
+import dev.jangada.api.internal.Checksums;
 import java.io.IOException;
 import java.io.RandomAccessFile;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
-import java.util.zip.CRC32C;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -201,9 +201,7 @@ final class TornTail {
 
     /** Returns the checksum of the part of the entry that is in the file. */
     private int checksumOf(Frame frame) {
-        CRC32C checksum = new CRC32C();
-        checksum.update(bytes, frame.start(), Math.min(frame.checksum(), bytes.length) - frame.start());
-        return (int) checksum.getValue();
+        return Checksums.crc32c(bytes, frame.start(), Math.min(frame.checksum(), bytes.length) - frame.start());
     }
 
     private int intAt(int offset) {

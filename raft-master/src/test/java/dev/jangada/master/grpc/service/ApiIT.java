@@ -21,6 +21,7 @@ import dev.jangada.master.leader.CurrentLeadership;
 import dev.jangada.master.leader.LeaderContext;
 import dev.jangada.master.leader.LeaderSettings;
 import dev.jangada.master.replication.Leadership.MasterAddress;
+import dev.jangada.master.replication.LogClock;
 import dev.jangada.protocol.Errors;
 import dev.jangada.protocol.JobRequests;
 import dev.jangada.protocol.RefusalCounter;
@@ -92,7 +93,7 @@ class ApiIT {
                     "test",
                     "life1",
                     LeaderSettings.DEFAULT,
-                    LeaderContext::monotonicMillis,
+                    LogClock::monotonicMillis,
                     System::currentTimeMillis,
                     watches,
                     (code, message, cause) -> {}));

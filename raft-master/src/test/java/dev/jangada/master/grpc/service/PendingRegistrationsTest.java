@@ -10,6 +10,7 @@ import dev.jangada.master.leader.JobObserver;
 import dev.jangada.master.leader.LeaderContext;
 import dev.jangada.master.leader.LeaderSettings;
 import dev.jangada.master.replication.Leadership.MasterAddress;
+import dev.jangada.master.replication.LogClock;
 import dev.jangada.protocol.RefusalCounter;
 import java.time.Duration;
 import java.util.List;
@@ -29,7 +30,7 @@ class PendingRegistrationsTest {
                     "test",
                     "life1",
                     LeaderSettings.DEFAULT,
-                    LeaderContext::monotonicMillis,
+                    LogClock::monotonicMillis,
                     System::currentTimeMillis,
                     JobObserver.NONE,
                     (code, message, cause) -> {}));

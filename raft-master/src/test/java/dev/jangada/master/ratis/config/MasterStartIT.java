@@ -7,7 +7,7 @@ import static org.assertj.core.api.Assertions.catchThrowableOfType;
 import dev.jangada.core.LogFormat;
 import dev.jangada.master.ratis.RatisNode;
 import dev.jangada.master.ratis.TestGroup;
-import dev.jangada.master.ratis.storage.LogSegments;
+import dev.jangada.master.ratis.storage.OfflineLog;
 import dev.jangada.master.ratis.storage.RatisRecoveryIT;
 import dev.jangada.master.replication.Leadership.MasterAddress;
 import dev.jangada.master.replication.MasterStartException;
@@ -143,7 +143,7 @@ class MasterStartIT {
                 .getStorageDir()
                 .getCurrentDir()
                 .toPath();
-        for (int round = 0; LogSegments.firstIndex(log) == 0; round++) {
+        for (int round = 0; new OfflineLog(log.getParent()).firstIndex() == 0; round++) {
             group.registerMany("w" + round + "-", 30);
         }
         group.close();

@@ -75,7 +75,7 @@ public class RatisRecoveryIT {
             group.registerMany("many", 400);
             RatisNode leader = group.leader();
             Path log = log(leader);
-            await().atMost(Timeouts.SHORT).until(() -> LogSegments.firstIndex(log) > 100);
+            await().atMost(Timeouts.SHORT).until(() -> new OfflineLog(log.getParent()).firstIndex() > 100);
             long begin = System.nanoTime();
             RatisNode restarted = group.start(behind, StartMode.RESTART);
             group.awaitEqualStates();
@@ -112,7 +112,7 @@ public class RatisRecoveryIT {
             before.put(mark, Files.readAllBytes(mark));
             group.registerMany("many", 400);
             Path leading = log(group.leader());
-            await().atMost(Timeouts.SHORT).until(() -> LogSegments.firstIndex(leading) > 100);
+            await().atMost(Timeouts.SHORT).until(() -> new OfflineLog(leading.getParent()).firstIndex() > 100);
             group.start(behind, StartMode.RESTART);
             group.awaitEqualStates();
             group.crash(behind);
@@ -253,12 +253,7 @@ public class RatisRecoveryIT {
             RatisNode successor = group.start(lost, StartMode.JOIN);
             group.crash(survivor);
             RatisNode alone = group.start(survivor, StartMode.RESTART);
-            await().atMost(Timeouts.SHORT)
-                    .until(() -> alone.metrics()
-                                    .all()
-                                    .getOrDefault("ratis.leader_election.electionCount", () -> 0)
-                                    .getAsDouble()
-                            >= 2);
+            await().atMost(Timeouts.SHORT).until(() -> alone.metrics().elections() >= 2);
             assertThat(alone.leadership().leader()).isEmpty();
             assertThat(successor.leadership().masters()).isEmpty();
             assertThat(successor.leadership().term()).isZero();

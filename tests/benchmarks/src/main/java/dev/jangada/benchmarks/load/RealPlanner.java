@@ -1,9 +1,8 @@
 package dev.jangada.benchmarks.load;
 
 import dev.jangada.protocol.v1.Assignment;
-import dev.jangada.protocol.v1.AttemptRef;
+import dev.jangada.protocol.v1.ExecutorEvent;
 import dev.jangada.protocol.v1.JobDescription;
-import dev.jangada.protocol.v1.LostOutput;
 import dev.jangada.protocol.v1.Outcome;
 import dev.jangada.protocol.v1.Plan;
 import dev.jangada.protocol.v1.PlanChunk;
@@ -63,22 +62,9 @@ final class RealPlanner implements AttemptListener {
     }
 
     @Override
-    public void planned(PlanChunk chunk) {
-        chunks.add(chunk);
+    public void accept(ExecutorEvent event) {
+        if (event.hasPlanned()) {
+            chunks.add(event.getPlanned());
+        }
     }
-
-    @Override
-    public void started(AttemptRef attempt) {}
-
-    @Override
-    public void progress(AttemptRef attempt, double fraction) {}
-
-    @Override
-    public void alive(AttemptRef attempt) {}
-
-    @Override
-    public void lost(LostOutput lost) {}
-
-    @Override
-    public void finished(Outcome outcome) {}
 }

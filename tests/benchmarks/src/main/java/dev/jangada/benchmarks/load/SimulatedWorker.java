@@ -1,12 +1,19 @@
 package dev.jangada.benchmarks.load;
 
+import dev.jangada.api.internal.DaemonThreads;
+import dev.jangada.engine.task.Counter;
 import dev.jangada.protocol.Errors;
 import dev.jangada.protocol.v1.Assignment;
+import dev.jangada.protocol.v1.AttemptOutcome;
 import dev.jangada.protocol.v1.AttemptRef;
 import dev.jangada.protocol.v1.ErrorCode;
 import dev.jangada.protocol.v1.JobDescription;
 import dev.jangada.protocol.v1.LeaderMessage;
+import dev.jangada.protocol.v1.MapOutcome;
+import dev.jangada.protocol.v1.Nothing;
 import dev.jangada.protocol.v1.Outcome;
+import dev.jangada.protocol.v1.Part;
+import dev.jangada.protocol.v1.ReduceOutcome;
 import dev.jangada.protocol.v1.TaskStage;
 import dev.jangada.protocol.v1.WorkerMessage;
 import dev.jangada.security.Security;
@@ -18,6 +25,7 @@ import io.grpc.stub.ClientResponseObserver;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
@@ -27,6 +35,8 @@ import org.jspecify.annotations.Nullable;
  * which wait for the {@link Fleet}. Thread-safe; called by gRPC threads and the fleet's timer.
  */
 final class SimulatedWorker {
+    private static final long SPLIT_BYTES = 64L << 20;
+
     private final WorkerCore core;
     private final int number;
     private final Security security;
@@ -118,15 +128,13 @@ final class SimulatedWorker {
         if (!jobs.containsKey(attempt.getJob())) {
             return; // The job has ended.
         }
-        core.finished(SimulatedWork.outcome(attempt, versions.getOrDefault(attempt.getJob(), 0L)))
+        core.finished(outcome(attempt, versions.getOrDefault(attempt.getJob(), 0L)))
                 .forEach(next -> finish(next.getAttempt()));
     }
 
     /** Plans in another thread, so that the heartbeats continue. */
     private void plan(JobDescription job, Assignment assignment) {
-        Thread thread = new Thread(() -> planned(fleet.planner().plan(job, assignment)), "planner");
-        thread.setDaemon(true);
-        thread.start();
+        DaemonThreads.start("planner", () -> planned(fleet.planner().plan(job, assignment)));
     }
 
     private synchronized void planned(RealPlanner.Result plan) {
@@ -214,6 +222,48 @@ final class SimulatedWorker {
         @Override
         public void onCompleted() {
             closed(this, Errors.exception(ErrorCode.NOT_READY, "it ended the session"));
+        }
+    }
+
+    /**
+     * Fabricates the outcome of an attempt other than a plan task, as if it had read the map outputs at
+     * {@code version}. The outcome is as large as that of a real job.
+     */
+    private static Outcome outcome(AttemptRef attempt, long version) {
+        return Outcome.newBuilder()
+                .setAttempt(attempt)
+                .setCommitted(result(attempt, version))
+                .build();
+    }
+
+    private static AttemptOutcome result(AttemptRef attempt, long version) {
+        AttemptOutcome.Builder result = AttemptOutcome.newBuilder();
+        int index = attempt.getIndex();
+        if (attempt.getStage() == TaskStage.MAP) {
+            count(result, index, Counter.MAP_INPUT_RECORDS, Counter.SPILLED_BYTES);
+            return result.setMapped(MapOutcome.newBuilder().setOutputBytes(SPLIT_BYTES / 2 + index))
+                    .build();
+        }
+        if (attempt.getStage() == TaskStage.REDUCE) {
+            count(result, index, Counter.SHUFFLE_BYTES, Counter.OUTPUT_BYTES);
+            Part part = Part.newBuilder()
+                    .setName(String.format(Locale.ROOT, "part-r-%05d", index))
+                    .setRecords(1_000_000L + index)
+                    .setBytes(SPLIT_BYTES)
+                    .setCrc32C(index)
+                    .build();
+            return result.setReduced(ReduceOutcome.newBuilder().setPart(part).setConsumedVersion(version))
+                    .build();
+        }
+        return result.setDone(Nothing.getDefaultInstance()).build();
+    }
+
+    /** Adds a value for each counter between {@code from} and {@code to}. */
+    private static void count(AttemptOutcome.Builder result, int index, Counter from, Counter to) {
+        for (Counter counter : Counter.values()) {
+            if (counter.compareTo(from) >= 0 && counter.compareTo(to) <= 0 && counter != Counter.RECORDS_SKIPPED) {
+                result.putCounters(counter.label(), 1_000_000L + index);
+            }
         }
     }
 }

@@ -3,8 +3,6 @@ package dev.jangada.worker.executor.child;
 import dev.jangada.api.internal.DaemonThreads;
 import dev.jangada.pipe.StartedProcesses;
 import dev.jangada.protocol.ResourceUse;
-import dev.jangada.protocol.v1.AttemptProfile;
-import dev.jangada.protocol.v1.AttemptProgress;
 import dev.jangada.protocol.v1.AttemptRef;
 import dev.jangada.protocol.v1.ExecutorCommand;
 import dev.jangada.protocol.v1.ExecutorEvent;
@@ -15,10 +13,7 @@ import dev.jangada.protocol.v1.Inspection;
 import dev.jangada.protocol.v1.InspectionAnswer;
 import dev.jangada.protocol.v1.JobClosed;
 import dev.jangada.protocol.v1.JobDescription;
-import dev.jangada.protocol.v1.LostOutput;
 import dev.jangada.protocol.v1.Outcome;
-import dev.jangada.protocol.v1.PlanChunk;
-import dev.jangada.worker.attempt.AttemptListener;
 import dev.jangada.worker.executor.InProcessExecutor;
 import dev.jangada.worker.inspect.DataPreview;
 import dev.jangada.worker.inspect.Profiler;
@@ -138,7 +133,7 @@ public final class ExecutorMain {
                         TimeUnit.SECONDS);
         JvmLeakCheck before = JvmLeakCheck.now();
         setup = first.getSetup();
-        InProcessExecutor executor = new InProcessExecutor(sharedResources(), new Reporter(), this::outOfMemory);
+        InProcessExecutor executor = new InProcessExecutor(sharedResources(), this::send, this::outOfMemory);
         Runtime.getRuntime().addShutdownHook(new Thread(() -> reportExit(executor), "last-words"));
         IdleHeapShrinker memory = new IdleHeapShrinker();
         while (true) {
@@ -239,52 +234,5 @@ public final class ExecutorMain {
                 ExecutorExitReason.newBuilder().setCause(cause).setWhere(where);
         attempt.ifPresent(words::setAttempt);
         return ExecutorEvent.newBuilder().setExitReason(words).build();
-    }
-
-    /** Sends the events of attempts to the worker. */
-    private final class Reporter implements AttemptListener {
-
-        @Override
-        public void started(AttemptRef attempt) {
-            send(ExecutorEvent.newBuilder().setStarted(attempt).build());
-        }
-
-        @Override
-        public void progress(AttemptRef attempt, double fraction) {
-            send(ExecutorEvent.newBuilder()
-                    .setProgress(
-                            AttemptProgress.newBuilder().setAttempt(attempt).setFraction(fraction))
-                    .build());
-        }
-
-        @Override
-        public void alive(AttemptRef attempt) {
-            send(ExecutorEvent.newBuilder().setAlive(attempt).build());
-        }
-
-        @Override
-        public void profiled(AttemptProfile profile) {
-            send(ExecutorEvent.newBuilder().setProfile(profile).build());
-        }
-
-        @Override
-        public void planned(PlanChunk chunk) {
-            send(ExecutorEvent.newBuilder().setPlanned(chunk).build());
-        }
-
-        @Override
-        public void lost(LostOutput lost) {
-            send(ExecutorEvent.newBuilder().setLost(lost).build());
-        }
-
-        @Override
-        public void requestsCommit(AttemptRef attempt) {
-            send(ExecutorEvent.newBuilder().setRequestsCommit(attempt).build());
-        }
-
-        @Override
-        public void finished(Outcome outcome) {
-            send(ExecutorEvent.newBuilder().setFinished(outcome).build());
-        }
     }
 }

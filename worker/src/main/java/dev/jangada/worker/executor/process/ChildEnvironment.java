@@ -3,7 +3,6 @@ package dev.jangada.worker.executor.process;
 import dev.jangada.storage.routing.Storages;
 import java.util.Map;
 import java.util.Set;
-import java.util.TreeSet;
 
 /** Selects the environment variables that user code can see. The worker's own environment may contain secrets. */
 final class ChildEnvironment {
@@ -16,11 +15,11 @@ final class ChildEnvironment {
 
     /** Removes all variables except common ones, storage settings, and those in {@code named}. */
     static void filter(Map<String, String> environment, Set<String> named) {
-        for (String name : new TreeSet<>(environment.keySet())) {
-            boolean isCommon = ALWAYS_PASSED.contains(name) || name.startsWith(LOCALE);
-            if (!isCommon && !Storages.isSetting(name) && !named.contains(name)) {
-                environment.remove(name);
-            }
-        }
+        environment
+                .keySet()
+                .removeIf(name -> !ALWAYS_PASSED.contains(name)
+                        && !name.startsWith(LOCALE)
+                        && !Storages.isSetting(name)
+                        && !named.contains(name));
     }
 }

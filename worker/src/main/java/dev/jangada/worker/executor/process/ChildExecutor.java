@@ -13,7 +13,6 @@ import dev.jangada.protocol.v1.TaskStage;
 import dev.jangada.worker.attempt.AttemptListener;
 import dev.jangada.worker.attempt.Outcomes;
 import dev.jangada.worker.executor.Executor;
-import dev.jangada.worker.executor.ForwardingListener;
 import dev.jangada.worker.executor.InProcessExecutor;
 import dev.jangada.worker.job.ArtifactPaths;
 import dev.jangada.worker.job.ExecutorContext;
@@ -26,14 +25,12 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.jspecify.annotations.Nullable;
 
@@ -116,7 +113,9 @@ public final class ChildExecutor implements Executor {
             AttemptListener listener) {
         this.listener = listener;
         this.own = new InProcessExecutor(
-                sharedResources, new OwnAttempts(), InProcessExecutor.OutOfMemoryPolicy::failAttempt);
+                sharedResources,
+                listener.finishingWith(this::ownAttemptFinished),
+                InProcessExecutor.OutOfMemoryPolicy::failAttempt);
         ExecutorService threads = Executors.newCachedThreadPool(DaemonThreads.named("executor-launch"));
         this.resources = new Resources(
                 sharedResources.context(),
@@ -200,28 +199,21 @@ public final class ChildExecutor implements Executor {
     }
 
     /** Continues a plan attempt in a child when its preparation has succeeded. */
-    private final class OwnAttempts extends ForwardingListener {
-        OwnAttempts() {
-            super(listener);
+    private void ownAttemptFinished(Outcome outcome) {
+        AttemptRef attempt = outcome.getAttempt();
+        if (attempt.getStage() != TaskStage.PLAN || !outcome.hasCommitted()) {
+            preparing.remove(attempt);
+            listener.finished(outcome);
+            return;
         }
-
-        @Override
-        public void finished(Outcome outcome) {
-            AttemptRef attempt = outcome.getAttempt();
-            if (attempt.getStage() != TaskStage.PLAN || !outcome.hasCommitted()) {
-                preparing.remove(attempt);
-                super.finished(outcome);
+        synchronized (preparing) { // A request to stop must find the attempt either here or in its child.
+            Assignment prepared = preparing.remove(attempt);
+            if (prepared != null) {
+                startInChild(prepared);
                 return;
             }
-            synchronized (preparing) { // A request to stop must find the attempt either here or in its child.
-                Assignment prepared = preparing.remove(attempt);
-                if (prepared != null) {
-                    startInChild(prepared);
-                    return;
-                }
-            }
-            super.finished(Outcomes.released(attempt, "stopped on request"));
         }
+        listener.finished(Outcomes.released(attempt, "stopped on request"));
     }
 
     private void startInChild(Assignment assignment) {
@@ -244,28 +236,19 @@ public final class ChildExecutor implements Executor {
 
     private void startIsolated(JobExecutor job, Assignment assignment) {
         AttemptRef attempt = assignment.getAttempt();
-        JobExecutor child = job.forOne(attempt, resources.forOne(), new IsolatedAttempt(attempt));
+        JobExecutor child =
+                job.forOne(attempt, resources.forOne(), listener.finishingWith(this::isolatedAttemptFinished));
         if (isolated.putIfAbsent(attempt, child) == null) {
             child.start(assignment);
         }
     }
 
     /** Closes the child of an isolated attempt when the attempt finishes. */
-    private final class IsolatedAttempt extends ForwardingListener {
-        private final AttemptRef attempt;
-
-        IsolatedAttempt(AttemptRef attempt) {
-            super(listener);
-            this.attempt = attempt;
-        }
-
-        @Override
-        public void finished(Outcome outcome) {
-            super.finished(outcome);
-            JobExecutor child = isolated.remove(attempt);
-            if (child != null) {
-                CompletableFuture<Void> unused = child.close();
-            }
+    private void isolatedAttemptFinished(Outcome outcome) {
+        listener.finished(outcome);
+        JobExecutor child = isolated.remove(outcome.getAttempt());
+        if (child != null) {
+            CompletableFuture<Void> unused = child.close();
         }
     }
 
@@ -350,15 +333,7 @@ public final class ChildExecutor implements Executor {
     @Override
     public void close() {
         jobs.keySet().forEach(this::closeIfUnused);
-        CompletableFuture<?>[] ends =
-                owners.keySet().stream().map(this::closeJob).toArray(CompletableFuture<?>[]::new);
-        try {
-            CompletableFuture.allOf(ends).get(2 * STOP_GRACE_MILLIS, TimeUnit.MILLISECONDS);
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-        } catch (ExecutionException | TimeoutException e) {
-            // The timer kills the remaining children.
-        }
+        closeAll(owners.keySet());
         own.close();
         resources.spares().close();
         resources.threads().shutdownNow();

@@ -122,13 +122,11 @@ final class ChildProcess {
         owner = next;
         End ended = end;
         if (isFirst) {
-            DaemonThreads.named("executor-writer").newThread(this::write).start();
-            DaemonThreads.named("executor-reader").newThread(this::read).start();
+            DaemonThreads.start("executor-writer", this::write);
+            DaemonThreads.start("executor-reader", this::read);
         } else if (ended != null) {
             // The child exited before the handover, so notify the new owner too.
-            DaemonThreads.named("executor-reader")
-                    .newThread(() -> next.ended(this, ended.exitCode, ended.stray))
-                    .start();
+            DaemonThreads.start("executor-reader", () -> next.ended(this, ended.exitCode, ended.stray));
         }
     }
 

@@ -489,17 +489,10 @@ final class JobExecutor implements ChildProcess.Owner {
                 }
                 listener.started(event.getStarted());
             }
-            case PROGRESS ->
-                listener.progress(
-                        event.getProgress().getAttempt(), event.getProgress().getFraction());
-            case ALIVE -> listener.alive(event.getAlive());
-            case PROFILE -> listener.profiled(event.getProfile());
+            case PROGRESS, ALIVE, PROFILE, PLANNED, LOST, REQUESTS_COMMIT -> listener.accept(event);
             case INSPECTED ->
                 Optional.ofNullable(dumps.get(event.getInspected().getId()))
                         .ifPresent(asked -> asked.complete(event.getInspected()));
-            case PLANNED -> listener.planned(event.getPlanned());
-            case LOST -> listener.lost(event.getLost());
-            case REQUESTS_COMMIT -> listener.requestsCommit(event.getRequestsCommit());
             case CLOSED -> closedIn(from, event.getClosed());
             case FINISHED -> finished(event.getFinished());
             case EXIT_REASON -> {

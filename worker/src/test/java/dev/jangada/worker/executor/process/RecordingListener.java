@@ -3,6 +3,7 @@ package dev.jangada.worker.executor.process;
 import static org.awaitility.Awaitility.await;
 
 import dev.jangada.protocol.v1.AttemptRef;
+import dev.jangada.protocol.v1.ExecutorEvent;
 import dev.jangada.protocol.v1.LostOutput;
 import dev.jangada.protocol.v1.Outcome;
 import dev.jangada.protocol.v1.PlanChunk;
@@ -24,34 +25,18 @@ final class RecordingListener implements AttemptListener {
     final List<Outcome> inOrder = new CopyOnWriteArrayList<>();
 
     @Override
-    public void started(AttemptRef attempt) {
-        started.add(attempt);
-    }
-
-    @Override
-    public void progress(AttemptRef attempt, double fraction) {
-        // Not used by these tests.
-    }
-
-    @Override
-    public void alive(AttemptRef attempt) {
-        signs.merge(attempt, 1, Integer::sum);
-    }
-
-    @Override
-    public void planned(PlanChunk chunk) {
-        chunks.add(chunk);
-    }
-
-    @Override
-    public void lost(LostOutput lost) {
-        losses.add(lost);
-    }
-
-    @Override
-    public void finished(Outcome outcome) {
-        inOrder.add(outcome);
-        outcomes.put(outcome.getAttempt(), outcome);
+    public void accept(ExecutorEvent event) {
+        switch (event.getEventCase()) {
+            case STARTED -> started.add(event.getStarted());
+            case ALIVE -> signs.merge(event.getAlive(), 1, Integer::sum);
+            case PLANNED -> chunks.add(event.getPlanned());
+            case LOST -> losses.add(event.getLost());
+            case FINISHED -> {
+                inOrder.add(event.getFinished());
+                outcomes.put(event.getFinished().getAttempt(), event.getFinished());
+            }
+            default -> {} // Not used by these tests.
+        }
     }
 
     void awaitStarted(AttemptRef attempt) {

@@ -1,5 +1,6 @@
 package dev.jangada.storage.s3.client;
 
+import dev.jangada.api.internal.Causes;
 import dev.jangada.storage.StorageException;
 import java.net.HttpURLConnection;
 import java.util.Optional;
@@ -162,10 +163,7 @@ public final class S3Errors {
                             + " profile or a role for all workers.",
                     e);
         }
-        Throwable cause = e;
-        while (cause.getCause() != null) {
-            cause = cause.getCause();
-        }
+        Throwable cause = Causes.root(e);
         return StorageException.temporary(
                 tried + ": the store cannot be reached (" + cause.getClass().getSimpleName() + ": " + cause.getMessage()
                         + "); check the network, and AWS_ENDPOINT_URL_S3 if it isn't Amazon's.",

@@ -12,31 +12,23 @@ import java.util.concurrent.locks.LockSupport;
 import org.jspecify.annotations.Nullable;
 import software.amazon.awssdk.core.exception.SdkException;
 import software.amazon.awssdk.core.sync.RequestBody;
-import software.amazon.awssdk.services.s3.S3Client;
 import software.amazon.awssdk.services.s3.model.CompletedPart;
 import software.amazon.awssdk.services.s3.model.HeadObjectResponse;
 import software.amazon.awssdk.services.s3.model.MultipartUpload;
 
 /** Starts, completes and aborts multipart uploads. An upload becomes an object at most once. Thread-safe. */
-public final class S3Uploads {
+public record S3Uploads(S3Objects objects) {
 
     /** The number of tries for a completion that fails although no conflicting object exists. */
     private static final int TRIES = 5;
 
     private static final long FIRST_PAUSE_MILLIS = 50;
 
-    private final S3Objects objects;
-    private final S3Client client;
-
-    public S3Uploads(S3Objects objects) {
-        this.objects = objects;
-        this.client = objects.client();
-    }
-
     /** Starts an upload whose object will have the given mark. */
     public OpenUpload begin(S3Location location, String mark) throws StorageException {
         try {
-            String id = client.createMultipartUpload(request -> request.bucket(location.bucket())
+            String id = objects.client()
+                    .createMultipartUpload(request -> request.bucket(location.bucket())
                             .key(location.key())
                             .metadata(Map.of(S3Objects.MARK, mark)))
                     .uploadId();
@@ -61,7 +53,8 @@ public final class S3Uploads {
     }
 
     private String sendPart(OpenUpload upload, int number, byte[] bytes, int length) {
-        return client.uploadPart(
+        return objects.client()
+                .uploadPart(
                         request -> request.bucket(upload.location().bucket())
                                 .key(upload.location().key())
                                 .uploadId(upload.id())
@@ -99,13 +92,14 @@ public final class S3Uploads {
                     .eTag(etag)
                     .build());
         }
-        client.completeMultipartUpload(
-                request -> request.bucket(upload.location().bucket())
-                        .key(upload.location().key())
-                        .uploadId(upload.id())
-                        .ifNoneMatch(replaces == null ? "*" : null)
-                        .ifMatch(replaces)
-                        .multipartUpload(all -> all.parts(parts)));
+        objects.client()
+                .completeMultipartUpload(
+                        request -> request.bucket(upload.location().bucket())
+                                .key(upload.location().key())
+                                .uploadId(upload.id())
+                                .ifNoneMatch(replaces == null ? "*" : null)
+                                .ifMatch(replaces)
+                                .multipartUpload(all -> all.parts(parts)));
     }
 
     /**
@@ -151,10 +145,11 @@ public final class S3Uploads {
     /** Aborts an upload so that it never becomes an object. Does nothing if it is already completed or aborted. */
     public void abort(OpenUpload upload) throws StorageException {
         try {
-            client.abortMultipartUpload(
-                    request -> request.bucket(upload.location().bucket())
-                            .key(upload.location().key())
-                            .uploadId(upload.id()));
+            objects.client()
+                    .abortMultipartUpload(
+                            request -> request.bucket(upload.location().bucket())
+                                    .key(upload.location().key())
+                                    .uploadId(upload.id()));
         } catch (SdkException e) {
             if (!S3Errors.isAbsent(e)) {
                 throw S3Errors.failure("Cannot abort the upload of " + upload.location(), upload.location(), e);
@@ -165,7 +160,8 @@ public final class S3Uploads {
     /** Aborts the open uploads below a key prefix. Does nothing if the store does not let this process list uploads. */
     public void abortAll(S3Location prefix) throws StorageException {
         try {
-            for (MultipartUpload open : client.listMultipartUploadsPaginator(
+            for (MultipartUpload open : objects.client()
+                    .listMultipartUploadsPaginator(
                             request -> request.bucket(prefix.bucket()).prefix(prefix.key()))
                     .uploads()) {
                 if (open.key().startsWith(prefix.key())) { // Not every store applies the prefix.

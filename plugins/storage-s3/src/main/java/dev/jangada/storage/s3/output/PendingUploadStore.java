@@ -1,6 +1,6 @@
 package dev.jangada.storage.s3.output;
 
-import dev.jangada.storage.Checksums;
+import dev.jangada.api.internal.Checksums;
 import dev.jangada.storage.PartNames;
 import dev.jangada.storage.PartSummary;
 import dev.jangada.storage.StorageException;
@@ -19,17 +19,7 @@ import software.amazon.awssdk.core.exception.SdkException;
 import software.amazon.awssdk.services.s3.model.S3Object;
 
 /** Writes, reads and discards the {@link PendingUploads upload records} of a job and its attempts. */
-final class PendingUploadStore {
-
-    private final S3OutputLayout layout;
-    private final S3Objects objects;
-    private final S3Uploads uploads;
-
-    PendingUploadStore(S3OutputLayout layout, S3Objects objects) {
-        this.layout = layout;
-        this.objects = objects;
-        this.uploads = new S3Uploads(objects);
-    }
+record PendingUploadStore(S3OutputLayout layout, S3Objects objects) {
 
     Optional<PendingUploads> read(S3Location location) throws StorageException {
         Optional<byte[]> bytes = objects.get(location);
@@ -114,6 +104,7 @@ final class PendingUploadStore {
      * @param deletesObjects whether to also delete objects that the other attempts' uploads have become
      */
     void discard(Set<S3Location> winners, boolean deletesObjects) throws StorageException {
+        S3Uploads uploads = new S3Uploads(objects);
         uploads.abortAll(layout.storedPrefix());
         ParallelRequests.each(attempts(), ParallelRequests.DEFAULT_PARALLELISM, pending -> {
             if (layout.isUploadRecord(pending) && !winners.contains(pending)) {

@@ -18,26 +18,15 @@ import software.amazon.awssdk.core.exception.SdkException;
 import software.amazon.awssdk.services.s3.model.S3Object;
 
 /** Keeps stored outputs under the job's private key prefix. */
-final class S3StoredFiles implements StoredFiles {
-
-    private final S3OutputLayout layout;
-    private final S3Objects objects;
-    private final S3Uploads uploads;
-    private final S3Location directory;
-
-    S3StoredFiles(S3OutputLayout layout, S3Objects objects) {
-        this.layout = layout;
-        this.objects = objects;
-        this.uploads = new S3Uploads(objects);
-        this.directory = layout.storedPrefix();
-    }
+record S3StoredFiles(S3OutputLayout layout, S3Objects objects) implements StoredFiles {
 
     private S3Location location(String name) {
-        return directory.with(directory.key() + name);
+        return layout.storedPrefix().with(layout.storedPrefix().key() + name);
     }
 
     @Override
     public StoredFiles.Writer create(String name) {
+        S3Uploads uploads = new S3Uploads(objects);
         UploadStream stream = new UploadStream(uploads, location(name), layout.mark());
         return new StoredFiles.Writer() {
             @Override
@@ -74,6 +63,7 @@ final class S3StoredFiles implements StoredFiles {
 
     @Override
     public void delete(Predicate<String> isSuperseded) throws StorageException {
+        S3Location directory = layout.storedPrefix();
         List<S3Location> superseded = new ArrayList<>();
         try {
             for (S3Object object : objects.list(directory, directory.key())) {

@@ -1,4 +1,4 @@
-package dev.jangada.storage;
+package dev.jangada.api.internal;
 
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
@@ -19,8 +19,12 @@ public final class Checksums {
     }
 
     public static int crc32c(byte[] bytes) {
+        return crc32c(bytes, 0, bytes.length);
+    }
+
+    public static int crc32c(byte[] bytes, int offset, int length) {
         CRC32C crc = new CRC32C();
-        crc.update(bytes);
+        crc.update(bytes, offset, length);
         return (int) crc.getValue();
     }
 }

@@ -1,11 +1,11 @@
 package dev.jangada.core.lifecycle;
 
 /** Generates the documentation page that lists every state and transition, with a diagram for each lifecycle. */
-public final class StatesPage {
+final class StatesPage {
     private StatesPage() {}
 
     /** Returns the page as Markdown. */
-    public static String markdown() {
+    static String markdown() {
         StringBuilder page = new StringBuilder("# Lifecycle states\n\n");
         page.append("This page lists the states of jobs, steps, tasks, attempts and workers. It is generated from ");
         page.append("`Transitions.java` by\n`tests/run StatesPageTest -Dstates.update=true`.\n");

@@ -1,4 +1,4 @@
-package dev.jangada.worker;
+package dev.jangada.worker.local;
 
 import org.jspecify.annotations.Nullable;
 
