@@ -8,6 +8,7 @@ import dev.jangada.cli.terminal.ExitCode;
 import dev.jangada.cli.terminal.InterruptHook;
 import dev.jangada.cli.terminal.Terminal;
 import java.nio.file.Path;
+import java.security.Security;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -24,6 +25,9 @@ import picocli.CommandLine.Option;
 /** Base class for commands that run a server until it receives a signal. Each setting also becomes an option. */
 public abstract class ServerCommand implements Callable<Integer> {
     private static final Setting JSON_LOGS = Setting.flag("json-logs", "write the log as one JSON object per line");
+    private static final String DNS_TTL = "networkaddress.cache.ttl";
+    private static final String DNS_TTL_OF_FAILURES = "networkaddress.cache.negative.ttl";
+    private static final String DNS_TTL_SECONDS = "1";
 
     private final Terminal terminal;
     private final List<Setting> settings;
@@ -84,7 +88,7 @@ public abstract class ServerCommand implements Callable<Integer> {
         if (values.isOn(JSON_LOGS.key())) {
             JsonLogLayout.use();
         }
-        DnsCache.shorten();
+        shortenDnsCache();
         try {
             Server server = start(values);
             try (InterruptHook hook = new InterruptHook(() -> stop(server));
@@ -163,5 +167,17 @@ public abstract class ServerCommand implements Callable<Integer> {
             });
         }
         return flags;
+    }
+
+    /**
+     * Limits how long a server caches DNS results. By default, the JVM and gRPC each cache them for 30 seconds. A recreated
+     * container gets a new address, and a master with a stale address cannot reach its peers.
+     * Sets the TTL to one second, unless the operator has set another. Call this before the first lookup.
+     */
+    private static void shortenDnsCache() {
+        String ttl = System.getProperty(DNS_TTL, DNS_TTL_SECONDS); // read by gRPC
+        System.setProperty(DNS_TTL, ttl);
+        Security.setProperty(DNS_TTL, ttl); // read by the JVM
+        Security.setProperty(DNS_TTL_OF_FAILURES, DNS_TTL_SECONDS);
     }
 }

@@ -13,8 +13,7 @@ import dev.jangada.core.command.Failure;
 import dev.jangada.core.command.PartMetadata;
 import dev.jangada.core.event.Event;
 import dev.jangada.core.lifecycle.AttemptState;
-import java.util.ArrayList;
-import java.util.List;
+import java.util.Arrays;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
@@ -108,10 +107,6 @@ public final class Attempt {
     }
 
     ClusterImage.AttemptImage image() {
-        List<Long> values = new ArrayList<>(counters.length);
-        for (long value : counters) {
-            values.add(value);
-        }
         return new ClusterImage.AttemptImage(
                 number,
                 state,
@@ -127,7 +122,7 @@ public final class Attempt {
                 outputBytes,
                 consumedVersion,
                 part(),
-                values,
+                Arrays.stream(counters).boxed().toList(),
                 statistics,
                 isStored,
                 uploadFailures,

@@ -21,7 +21,6 @@ import dev.jangada.core.value.Incarnation;
 import dev.jangada.core.value.Revocation;
 import dev.jangada.core.value.TermRecord;
 import java.util.ArrayDeque;
-import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.LinkedHashMap;
@@ -100,10 +99,6 @@ public final class ClusterState {
 
     /** Returns an immutable copy of the state. */
     public ClusterImage image() {
-        List<ClusterImage.JobImage> jobImages = new ArrayList<>();
-        jobs.values().forEach(job -> jobImages.add(job.image()));
-        List<ClusterImage.WorkerImage> workerImages = new ArrayList<>();
-        workers.values().forEach(worker -> workerImages.add(worker.image()));
         return new ClusterImage(
                 timeMillis,
                 dates,
@@ -111,9 +106,9 @@ public final class ClusterState {
                 format,
                 incarnation,
                 List.copyOf(terms),
-                jobImages,
+                jobs.values().stream().map(Job::image).toList(),
                 List.copyOf(forgotten.values()),
-                workerImages,
+                workers.values().stream().map(Worker::image).toList(),
                 forgottenEpoch,
                 List.copyOf(journal.entries().values()),
                 usage.rows(),

@@ -20,22 +20,14 @@ import java.util.function.Predicate;
 /**
  * Keeps stored outputs in the staging directory. Each file is written under a temporary name, synced, and renamed.
  */
-final class LocalStoredFiles implements StoredFiles {
-
-    private final OutputLayout layout;
-    private final Path directory;
-
-    LocalStoredFiles(OutputLayout layout) {
-        this.layout = layout;
-        this.directory = layout.staging().storedFiles();
-    }
+record LocalStoredFiles(OutputLayout layout) implements StoredFiles {
 
     @Override
     public StoredFiles.Writer create(String name) throws StorageException {
-        Path file = directory.resolve(PartNames.check(name));
+        Path file = directory().resolve(PartNames.check(name));
         try {
-            if (!Files.isDirectory(directory)) {
-                DurableFiles.createDirectory(directory); // Not its parents: a late attempt must not recreate them.
+            if (!Files.isDirectory(directory())) {
+                DurableFiles.createDirectory(directory()); // Not its parents: a late attempt must not recreate them.
             }
             DurableFiles.syncDirectory(layout.staging().directory());
             return new Draft(file);
@@ -48,7 +40,7 @@ final class LocalStoredFiles implements StoredFiles {
 
     @Override
     public Optional<ReadableFile> open(String name) throws StorageException {
-        Path file = directory.resolve(PartNames.check(name));
+        Path file = directory().resolve(PartNames.check(name));
         try {
             return Optional.of(LocalReadableFile.open(file));
         } catch (StorageException e) {
@@ -62,7 +54,7 @@ final class LocalStoredFiles implements StoredFiles {
     @Override
     public void delete(Predicate<String> isSuperseded) throws StorageException {
         try {
-            for (Path file : LocalPaths.children(directory)) {
+            for (Path file : LocalPaths.children(directory())) {
                 if (isSuperseded.test(String.valueOf(file.getFileName()))) {
                     Files.deleteIfExists(file);
                 }
@@ -70,7 +62,7 @@ final class LocalStoredFiles implements StoredFiles {
         } catch (NoSuchFileException none) {
             // Nothing was stored, or the job has ended.
         } catch (IOException e) {
-            throw failure("Cannot delete old stored outputs in " + directory, e);
+            throw failure("Cannot delete old stored outputs in " + directory(), e);
         }
     }
 
@@ -85,7 +77,7 @@ final class LocalStoredFiles implements StoredFiles {
 
         Draft(Path file) throws IOException {
             this.file = file;
-            this.draft = directory.resolve(file.getFileName() + "." + UUID.randomUUID());
+            this.draft = directory().resolve(file.getFileName() + "." + UUID.randomUUID());
             this.channel = FileChannel.open(draft, StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE);
         }
 
@@ -104,7 +96,7 @@ final class LocalStoredFiles implements StoredFiles {
                 channel.force(true);
                 channel.close();
                 DurableFiles.rename(draft, file);
-                DurableFiles.syncDirectory(directory);
+                DurableFiles.syncDirectory(directory());
             } catch (IOException e) {
                 throw failure("Cannot write " + file, e);
             }
@@ -119,5 +111,9 @@ final class LocalStoredFiles implements StoredFiles {
                 throw failure("Cannot remove " + draft, e);
             }
         }
+    }
+
+    private Path directory() {
+        return layout.staging().storedFiles();
     }
 }

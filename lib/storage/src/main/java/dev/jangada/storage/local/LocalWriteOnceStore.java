@@ -19,20 +19,12 @@ import java.util.UUID;
  * <p>A writer puts its value into a temporary directory, and renames that directory to the name of the entry. A rename
  * never replaces a non-empty directory, so exactly one writer wins. This needs no locks or links, which HDFS lacks.
  */
-final class LocalWriteOnceStore {
+record LocalWriteOnceStore(OutputLayout layout) {
 
     private static final String CONTENT = "content";
 
-    private final OutputLayout layout;
-    private final Path directory;
-
-    LocalWriteOnceStore(OutputLayout layout) {
-        this.layout = layout;
-        this.directory = layout.staging().writeOnceStore();
-    }
-
     Optional<byte[]> read(String name) throws StorageException {
-        Path file = directory.resolve(PartNames.check(name)).resolve(CONTENT);
+        Path file = directory().resolve(PartNames.check(name)).resolve(CONTENT);
         try {
             return Optional.of(RegularFiles.read(file));
         } catch (NoSuchFileException e) {
@@ -43,7 +35,7 @@ final class LocalWriteOnceStore {
     }
 
     byte[] create(String name, byte[] content) throws StorageException {
-        Path note = directory.resolve(PartNames.check(name));
+        Path note = directory().resolve(PartNames.check(name));
         try {
             Path draft = draft(content);
             try {
@@ -52,7 +44,7 @@ final class LocalWriteOnceStore {
                 FileTrees.delete(draft);
                 return read(name).orElseThrow(() -> e);
             }
-            DurableFiles.syncDirectory(directory);
+            DurableFiles.syncDirectory(directory());
             return content;
         } catch (NoSuchFileException e) {
             throw LocalOutputArea.gone(layout, e);
@@ -63,13 +55,17 @@ final class LocalWriteOnceStore {
     }
 
     private Path draft(byte[] content) throws IOException {
-        if (!Files.isDirectory(directory)) {
-            DurableFiles.createDirectory(directory);
+        if (!Files.isDirectory(directory())) {
+            DurableFiles.createDirectory(directory());
             DurableFiles.syncDirectory(layout.staging().directory());
         }
-        Path draft = Files.createDirectory(directory.resolve("~new-" + UUID.randomUUID()));
+        Path draft = Files.createDirectory(directory().resolve("~new-" + UUID.randomUUID()));
         DurableFiles.writeNew(draft.resolve(CONTENT), content);
         DurableFiles.syncDirectory(draft);
         return draft;
+    }
+
+    private Path directory() {
+        return layout.staging().writeOnceStore();
     }
 }
